@@ -183,6 +183,8 @@ export interface Profile {
   readonly needsSubnets: boolean;
   /** A bridge whose name is too long for an interface is refused (API-37). */
   readonly checksBridgeNames: boolean;
+  /** Options of log drivers that older engines had (recorded). */
+  readonly formerLogOptions: readonly string[];
   /** A node may have two networks of one name (API-37). */
   readonly allowsTwinNetworks: boolean;
   /** A network with a scope that doesn't exist asks for a key-value store (recorded). */
@@ -314,6 +316,7 @@ const engine20: Profile = {
   nullWithoutSubnets: false,
   needsSubnets: true,
   checksBridgeNames: true,
+  formerLogOptions: [],
   allowsTwinNetworks: true,
   unknownScopeNeedsStore: true,
   aliasesBeforeStart: true,
@@ -405,6 +408,7 @@ const engine28: Profile = {
   nullWithoutSubnets: true,
   needsSubnets: false,
   checksBridgeNames: false,
+  formerLogOptions: ['fluentd-async-connect'],
   allowsTwinNetworks: false,
   unknownScopeNeedsStore: false,
   aliasesBeforeStart: false,

@@ -89,6 +89,8 @@ export class UserFiles {
   readonly #marks = new Map<string, string>();
   /** Folders and files that containers have mounted. */
   readonly #mounted = new Set<string>();
+  /** Sources of mounts that aren't there yet. A service's tasks find them as soon as the user makes them. */
+  readonly #missing = new Set<string>();
   /** Folders that volumes mount, by the volumes' names. */
   readonly #volumes = new Map<string, string>();
   /** Links that were put on the machine: a mount of one may lead to the user's files. */
@@ -108,6 +110,7 @@ export class UserFiles {
       for (const [place, file] of Object.entries((parsed(body) ?? {}) as LabFiles))
         if (isLink(file)) this.#links.link(place, String(file.link));
     }
+    for (const source of this.#missing) if (this.files.exists(source)) await this.copy(source);
     // `docker run` waits with a condition, and its own mounts are copied already.
     if (method !== 'POST' || path.includes('/wait?condition=')) return;
     const route = routeOf(path);
@@ -146,7 +149,8 @@ export class UserFiles {
   async copy(source: string): Promise<void> {
     if (!this.folders.some((folder) => isAtOrBelow(source, folder))) return;
     await this.options.writeBack?.mounts(source, this.#copied);
-    if (!this.files.exists(source) && this.files.readLink(source) === undefined) return;
+    if (!this.files.exists(source) && this.files.readLink(source) === undefined) return void this.#missing.add(source);
+    this.#missing.delete(source);
     const found = new Map<string, LabFile>();
     // A folder that is too large doesn't hinder later requests.
     this.#mounted.delete(source);

@@ -94,7 +94,7 @@ export class Swarm {
     this.dispatcher = new Dispatcher(context('dispatcher'));
     this.#allocator = new Allocator(context('allocator'), (pools, size) => {
       const defaults = pools.map((base) => ({ base, size }));
-      return new Ipam({ defaults, profile, withoutIPv6: !profile.overlaysHaveIPv6 });
+      return new Ipam({ defaults, profile, withoutIPv6: !profile.overlaysHaveIPv6, rangesOverlap: true });
     });
     this.#scheduler = new Scheduler(context('scheduler'));
     this.raft = new Raft(context('raft'));

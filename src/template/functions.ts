@@ -1,4 +1,4 @@
-import { GoDuration, GoNil, valueOfMissing } from './go-value';
+import { GoBytes, GoDuration, GoNil, valueOfMissing } from './go-value';
 import { printf } from './printf';
 import { isMap, isTrue, show, toJson, typeName } from './values';
 
@@ -68,9 +68,12 @@ function index(value: unknown, ...keys: unknown[]): unknown {
       at = Object.hasOwn(at, key) ? at[key] : (at as { readonly [valueOfMissing]?: unknown })[valueOfMissing];
       continue;
     }
+    if (at instanceof GoBytes) at = at.bytes;
     if (!Array.isArray(at) && typeof at !== 'string') throw new Error(`can't index item of type ${typeName(at)}`);
     if (typeof key !== 'number') throw new Error(`cannot index slice/array with type ${typeName(key)}`);
-    if (key < 0 || key >= at.length) throw new Error(`index out of range: ${key}`);
+    // Go's own check lets the first index behind the end pass.
+    if (key === at.length) throw new Error(`reflect: ${Array.isArray(at) ? 'slice' : 'string'} index out of range`);
+    if (key < 0 || key > at.length) throw new Error(`index out of range: ${key}`);
     at = typeof at === 'string' ? new TextEncoder().encode(at)[key] : at[key];
   }
   return at;
@@ -89,6 +92,7 @@ function slice(value: unknown, ...bounds: number[]): unknown {
 function length(value: unknown): number {
   if (typeof value === 'string') return new TextEncoder().encode(value).length;
   if (Array.isArray(value)) return value.length;
+  if (value instanceof GoBytes) return value.bytes.length;
   if (isMap(value)) return Object.keys(value).length;
   if (value instanceof GoNil && value.typeName.startsWith('*')) throw new Error('len of nil pointer');
   if (value instanceof GoNil) return 0;

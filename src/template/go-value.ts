@@ -154,13 +154,17 @@ export class GoBytes extends GoValue {
     return this.text !== '';
   }
 
+  get bytes(): readonly number[] {
+    return Array.from(atob(this.text), (one) => one.charCodeAt(0));
+  }
+
   /** What the bytes say, as `printf "%s"` has it. */
   get said(): string {
-    return new TextDecoder().decode(Uint8Array.from(atob(this.text), (one) => one.charCodeAt(0)));
+    return new TextDecoder().decode(Uint8Array.from(this.bytes));
   }
 
   show(): string {
-    return `[${[...atob(this.text)].map((one) => one.charCodeAt(0)).join(' ')}]`;
+    return `[${this.bytes.join(' ')}]`;
   }
 
   toJSON(): string | null {

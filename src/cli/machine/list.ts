@@ -4,7 +4,7 @@ import { Template } from '../../template';
 import { optionValue } from '../../unix/option-value';
 import type { HostProcess } from '../host-process';
 import { isOn } from '../shell/engines';
-import { driverOf, isActive, listed, pairsOf, stateOf, urlOf } from './machines';
+import { driverOf, isActive, listed, madeBy, pairsOf, stateOf, urlOf } from './machines';
 
 /** Whether a machine is what `--filter name=PATTERN`, `state=` and `driver=` ask for: one filter of each kind has to fit. */
 function fits(node: LabNode, driver: string, filters: readonly (readonly [string, string])[]): boolean {
@@ -33,6 +33,8 @@ const usualFormat =
 export async function list(process: HostProcess, words: readonly string[]): Promise<number> {
   const filters = pairsOf(words, '--filter');
   const all = (await listed(process))
+    // A node that a script has named was never called otherwise.
+    .map((node) => (madeBy(process).has(node.Hostname) ? node : { ...node, Hostname: node.renamed ?? node.Hostname }))
     .filter((node) => fits(node, driverOf(process, node), filters))
     .sort((a, b) => a.Hostname.localeCompare(b.Hostname, 'en', { numeric: true }));
   if (words.includes('-q') || words.includes('--quiet')) {

@@ -59,19 +59,19 @@ export function madeBy(process: HostProcess): Map<string, string> {
   return names;
 }
 
-/** Addresses below those that VirtualBox gives: machines there stand beside a script that creates its own. */
-const beside = /^192\.168\.99\.\d\d?$/;
+/** Whether an address is below those that VirtualBox gives: machines there stand beside a script that creates its own. */
+export const isBeside = (address: string): boolean => /^192\.168\.99\.\d\d?$/.test(address);
 
 /** Finds a machine that a script asks about. One that creates its own asks whether it has done so. */
 export async function inspectedMachine(process: HostProcess, name?: string): Promise<LabNode> {
-  const createsOwn = (await machines(process)).some(({ Address }) => beside.test(Address));
+  const createsOwn = (await machines(process)).some(({ Address }) => isBeside(Address));
   return (createsOwn ? machine : usedMachine)(process, name);
 }
 
 /** Machines that lists show: those that the shell made, and those of the swarm. */
 export async function listed(process: HostProcess): Promise<readonly LabNode[]> {
   const own = madeBy(process);
-  const all = (await machines(process)).filter(({ Hostname, Address }) => own.has(Hostname) || !beside.test(Address));
+  const all = (await machines(process)).filter(({ Hostname, Address }) => own.has(Hostname) || !isBeside(Address));
   return own.size === 0 ? all : all.filter(({ Hostname, ID }) => own.has(Hostname) || ID !== undefined);
 }
 

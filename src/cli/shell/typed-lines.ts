@@ -11,6 +11,8 @@ export const typedVariable = 'SWARMSCOPE_TYPED';
 export const detachKeys = '\x10\x11';
 
 const exit = /^(?:exit|logout);?$/;
+/** Commands that end a login with its machine. */
+const powerOff = /^(?:sudo +)?(?:halt|poweroff|reboot|shutdown (?:-\w+ )*now)$/;
 export const quit = /^(?:exit(?:\(\))?|quit(?:\(\))?|\\q);?$/i;
 const shell = /^(?:\/usr)?(?:\/bin\/)?(?:ba|a|da|z)?sh$/;
 export const client = /^(?:mariadb|mongo|mongosh|mysql|psql|redis-cli)$/;
@@ -173,6 +175,7 @@ function extentOf(
       const isTwice = kind === 'container' && !isInner && exit.test(bare(lines[at + 1] ?? ''));
       return [at + (isTwice ? 2 : 1), true];
     }
+    if (kind === 'login' && powerOff.test(line)) return [at + 1, false];
     const inner = sessionOf(lines[at]!);
     // A container's shell opens clients of its own.
     const isOwnClient = kind === 'container' && client.test(line.split(' ')[0]!);

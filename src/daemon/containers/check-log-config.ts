@@ -36,7 +36,11 @@ const options: Readonly<Record<string, readonly string[] | undefined>> = {
 };
 
 /** Refuses a way of logging that the node does not have, and options that it does not know. */
-export function checkLogConfig(config: LogConfig | undefined, plugins: ReadonlySet<string>): void {
+export function checkLogConfig(
+  config: LogConfig | undefined,
+  plugins: ReadonlySet<string>,
+  former: readonly string[],
+): void {
   const driver = config?.Type || 'json-file';
   if (driver === 'none' || plugins.has(driver)) return;
   if (!(driver in options)) throw invalid(`error looking up logging plugin ${driver}: plugin "${driver}" not found`);
@@ -50,7 +54,7 @@ export function checkLogConfig(config: LogConfig | undefined, plugins: ReadonlyS
       throw invalid(`error parsing option max-buffer-size: invalid size: '${buffer}'`);
   }
   if (driver === 'gelf' && !given['gelf-address']) throw invalid('gelf-address is a required parameter');
-  const known = options[driver];
+  const known = options[driver]?.filter((name) => !former.includes(name));
   const unknown = known && Object.keys(given).find((key) => !known.includes(key) && !ofAll.includes(key));
   if (unknown === undefined) return;
   throw invalid(

@@ -61,7 +61,7 @@ export function makeContainer(request: CreateRequest, table: ContainerTable, con
   const image = context.images.get(config.Image);
   const definition = describedBy(config.Labels, image.definition);
   if (mergeArgv(config, definition).length === 0) throw noCommand();
-  checkLogConfig(LogConfig, context.logDrivers);
+  checkLogConfig(LogConfig, context.logDrivers, context.profile.formerLogOptions);
   const name = request.name?.replace(/^\//, '');
   if (name !== undefined && name !== '') {
     checkName(request.name!);

@@ -361,6 +361,7 @@ export class ImageStore {
     }
     image.tags = image.tags.filter((tag) => !tags.includes(tag));
     if (this.#containerd) this.#forgetDigests(image, tags);
+    else if (!whole) result.push(...this.#forgetDigests(image, tags).map((digest) => ({ Untagged: digest })));
     if (!whole) return result;
     for (const digest of image.digests) {
       this.#names.delete(digest);
@@ -377,15 +378,14 @@ export class ImageStore {
     return result;
   }
 
-  /** Containerd's store has the digest of a repository as long as it has one of its tags. */
-  #forgetDigests(image: LocalImage, removed: readonly string[]): void {
-    const repositories = new Set(image.tags.map((tag) => parseReference(tag).repository));
-    for (const { repository } of removed.map(parseReference)) {
-      if (repositories.has(repository)) continue;
-      const pinned = `${repository}@${image.id}`;
-      this.#names.delete(pinned);
-      image.digests = image.digests.filter((digest) => digest !== pinned);
-    }
+  /** The digests of a repository go with its last tag. Gives those that went. */
+  #forgetDigests(image: LocalImage, removed: readonly string[]): readonly string[] {
+    const isIn = (names: readonly string[], digest: string) =>
+      names.some((name) => digest.startsWith(`${parseReference(name).repository}@`));
+    const gone = image.digests.filter((digest) => isIn(removed, digest) && !isIn(image.tags, digest));
+    for (const digest of gone) this.#names.delete(digest);
+    image.digests = image.digests.filter((digest) => !gone.includes(digest));
+    return gone;
   }
 
   /** The ID by which an image of the registry is kept. */

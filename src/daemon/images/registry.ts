@@ -207,7 +207,9 @@ export class Registry {
       (isOfficial ? this.catalogue.find(path.at(-1)!, tag) : undefined);
     // A language does nothing by itself: who calls an image of their own so has an application in it.
     const isLanguage = found?.behaviour.runsFor !== undefined && !/sh$/.test(found.command?.[0] ?? '');
-    return isLanguage && !repository.includes('/library/') ? undefined : found;
+    if (repository.includes('/library/') || !found) return found;
+    // Somebody's own `ubuntu` has the programs that they added.
+    return isLanguage ? undefined : isOfficial && path.length > 1 ? { ...found, anyTool: true } : found;
   }
 
   /** What is known of an image by its name, or by the command that it runs; a plain server where neither says anything. */

@@ -8,7 +8,7 @@ const mtu = 'com.docker.network.driver.mtu';
 type Find = (network: string) => { readonly configOnly?: boolean } | undefined;
 
 /** What networks of configuration, and those made with one, cannot have. Throws EngineError. */
-function checkConfiguration(request: NetworkCreateRequest, find: Find): void {
+export function checkConfiguration(request: NetworkCreateRequest, find: Find): void {
   const from = request.ConfigFrom?.Network ?? '';
   if (request.ConfigOnly) {
     if (request.Ingress || request.Internal || request.Attachable || (request.Scope ?? '') !== '') {

@@ -24,7 +24,7 @@ import { untilFilter } from '../router/times';
 import { atLeast } from '../router/version';
 import type { NodeRoute } from './answers';
 import { created, noContent, ok, reads, writes } from './answers';
-import { checkLocal, namelessNetwork } from './network-checks';
+import { checkConfiguration, checkLocal, namelessNetwork } from './network-checks';
 
 const builtIn = new Set(['bridge', 'host', 'none']);
 /** Drivers that an engine has without plugins. */
@@ -241,7 +241,9 @@ function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
   if (!allowsTwins(request, engine) && engine.network.list().some((one) => one.name === name))
     throw new EngineError(409, `network with name ${name} already exists`);
   if (!drivers.has(driver) && !isPlugin) throw new EngineError(404, `plugin "${driver}" not found`);
-  if (local) checkLocal(request, engine.profile, (other) => engine.network.find(other));
+  const find = (other: string) => engine.network.find(other);
+  if (local) checkLocal(request, engine.profile, find);
+  else checkConfiguration(request, find);
   if (!checksNetworks) checkIpam(request, engine.profile);
   // The older engine lets a node have two networks of one name, and says so.
   const other =

@@ -22,6 +22,8 @@ export interface IpamOptions {
   readonly reserved?: readonly string[];
   /** Subnets of IPv6 are refused. */
   readonly withoutIPv6?: boolean;
+  /** A subnet with a range may overlap others (ALLOC-15). On a node, the driver refuses that afterwards. */
+  readonly rangesOverlap?: boolean;
 }
 
 /** A subnet that a network got. */
@@ -122,17 +124,20 @@ export class Ipam {
   }
 
   #poolFor(prefix: Prefix, subnet: string, rangeKey: string): Pool {
+    const { profile, rangesOverlap } = this.#options;
+    const mayOverlap = rangesOverlap && rangeKey !== '';
     const existing = this.#pools.get(subnet);
     if (existing) {
       // The whole subnet, or the same range of it, twice is an overlap.
-      if (rangeKey === '' || existing.ranges.has('') || existing.ranges.has(rangeKey))
-        throw overlap(this.#options.profile);
+      if (rangeKey === '' || (existing.ranges.has('') && !mayOverlap) || existing.ranges.has(rangeKey))
+        throw overlap(profile);
       return existing;
     }
-    if (this.#assigned[prefix.family].overlapping(prefix)) throw overlap(this.#options.profile);
-    const pool = new Pool(prefix, !this.#options.profile.usesSmallSubnets);
+    const isFree = !this.#assigned[prefix.family].overlapping(prefix);
+    if (!isFree && !mayOverlap) throw overlap(profile);
+    const pool = new Pool(prefix, !profile.usesSmallSubnets);
     this.#pools.set(subnet, pool);
-    this.#assigned[prefix.family].add(prefix);
+    if (isFree) this.#assigned[prefix.family].add(prefix);
     return pool;
   }
 

@@ -11,7 +11,8 @@ export class PrefixList {
 
   remove(prefix: Prefix): void {
     const index = this.#firstEndingAtOrAfter(prefix.first);
-    if (this.#prefixes[index]?.first === prefix.first) this.#prefixes.splice(index, 1);
+    const { first, last } = this.#prefixes[index] ?? {};
+    if (first === prefix.first && last === prefix.last) this.#prefixes.splice(index, 1);
   }
 
   /** The lowest listed prefix that overlaps `prefix`. */

@@ -100,7 +100,7 @@ it('a script that builds its images finds no other one without an account in its
     docker service ps t_a --no-trunc --format {{.Error}} | sort -u | grep -c 'No such image: shop:local'`);
   expect(out).toBe('before 1/1\nt_a 0/1\nt_b 1/1\nt_c 1/1\nt_d 1/1\n1\n');
   expect(err).toContain("# No registry has shop:local, and this machine's own images are called my-site:latest\n");
-  expect(err).not.toContain('assumes');
+  expect(err).not.toContain("wasn't built");
 });
 
 it('watch ends well at Ctrl-C, a copied key is on its machine, and a refused push leaves nothing', async () => {
@@ -212,4 +212,59 @@ it("no key is copied to the shell's own machine, whose files are the user's", as
     copy='ssh-copy-id -i own swarm-1 2> /dev/null | grep -c Number'
     eval "$copy"; ssh swarm-2 "HOME=$HOME; $copy"; ls -A home`);
   expect(out).toBe('1\n1\n');
+});
+
+it("a script that creates no machines finds the swarm's nodes under the names of docker-machine", async () => {
+  const { out } = await page(`#!/bin/bash
+eval $(docker-machine env shop); docker service ls -q
+for i in 2; do docker-machine ssh shop-$i docker ps -q; done
+docker-machine ssh spare "docker node ls --format '{{.Hostname}} {{.ManagerStatus}}'"; docker-machine ls -q`);
+  expect(out).toBe('shop Leader\nshop-2 \nspare Reachable\nshop\nshop-2\nspare\n');
+});
+
+it('the machine that runs docker-machine never joins in place of a manager', async () => {
+  const { out, err } = await page(`docker-machine create -d virtualbox one > /dev/null; eval $(docker-machine env one)
+docker swarm init --advertise-addr eth1 > /dev/null
+docker swarm join --token $(docker swarm join-token -q manager) $(docker-machine ip one):2377
+docker node ls --format {{.Hostname}}`);
+  expect(out).toBe('one\n');
+  expect(err).toContain('This node is already part of a swarm');
+});
+
+it('a reboot ends a login', async () => {
+  const { out } = await page('ssh swarm-2\nhostname\nsudo reboot\nhostname\n');
+  expect(out).toBe('swarm-2\nswarm-1\n');
+});
+
+it('the shell says once that it assumes an image which no registry has', async () => {
+  const { err } = await run(`for name in one two; do docker service create -q --name $name shop:1; done
+    docker service create -q nginx; docker service create -q acme/shop`);
+  expect(err).toBe(
+    '# No registry has shop:1. A real node needs its own copy; the simulation assumes that each has one\n',
+  );
+});
+
+it('the tasks of a service find a folder that the script makes later', async () => {
+  const { out } = await run(
+    `docker service create -d --mount type=bind,src=$PWD/later,dst=/app nginx > /dev/null
+    for step in mkdir ls; do sleep 20; docker service ls --format {{.Replicas}}; $step later; done`,
+    ...['--nodes', '1'],
+  );
+  expect(out).toBe('0/1\n1/1\n');
+});
+
+it('docker-compose config gives variables the values that they pass on', async () => {
+  const { out } =
+    await run(`printf 'services:\\n  web:\\n    image: nginx\\n    environment: [SET, UNSET]\\n' > passed.yml
+    SET=a docker-compose -f passed.yml config | grep SET`);
+  expect(out).toBe('      SET: a\n      UNSET: null\n');
+});
+
+it("nginx sends its empty image, and somebody's own ubuntu has the programs that it needs", async () => {
+  const { out } = await run(`echo 'server { location /ok { empty_gif; } }' > gif.conf
+    docker run -dq -p 80:80 -v $PWD/gif.conf:/etc/nginx/conf.d/default.conf nginx:1.9 > /dev/null
+    curl -so /dev/null -w '%{content_type} %{size_download}\\n' localhost/ok
+    docker run -q registry.cn-hangzhou.aliyuncs.com/ann/ubuntu ping -c1 8.8.8.8 | grep -c '1 received'
+    find gif.conf -exec false {} +; echo $?`);
+  expect(out).toBe('image/gif 43\n1\n1\n');
 });

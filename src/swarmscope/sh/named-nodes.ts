@@ -114,6 +114,22 @@ export class NamedNodes {
     );
   }
 
+  /**
+   * Gives the name of a machine of docker-machine to a node that has none yet, and makes a manager of it where the script needs one.
+   * The first name without a role or a higher number means the leader. Gives whether there was such a node.
+   */
+  async giveMachine(name: string, managers: readonly string[]): Promise<boolean> {
+    const { nodes } = this.client;
+    const members = await nodes.list().catch(() => []);
+    const role = managers.includes(name) ? 'manager' : this.workers.includes(name) ? 'worker' : roleByName(name);
+    const leader = role === 'worker' || /(?:[2-9]|[1-9]\d)$/.test(name) ? undefined : nodeFor('', members, 'manager');
+    const node = leader ?? nodeFor(name, members, 'worker');
+    if (!node) return false;
+    if (role === 'manager' && !leader) await nodes.update(node.ID, node.Version.Index, { ...node.Spec, Role: role });
+    await this.#rename(node.Description.Hostname!, name);
+    return true;
+  }
+
   /** Gives a name to a node, if none has it. */
   async give(name: string): Promise<void> {
     const { lab, nodes } = this.client;
@@ -127,15 +143,23 @@ export class NamedNodes {
     const short = members.find(({ Description }) => Description.Hostname === name.replace(domain, ''));
     const node = short ?? nodeFor(name, members, this.workers.includes(name) ? 'worker' : undefined);
     const free = node?.Description.Hostname;
-    if (free === undefined) {
-      if (!this.mayAdd) return;
-      await lab.addNode({ name, join: true, role: roleByName(name) ?? 'worker' });
-      this.say(newMachine(name));
-    } else {
-      await lab.storeFiles(free, { '/etc/hostname': `${name}\n` });
-      this.say(`# ${free} is called ${name} from now on, as in this script\n`);
-    }
-    const isKnown = async () => (await nodes.list()).some(({ Description }) => Description.Hostname === name);
+    if (free !== undefined) return this.#rename(free, name);
+    if (!this.mayAdd) return;
+    await lab.addNode({ name, join: true, role: roleByName(name) ?? 'worker' });
+    this.say(newMachine(name));
+    await this.#known(name);
+  }
+
+  async #rename(free: string, name: string): Promise<void> {
+    await this.client.lab.storeFiles(free, { '/etc/hostname': `${name}\n` });
+    this.say(`# ${free} is called ${name} from now on, as in this script\n`);
+    await this.#known(name);
+  }
+
+  /** Waits until the swarm knows a node by a name. */
+  async #known(name: string): Promise<void> {
+    const isKnown = async () =>
+      (await this.client.nodes.list()).some(({ Description }) => Description.Hostname === name);
     for (let second = 0; second < longest && !(await isKnown()); second++) await this.sleep(1_000);
   }
 }

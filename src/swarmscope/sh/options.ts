@@ -48,6 +48,8 @@ export interface Wanted {
   readonly hasInnerNodes?: boolean;
   /** Names that the script has for workers. */
   readonly workers?: readonly string[];
+  /** The script uses the machines of a swarm that an earlier one made with docker-machine. These of them take a manager's commands. */
+  readonly machineManagers?: readonly string[];
   /** The script makes a swarm and needs workers, but lets none join. */
   readonly lacksWorkers?: boolean;
   readonly swarm: Pick<

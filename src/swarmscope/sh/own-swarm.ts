@@ -103,6 +103,13 @@ export function registryAddress(text: string): string | undefined {
   return init && !isAway && before.includes(`push ${init[1]}:`) ? init[1] : undefined;
 }
 
+/** The machines of docker-machine to which a script gives a manager's commands. */
+const machineManagers = (script: string): readonly string[] =>
+  script
+    .split(/\bdocker-machine (?:env|ssh) +["']?/)
+    .slice(1)
+    .flatMap((part) => (/\bdocker (?:config|node|secret|service|stack)\b/.test(part) && /^[\w.-]+/.exec(part)) || []);
+
 /** The machines that a script expects at its beginning, and a note for its reader. */
 export function fittedTo(text: string, wanted: Wanted): Wanted & { readonly note?: string } {
   const script = commandsOf(text);
@@ -140,6 +147,8 @@ export function fittedTo(text: string, wanted: Wanted): Wanted & { readonly note
     const note = `This script joins a swarm: it runs on ${machine}, which is in none yet`;
     return { ...wanted, swarm: { ...swarm, nodes: nodes + 1, init: nodes }, machine, note };
   }
+  if (!/\bswarm (?:join|init) /.test(script) && /\bdocker-machine (?:env|ip|ssh)\b/.test(script))
+    return { ...wanted, machineManagers: machineManagers(script) };
   if (!/\bswarm join /.test(script) || /\bdocker (?:container )?exec\b/.test(script)) return wanted;
   const note = 'This script lets machines join: the others begin outside of the swarm';
   return { ...wanted, swarm: { ...swarm, managers: 1, init: 1 }, note };

@@ -27,10 +27,11 @@ const isPrivate = (image: string): boolean => !image.includes('/') && !official.
 
 /**
  * Lets the pulls of a service's image fail where a script has built its own images, but none of this name. Other scripts count on
- * images that their machines have already, so the simulation assumes those. `described`: the text of the user's descriptions.
+ * images that their machines have already, so the simulation assumes those, and says so. `described`: the text of the user's descriptions.
  */
 export function unbuiltImages(described: string, say: (text: string) => void) {
   const faults = new Map<string, string>();
+  const assumed = new Set<string>();
   return async ({ images, lab }: EngineClient, path: string, body: unknown): Promise<void> => {
     const route = routeOf(path);
     // A service may describe its image itself.
@@ -43,6 +44,10 @@ export function unbuiltImages(described: string, say: (text: string) => void) {
     const own = (await images.list())
       .flatMap(({ RepoTags, RepoDigests }) => (RepoDigests?.some(isPrivate) ? [] : (RepoTags ?? [])))
       .filter(isPrivate);
+    if (own.length === 0 && !assumed.has(image) && (await images.distribution(image).catch(() => undefined))) {
+      assumed.add(image);
+      say(`# No registry has ${image}. A real node needs its own copy; the simulation assumes that each has one\n`);
+    }
     if (own.length === 0 || own.some((name) => repositoryOf(name) === repositoryOf(image))) return;
     const message = `pull access denied for ${repositoryOf(image)}, repository does not exist or may require 'docker login'`;
     faults.set(image, (await lab.addFault({ kind: 'failing pull', image, message })).id);

@@ -124,6 +124,8 @@ export async function simulated(wanted: Wanted, cwd: string, say: (text: string)
   // A script of another author logs in to a manager of that author's swarm, or begins without a swarm.
   const meet = async (host: string, place: Place, serves: boolean): Promise<void> => {
     const { name = '', address } = place;
+    const { machineManagers } = wanted;
+    if (machineManagers && address === undefined && (await named?.giveMachine(name, machineManagers))) return;
     const role = wanted.workers?.includes(host) ? 'worker' : roleByName(name);
     // A script that lets machines join asks one of them for the token, or the shell's own.
     const join = swarm.init === 1 ? role === 'manager' && !/[2-9]$/.test(name) : swarm.init !== false;

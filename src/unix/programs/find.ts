@@ -80,7 +80,8 @@ class Search {
       }
     }
     for (const { argv, names } of this.#gathered)
-      if (names.length > 0) yield* this.#command(argv.flatMap((word) => (word === '{}' ? names : [word])));
+      if (names.length > 0 && (yield* this.#command(argv.flatMap((word) => (word === '{}' ? names : [word])))) !== 0)
+        this.status = 1;
     return this.status;
   }
 

@@ -174,7 +174,8 @@ function configText(file: YamlMap, { project }: Compose): string {
     if (!own || !isMap(value)) return [];
     const { env_file: _, environment, ...rest } = value;
     // What the files of `env_file` say stands among the variables.
-    const all = { ...own.environment, ...(isMap(environment) ? environment : {}) };
+    const given = Object.entries(isMap(environment) ? environment : {}).filter(([, value]) => value !== null);
+    const all = { ...own.environment, ...Object.fromEntries(given) };
     return [[name, Object.keys(all).length > 0 ? { ...rest, environment: all } : rest]];
   });
   const sections = Object.entries(file).filter(

@@ -1,3 +1,4 @@
+import { inKeyOrder } from '../../../api';
 import type { PortMapping } from '../../../formats/ports';
 import { parsePorts } from '../../../formats/ports';
 import { parseMount as parseVolume } from '../../../stack/compose/mounts';
@@ -61,7 +62,7 @@ export async function containerRequest(
     AttachStdin: stdin,
     AttachStdout: attach('stdout'),
     AttachStderr: attach('stderr'),
-    ...(ports.size > 0 && { ExposedPorts: Object.fromEntries([...ports.keys()].map((port) => [port, {}])) }),
+    ...(ports.size > 0 && { ExposedPorts: inKeyOrder([...ports.keys()].map((port) => [port, {}])) }),
     Tty: flags.is('tty'),
     OpenStdin: flags.is('interactive'),
     StdinOnce: flags.is('interactive') && stdin,
@@ -146,7 +147,7 @@ function mounted(cli: Cli, specs: readonly string[]) {
       binds.push(`${resolvePath(cli.process.cwd, source)}:${cut(spec, ':')[1]}`);
     } else binds.push(spec);
   }
-  return { binds, volumes: Object.keys(volumes).length > 0 ? volumes : {} };
+  return { binds, volumes: inKeyOrder(Object.entries(volumes)) };
 }
 
 /** Ports of the container with the places where each is published. */
@@ -190,7 +191,7 @@ function shortForm(given: string): string {
 function bindings(ports: ReadonlyMap<string, readonly PortMapping[]>) {
   const bound = [...ports].filter(([, mappings]) => mappings.length > 0);
   const place = ({ hostIP, hostPort }: PortMapping) => ({ HostIp: hostIP, HostPort: hostPort });
-  return Object.fromEntries(bound.map(([port, mappings]) => [port, mappings.map(place)]));
+  return inKeyOrder(bound.map(([port, mappings]) => [port, mappings.map(place)]));
 }
 
 async function labelsOf(cli: Cli, flags: FlagValues): Promise<string[]> {
@@ -255,7 +256,7 @@ function storageOptions(flags: FlagValues): Record<string, string> {
 }
 
 function tmpfs(flags: FlagValues): Record<string, string> {
-  return Object.fromEntries(flags.all('tmpfs').map((one) => [cut(one, ':')[0], cut(one, ':')[1] ?? '']));
+  return inKeyOrder(flags.all('tmpfs').map((one) => [cut(one, ':')[0], cut(one, ':')[1] ?? '']));
 }
 
 function resources(flags: FlagValues) {

@@ -1,4 +1,5 @@
 import type { NetworkResource } from '../../../api';
+import { inKeyOrder } from '../../../api';
 import { addressFault } from '../../../formats/go-addresses';
 import { compareNatural } from '../../../formats/natural';
 import { GoTime } from '../../../template';
@@ -109,7 +110,7 @@ const connect: Handler = async ({ cli, flags, operands: [network = '', container
     },
     Links: flags.all('link'),
     Aliases: flags.all('alias'),
-    DriverOpts: Object.fromEntries(options),
+    DriverOpts: inKeyOrder(options),
     GwPriority: flags.number('gw-priority'),
   };
   const path = `/networks/${part(nonEmpty('network', network))}/connect`;

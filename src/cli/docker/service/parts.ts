@@ -1,4 +1,5 @@
 import type { GenericResource, HealthConfig, RestartPolicy, UpdateConfig } from '../../../api';
+import { inKeyOrder } from '../../../api';
 import type { Api } from '../api';
 import { part } from '../api';
 import { CliError } from '../errors';
@@ -7,7 +8,7 @@ import { cut } from '../flags/lists';
 
 /** Pairs `name=value` as a map; a name alone has an empty value. */
 export function mapOf(pairs: readonly string[]): Record<string, string> {
-  return Object.fromEntries(pairs.map((pair) => [cut(pair, '=')[0], cut(pair, '=')[1] ?? '']));
+  return inKeyOrder(pairs.map((pair) => [cut(pair, '=')[0], cut(pair, '=')[1] ?? '']));
 }
 
 /** What swarmkit assumes, and docker writes out when one part of it is given. */

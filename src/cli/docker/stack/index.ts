@@ -105,7 +105,8 @@ const deploy: Handler = async ({ cli, flags, operands: [name = ''] }) => {
 async function warnOfUnbuilt(cli: Cli, engine: EngineClient, { sources, config }: LoadedStack): Promise<void> {
   if (cli.process.clock.patience === undefined) return;
   for (const [name, { image }] of Object.entries(config.services)) {
-    if (!image || !sources.some(({ raw }) => hasBuild(raw, name))) continue;
+    // The shell has a note of its own for names without an account.
+    if (!image?.includes('/') || !sources.some(({ raw }) => hasBuild(raw, name))) continue;
     if (await engine.images.inspect(image).catch(() => undefined)) continue;
     if (!(await engine.images.distribution(image).catch(() => undefined))) continue;
     cli.error(

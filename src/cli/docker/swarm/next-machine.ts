@@ -1,4 +1,5 @@
-import type { JoinRequest, Swarm, SystemInfo } from '../../../api';
+import type { JoinRequest, LabNode, Swarm, SystemInfo } from '../../../api';
+import { isBeside } from '../../machine/machines';
 import { roleByName } from '../../shell/engines';
 import type { Api } from '../api';
 import type { Cli } from '../cli';
@@ -132,9 +133,10 @@ export async function joinNextMachine(cli: Cli, api: Api, wish: Wish): Promise<R
   const { NodeAddr, ControlAvailable } = (await api.get<SystemInfo>('/info')).Swarm;
   if (!ControlAvailable) return undefined;
   const { lab } = api.engine;
+  // The machine that runs docker-machine isn't one of the script's nodes.
+  const isFree = ({ ID, power, Address }: LabNode) => ID === undefined && power === 'on' && !isBeside(Address);
   const next =
-    (await lab.nodes()).find(({ ID, power }) => ID === undefined && power === 'on') ??
-    (standIns.has(clock) ? await lab.addNode({ join: false }) : undefined);
+    (await lab.nodes()).find(isFree) ?? (standIns.has(clock) ? await lab.addNode({ join: false }) : undefined);
   if (!next) return undefined;
   standIns.set(clock, [...(standIns.get(clock) ?? []), next.Hostname]);
   const swarm = await api.get<Swarm>('/swarm');

@@ -15,6 +15,18 @@ const titles: Readonly<Record<number, string>> = {
   503: 'Service Temporarily Unavailable',
 };
 
+/** One transparent pixel. `\udcXX` is the byte XX. */
+const pixel =
+  'GIF89a\x01\0\x01\0\udc80\x01\0\0\0\0\udcff\udcff\udcff!\udcf9\x04\x01\0\0\x01\0,\0\0\0\0\x01\0\x01\0\0\x02\x02L\x01\0;';
+const counters =
+  'Active connections: 1 \nserver accepts handled requests\n 1 1 1 \nReading: 0 Writing: 1 Waiting: 0 \n';
+
+/** The answers of directives that always give the same. */
+export const fixedPages: ReadonlyMap<string, HttpReply> = new Map([
+  ['empty_gif', { status: 200, headers: { 'content-type': 'image/gif' }, body: pixel }],
+  ['stub_status', { status: 200, headers: { 'content-type': 'text/plain' }, body: counters }],
+]);
+
 /** nginx's own page for a status. */
 export function page(status: number, location?: string): HttpReply {
   const title = titles[status] ? `${status} ${titles[status]}` : statusLine(status).slice('HTTP/1.1 '.length);

@@ -3,7 +3,7 @@ import type { HttpRequest, Process } from '../../../unix';
 import { hostAddresses, httpRequest } from '../../../unix';
 import { logTime } from '../../../unix/log-time';
 import type { HttpReply } from '../server';
-import { page, refusal, withHeaders } from './nginx-answer';
+import { fixedPages, page, refusal, withHeaders } from './nginx-answer';
 import type { Directive } from './nginx-conf';
 import { all, ConfigurationError, readConfiguration } from './nginx-conf';
 import { checkFolders } from './nginx-folders';
@@ -382,12 +382,8 @@ export class Nginx implements Site {
     const inside = scope.slice(0, scope.indexOf(location?.block ?? []) + 1);
     const pass = all(inside.flat(), 'proxy_pass')[0];
     if (pass) return this.#proxy(question, location!, pass, scope);
-    if (all(location?.block, 'stub_status').length > 0)
-      return {
-        status: 200,
-        headers: { 'content-type': 'text/plain' },
-        body: 'Active connections: 1 \nserver accepts handled requests\n 1 1 1 \nReading: 0 Writing: 1 Waiting: 0 \n',
-      };
+    const fixed = location?.block?.find(({ name }) => fixedPages.has(name));
+    if (fixed) return fixedPages.get(fixed.name)!;
     const toPhp = all(location?.block, 'fastcgi_pass')[0];
     if (toPhp) return this.#askPhp(question, toPhp, scope);
     const attempts = setting(scope, 'try_files');

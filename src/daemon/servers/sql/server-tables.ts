@@ -64,7 +64,10 @@ const ofMysql: Readonly<Record<string, View>> = {
         ]),
       ),
   ],
-  'mysql.user': ['user host', ({ data }) => Object.keys(data.users).map((user) => [user, '%'])],
+  'mysql.user': [
+    'user host',
+    ({ data }) => [...Object.keys(data.users).map((user) => [user, '%']), ['root', 'localhost']],
+  ],
 };
 
 /** Takes the name of such a table if one comes next, and gives its rows. */

@@ -1,0 +1,51 @@
+// Steps of tutorials. The expectations follow what a real swarm of three engines 28.5.2 printed, with the docker command 28.2.2.
+import { expect, it } from 'vitest';
+import { scriptFolder } from './testing/run';
+
+const { run } = scriptFolder();
+
+it('a subnet with a range may overlap the ingress network, also after a new leader', async () => {
+  const { out } = await run(`make() { docker network create -d overlay "$@" > /dev/null; }
+    make --subnet 10.0.0.0/16 --ip-range 10.0.11.0/24 one; make --subnet 10.0.0.0/16 --ip-range 10.0.11.0/24 same
+    make --subnet 10.0.0.0/16 whole; make next; make --subnet 10.0.1.0/24 --ip-range 10.0.1.128/25 within
+    docker service create -q --name web --network one nginx > /dev/null; systemctl restart docker; sleep 20
+    docker service inspect -f '{{range .Endpoint.VirtualIPs}}{{.Addr}}{{end}}' web
+    docker service rm web > /dev/null; sleep 20; docker network rm one > /dev/null; make --subnet 10.0.0.0/24 late
+    docker network inspect -f '{{.Name}} {{range .IPAM.Config}}{{.Subnet}}{{end}}' whole next within late`);
+  expect(out).toBe('10.0.11.1/16\nwhole \nnext 10.0.1.0/24\nwithin 10.0.1.0/24\nlate \n');
+});
+
+it("a swarm's network needs its configuration on the manager", async () => {
+  const { out, err } =
+    await run(`make() { docker network create -d macvlan --scope swarm --config-from lan wide | wc -l; }
+    make; docker network create --config-only --subnet 192.168.5.0/24 lan > /dev/null; make`);
+  expect(out).toBe('0\n1\n');
+  expect(err).toContain('configuration network "lan" does not exist');
+});
+
+it('maps are in the order of their keys, whatever the order of the flags', async () => {
+  const { out } = await run(`echo a | docker secret create -l z=1 -l a=2 key - > /dev/null
+    docker network create -o z=1 -o a=2 net > /dev/null; docker create -q --name box -p 9:9 -p 1:1 --tmpfs /z --tmpfs /a -v /y -v /b busybox > /dev/null
+    docker inspect key net box | jq -c '.[] | (.Spec.Labels, .Options, .HostConfig.PortBindings, .HostConfig.Tmpfs, .Config.Volumes) | values | keys_unsorted'`);
+  expect(out).toBe('["a","z"]\n["a","z"]\n["1/tcp","9/tcp"]\n["/a","/z"]\n["/b","/y"]\n');
+});
+
+it("a config's data are bytes for templates", async () => {
+  const { out, err } = await run(`echo hello | docker config create text - > /dev/null
+    docker config inspect -f '{{len .Spec.Data}} {{index .Spec.Data 0}}' text; docker config inspect -f '{{index (split "a" ",") 1}}' text`);
+  expect(out).toBe('6 104\n\n');
+  expect(err).toContain('error calling index: reflect: slice index out of range');
+});
+
+it("a repository's digest goes with its last tag", async () => {
+  const { out } =
+    await run(`docker pull -q busybox > /dev/null; docker tag busybox busybox:kept; docker tag busybox own/box
+    docker rmi busybox busybox:kept | cut -d: -f2; docker inspect -f '{{.RepoDigests}}' own/box`);
+  expect(out).toBe(' busybox\n busybox\n busybox@sha256\n[]\n');
+});
+
+it('engines after 20.10 refuse fluentd-async-connect', async () => {
+  const line = 'docker create -q --log-driver fluentd --log-opt fluentd-async-connect=true busybox';
+  expect((await run(line)).err).toContain("unknown log opt 'fluentd-async-connect' for fluentd log driver");
+  expect((await run(line, '--profile', '20.10')).status).toBe(0);
+});
