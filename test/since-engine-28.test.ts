@@ -219,7 +219,10 @@ it('an image goes with the layers that no other has, and stays while one of its 
   await lab.askFor(60, 'POST', '/images/create?fromImage=redis&tag=7');
   await lab.must('POST', '/containers/create?name=user', { Image: 'redis:7' });
   await lab.askFor(1, 'POST', '/containers/user/start');
-  expect(await lab.must('DELETE', '/images/redis:7?force=1')).toEqual([{ Untagged: 'redis:7' }]);
+  expect(await lab.must('DELETE', '/images/redis:7?force=1')).toEqual([
+    { Untagged: 'redis:7' },
+    { Untagged: expect.stringMatching(/^redis@sha256:/) },
+  ]);
   await lab.askFor(60, 'POST', '/images/create?fromImage=redis&tag=7');
   await lab.askFor(1, 'DELETE', '/containers/user?force=1');
   const steps = await lab.must('DELETE', '/images/redis:7');

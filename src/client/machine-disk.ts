@@ -1,7 +1,7 @@
 import type { LabFiles } from '../api';
 import { isLink, isOwned } from '../api';
 import { asText } from '../formats/octets';
-import { isInVolume } from '../formats/paths';
+import { isAtOrBelow, isInVolume } from '../formats/paths';
 import type { Files } from '../unix/files';
 import { FileSystem, normalizePath } from '../unix/files/file-system';
 import { copy } from './docker-folder';
@@ -64,6 +64,15 @@ export class MachineDisk {
       if (owned) this.#own.change(path, { ...facts, ...(modified > 0 && { modified }) });
       this.#taken.add(path);
     }
+  }
+
+  /** Removes what containers wrote at and below a path, whose real files are gone. */
+  forget(path: string): void {
+    const taken = [...this.#taken].filter((one) => isAtOrBelow(one, path));
+    if (taken.length === 0) return;
+    for (const one of taken) this.#taken.delete(one);
+    this.#own.remove(path);
+    this.#written[path] = null;
   }
 
   /** Gives the machine its own version of what is at a path. */
@@ -230,7 +239,12 @@ export function besideDisk(
     link: (path, target) => changing(path).link(path, target),
     readLink: (path) => at(path).readLink(path),
     resolve: (path) => at(path).resolve(path),
-    remove: (path) => changing(path).remove(path),
+    remove: (path) => {
+      const where = changing(path);
+      const wasThere = where.remove(path);
+      if (where === files) machine.forget(path);
+      return wasThere;
+    },
     rename: (from, to) => {
       const isPlain = isOwn(from) && isOwn(to) && !isFixed(from) && !isFixed(to);
       if (isPlain && files.rename) changing(to).rename!(from, to);

@@ -107,8 +107,12 @@ export class UserFiles {
   /** Copies what a request needs. Rejects when that is too much. */
   async before(method: string, path: string, body: unknown): Promise<void> {
     if (method === 'PUT' && routeOf(path) === this.#route) {
-      for (const [place, file] of Object.entries((parsed(body) ?? {}) as LabFiles))
+      for (const [place, file] of Object.entries((parsed(body) ?? {}) as LabFiles)) {
         if (isLink(file)) this.#links.link(place, String(file.link));
+        // The machine loses its copies there.
+        for (const copy of file === null ? this.#copied.keys() : [])
+          if (isAtOrBelow(copy, place)) this.#copied.delete(copy);
+      }
     }
     for (const source of this.#missing) if (this.files.exists(source)) await this.copy(source);
     // `docker run` waits with a condition, and its own mounts are copied already.

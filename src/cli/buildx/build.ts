@@ -1,9 +1,11 @@
+import { messageOf } from '../../api/errors';
 import { jsonLines } from '../../client/json-lines';
 import { readDockerfile } from '../../daemon/build/dockerfile';
 import type { Plan } from '../../daemon/build/plan';
 import { planOf, wholeName } from '../../daemon/build/plan';
 import type { AnswerLine } from '../../daemon/build/retell';
 import { retell, StepFailure, tellExport } from '../../daemon/build/retell';
+import { parseReference } from '../../formats/reference';
 import { humanSize } from '../../formats/units';
 import { readTar } from '../../unix/archive/tar';
 import { docker } from '../docker';
@@ -18,6 +20,15 @@ import { chosenBuilder } from './builders';
 import { Display } from './display';
 
 const failure = (why: string) => new CliError(`ERROR: failed to build: ${why}`);
+
+function checkTag(tag: string): void {
+  try {
+    parseReference(tag);
+  } catch (error) {
+    const why = messageOf(error).replace(/.*(repository name) \(.*\)/, '$1');
+    throw failure(`invalid tag ${JSON.stringify(tag)}: ${why}`);
+  }
+}
 
 /** Where the image goes: into the engine, to its registry, or nowhere. */
 function outputsOf(flags: FlagValues, isOwn: boolean): { readonly load: boolean; readonly push: boolean } {
@@ -52,6 +63,7 @@ export const build =
       throw failure(`network mode "${network}" not supported by buildkit - ${advice}`);
     }
     const tags = flags.all('tag');
+    for (const tag of tags) checkTag(tag);
     if (push && tags.length === 0) throw failure('tag is needed when pushing to registry');
     if (!load && !push) {
       const where = 'Build result will only remain in the build cache.';

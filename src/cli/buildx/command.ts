@@ -46,7 +46,7 @@ buildx build | 1 | [OPTIONS] PATH | URL | - | Start a build
   --secret stringArray | Secret for the commands ("id=name,src=path")
   --shm-size bytes | Size of /dev/shm
   --ssh stringArray | SSH agent for the commands
-  -t --tag list | Name of the image ("name:tag")
+  -t --tag stringArray | Name of the image ("name:tag")
   --target string | Stage to build
   --ulimit ulimit | Limits of the commands
   --compress {hidden} | Compress the context

@@ -219,7 +219,15 @@ const commands: Readonly<Record<string, (process: HostProcess, words: readonly s
   ip: running(({ Address }) => Address),
   url: running(urlOf),
   status: each(stateOf),
-  config: running((node) => `-H=${urlOf(node)}`),
+  async config(process, [name]) {
+    const node = await usedMachine(process, name);
+    if (!isOn(node)) throw new MachineError('Host is not running');
+    const folder = storeOf(process, node);
+    await writeCertificates(process, folder);
+    const files = `--tlscacert="${folder}/ca.pem"\n--tlscert="${folder}/cert.pem"\n--tlskey="${folder}/key.pem"`;
+    process.stdout.write(`--tlsverify\n${files}\n-H=${urlOf(node)}\n`);
+    return 0;
+  },
   async inspect(process, words) {
     const format = optionValue(words, '--format', '-f');
     const node = await inspectedMachine(process, names(words)[0]);

@@ -102,9 +102,9 @@ function* launched(multipass: Program, process: Process, file: string): Run {
 }
 
 /** Copies between the folders of here and of machines, where `-` is the input or the output. */
-function* transfer(process: Process, given: readonly string[]): Run {
+function* transfer(process: Process, given: readonly string[], options: readonly string[] = ['-r']): Run {
   const sides = given.map((side) => side.replace(/^(?=[\w-]+:)/, `${ubuntu}@`));
-  if (!sides.includes('-')) return yield* call(derive(process, { argv: ['scp', '-r', ...sides] }));
+  if (!sides.includes('-')) return yield* call(derive(process, { argv: ['scp', ...options, ...sides] }));
   const [host = '', path = ''] = sides.find((side) => side !== '-')?.split(':') ?? [];
   return yield* call(derive(process, { argv: ['ssh', host, sides[0] === '-' ? 'cat >' : 'cat', shellQuoted(path)] }));
 }
@@ -126,7 +126,8 @@ export function withExec(multipass: Program): Program {
     const [, command = '', ...given] = process.argv;
     const valued = /^(?:-[dgut]|--type|--[gu]id-map|--working-directory)$/;
     const sides = given.filter((word, at) => !/^-./.test(word) && !valued.test(given[at - 1] ?? ''));
-    if (command === 'transfer' || command === 'copy-files') return yield* transfer(process, sides);
+    if (command === 'transfer' || command === 'copy-files')
+      return yield* transfer(process, sides, given.some((word) => /^-p?r|^--recursive$/.test(word)) ? ['-r'] : []);
     if (command === 'launch') return yield* launch(multipass, process);
     if (command === 'mount') {
       let status = 0;

@@ -58,7 +58,9 @@ export function scriptOf(words: readonly string[], read: Reader): string | undef
   const file = isShell
     ? words.slice(1).find((word) => !word.startsWith('-'))
     : words.find((word) => word.includes('/'));
-  return file === undefined ? undefined : read(file);
+  if (file !== undefined) return read(file);
+  // Most images have their own entry script there, and call it by its name.
+  return words[0]?.endsWith('.sh') ? (read(`/usr/local/bin/${words[0]}`) ?? read(`/usr/bin/${words[0]}`)) : undefined;
 }
 
 /**

@@ -67,6 +67,7 @@ export function unwrapped(definition: ImageDefinition, argv: readonly string[]):
   if (subcommands === true && isTool && usual.length > 0 && rest[1] === usual[0]) return rest.slice(1);
   const isOwn =
     subcommands &&
+    !(typeof subcommands === 'string' && first.includes('/')) &&
     (!isTool || ownCommands.has(first) || (typeof subcommands === 'string' && commandsAndTools.has(first)));
   // Consul's command begins with `agent`, which is one of its subcommands.
   const isOther = isOwn && !/^-/.test(first) && first !== usual[0] && definition.tools?.includes(usual[0]!) === false;

@@ -199,6 +199,8 @@ export interface ImageDefinition {
   readonly message?: string;
   /** Assumed for a name that is in no catalogue. */
   readonly unknown?: boolean;
+  /** The image of a registry that it was made from, at first. */
+  readonly madeFrom?: string;
   /** Somebody made it here: what its servers do, by the names of their programs in the images that it was made from. */
   readonly servers?: Readonly<Record<string, Behaviour>>;
   /** Its build left nothing to guess but the contents of packages and libraries. */

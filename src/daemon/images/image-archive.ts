@@ -82,6 +82,7 @@ interface Saved {
 }
 
 const baseKey = 'swarmscope.base';
+const systemKey = 'swarmscope.system';
 
 function configurationOf(
   { definition }: LocalImage,
@@ -91,7 +92,10 @@ function configurationOf(
   const { created } = definition;
   const rootfs = { type: 'layers', diff_ids: layers };
   // The servers of an image that was made here are those of its base.
-  const made = definition.servers && { [baseKey]: definition.name };
+  const made = definition.servers && {
+    [baseKey]: definition.madeFrom ?? definition.name,
+    [systemKey]: definition.base,
+  };
   return json({ architecture, os: 'linux', created, config: writeConfiguration(definition), rootfs, ...made });
 }
 
@@ -261,7 +265,12 @@ export function loadImages(
   return manifest.map((item: { Config?: unknown; RepoTags?: unknown; Layers?: unknown }) => {
     const tags = texts(item.RepoTags);
     const name = String(item.Config ?? '');
-    const { created, config, [baseKey]: from } = (read(name) ?? {}) as Readonly<Record<string, unknown>>;
+    const {
+      created,
+      config,
+      [baseKey]: from,
+      [systemKey]: system,
+    } = (read(name) ?? {}) as Readonly<Record<string, unknown>>;
     const configuration = readConfiguration(config);
     const { entrypoint = [], command = [] } = configuration;
     const layers = texts(item.Layers).flatMap((layer) => {
@@ -270,9 +279,10 @@ export function loadImages(
     });
     const base = typeof from === 'string' ? asBase(likeness(from, [])) : undefined;
     const configured = withConfiguration(base ?? likeness(tags[0], [...entrypoint, ...command]), configuration);
-    const definition = {
+    const definition: ImageDefinition = {
       ...(base ? withMain(configured, base) : configured),
       ...(typeof created === 'string' ? { created } : {}),
+      ...((system === 'alpine' || system === 'debian') && { base: system }),
     };
     const hex = /([0-9a-f]{64})/.exec(name)?.[1];
     if (!hex) throw new Error(`invalid image ID ${name}`);

@@ -83,6 +83,7 @@ export function asBase(image: ImageDefinition): ImageDefinition {
   if (names.includes('redis-server')) names.push('redis-sentinel');
   return {
     ...rest,
+    madeFrom: image.madeFrom ?? image.name,
     behaviour,
     ...(image.entrypoint && { entrypoint }),
     ...(image.command && { command }),

@@ -268,3 +268,24 @@ it("nginx sends its empty image, and somebody's own ubuntu has the programs that
     find gif.conf -exec false {} +; echo $?`);
   expect(out).toBe('image/gif 43\n1\n1\n');
 });
+
+it('the certificates of dind and of docker-machine config lead to their engines', async () => {
+  const { out } =
+    await run(`docker run -qd --privileged -h inner -v $PWD/certs:/certs -p 12376:2376 docker:dind > /dev/null; sleep 5
+    DOCKER_TLS_VERIFY=1 DOCKER_CERT_PATH=$PWD/certs/client docker -H tcp://localhost:12376 info -f {{.Name}}
+    docker-machine config swarm-2 | cut -d= -f1; docker $(docker-machine config swarm-2) info -f {{.Name}}`);
+  expect(out).toBe('inner\n--tlsverify\n--tlscacert\n--tlscert\n--tlskey\n-H\nswarm-2\n');
+});
+
+it('timeout ends an attachment that passes no signals, and its busy command takes a processor', async () => {
+  const { out } =
+    await run(`docker run -qd --name box busybox sleep 999 > /dev/null; timeout 5 docker attach --sig-proxy=false box; echo $?
+    docker exec -d box timeout -s KILL 100 sh -c 'while :; do :; done'; sleep 2; docker stats --no-stream --format {{.CPUPerc}} | cut -d. -f1`);
+  expect(out).toBe('124\n100\n');
+});
+
+it('multipass copies a folder only when it is told to', async () => {
+  const { out } = await run(`multipass launch -n vm > /dev/null; mkdir -p deep/app; touch deep/app/a
+    for flag in '' -r; do multipass transfer $flag deep/app vm:; multipass exec vm -- test -f /home/ubuntu/app/a; echo $?; done`);
+  expect(out).toBe('1\n0\n');
+});

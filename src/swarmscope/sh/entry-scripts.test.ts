@@ -88,3 +88,11 @@ printf 'FROM nginx\\nCOPY a.sh /docker-entrypoint.d/\\nRUN chmod +x /docker-entr
 docker run -d -p 80:80 -e WORD=mine web > /dev/null; curl -s localhost; docker run web; echo $?`);
   expect(out).toBe('mine\n/docker-entrypoint.sh: Launching /docker-entrypoint.d/a.sh\n1\n');
 });
+
+it('an entry script that is called by its name starts its engine, and docker:cli runs a script', async () => {
+  const { out } =
+    await run(`mkdir named; cd named; printf '#!/bin/sh\\ndockerd & sleep 5; docker info -f {{.Swarm.LocalNodeState}}' > entry.sh; chmod +x entry.sh
+    printf 'FROM docker:dind\\nCOPY entry.sh /usr/local/bin/\\nENTRYPOINT ["entry.sh"]' > Dockerfile; docker run --privileged $(docker build -q .)
+    printf '#!/bin/sh\\necho inside' > entry.sh; docker run -q -v $PWD/entry.sh:/entry.sh docker:cli /entry.sh`);
+  expect(out).toBe('inactive\ninside\n');
+});

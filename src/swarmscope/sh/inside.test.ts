@@ -193,9 +193,9 @@ it('databases give curl and wget no page', async () => {
 
 it('stack deploy says when it assumes an image that the stack would build', async () => {
   const out =
-    await printed(`deploy() { echo 'services: {a: {image: shop, build: .}, b: {image: nginx}}' | docker stack deploy -dc - s 2>&1 | grep '^#' | cut -c1-19; }
-    deploy; echo 'FROM nginx' | docker build -qt shop - > /dev/null; deploy`);
-  expect(out).toBe("# shop wasn't built\n");
+    await printed(`deploy() { echo 'services: {a: {image: me/shop, build: .}, b: {image: nginx}}' | docker stack deploy -dc - s 2>&1 | grep '^#' | cut -c1-22; }
+    deploy; echo 'FROM nginx' | docker build -qt me/shop - > /dev/null; deploy`);
+  expect(out).toBe("# me/shop wasn't built\n");
 });
 
 it('a new container of dind has the swarm of its named volume, and none with a new volume', async () => {

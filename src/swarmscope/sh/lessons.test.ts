@@ -44,6 +44,6 @@ it("an engine offers the resources of its settings, and MySQL's users are in its
     echo '{"node-generic-resources": ["GPU=a", "GPU=b"]}' > /etc/docker/daemon.json; systemctl restart docker
     docker service create -d --name g --replicas 3 --generic-resource GPU=1 nginx > /dev/null
     docker run -qd --name db -e MYSQL_ALLOW_EMPTY_PASSWORD=1 mysql > /dev/null; sleep 60; docker service ls --format {{.Replicas}}
-    docker exec db mysql -Ne "select database(); use mysql; update user set host = '%'; select user from user"`);
+    docker exec db mysql -Ne "select database(); use mysql; update user set host = '%'; select distinct user from user"`);
   expect(out).toBe('2/3\nNULL\nroot\n');
 });

@@ -49,3 +49,31 @@ it('engines after 20.10 refuse fluentd-async-connect', async () => {
   expect((await run(line)).err).toContain("unknown log opt 'fluentd-async-connect' for fluentd log driver");
   expect((await run(line, '--profile', '20.10')).status).toBe(0);
 });
+
+it("Python's own server sends errors, and serves pages beside a program's own answers", async () => {
+  const { out } = await run(`mkdir site; cd site; echo page > index.html; cat > app.py <<'END'
+import http.server, socketserver
+class Handler(http.server.SimpleHTTPRequestHandler):
+    def do_GET(self):
+        if self.path == "/closed": self.send_error(403, "Not you")
+        else: super().do_GET()
+with socketserver.TCPServer(("", 8000), Handler) as server: server.serve_forever()
+END
+    docker run -dq -p 81:8000 -v $PWD:/app -w /app python:3 python app.py > /dev/null
+    curl -s localhost:81 localhost:81/closed localhost:81/none.txt | grep -E 'page|Message'; curl -si -X PUT localhost:81 | head -c 13`);
+  expect(out.replace(/ *<p>|<.p>/g, '')).toBe('page\nMessage: Not you.\nMessage: File not found.\nHTTP/1.0 501 ');
+});
+
+it('curl names the file that it uploads, drops a form at a redirect, and reports each try', async () => {
+  const { out, err } = await run(`echo 'server { location /form { return 302 /end; } location /busy { return 503; }
+    location / { return 200 "$request_method $uri $http_content_length\\n"; } }' > echo.conf
+    docker run -dq -p 80:80 -v $PWD/echo.conf:/etc/nginx/conf.d/default.conf nginx > /dev/null
+    echo a > note; curl -sT ./note localhost/up/; curl -sLd a=1 localhost/form; curl -fsS --retry 2 localhost/busy`);
+  expect(out).toBe('PUT /up/note 2\nGET /end \n');
+  expect(err).toBe('curl: (22) The requested URL returned error: 503\n'.repeat(3));
+});
+
+it('buildx refuses a wrong tag itself', async () => {
+  const { status, err } = await run('echo FROM busybox | docker build -t Shop -');
+  expect([status, err]).toEqual([1, 'ERROR: failed to build: invalid tag "Shop": repository name must be lowercase\n']);
+});

@@ -111,3 +111,17 @@ it('Redis saves its keys when its machine is shut down, and not at a power cut',
     done; } > /dev/null; docker exec aa redis-cli get a`);
   expect(out).toBe('stop\n');
 });
+
+it('a web server that was built here serves its pages after save and load', async () => {
+  const { out } =
+    await run(`printf 'FROM nginx:alpine\\nRUN echo own > /usr/share/nginx/html/index.html' | docker build -qt site:1 - > /dev/null
+    docker save site:1 | ssh swarm-2 'docker load -q && docker run -d -p 81:80 --name site site:1' > /dev/null
+    curl -s swarm-2:81; ssh swarm-2 docker exec site nslookup localhost > /dev/null 2>&1; echo $(( $? < 126 ))`);
+  expect(out).toBe('own\n1\n');
+});
+
+it('a folder goes with the files that containers wrote there, and can be made again', async () => {
+  const { out } = await run(`for turn in 1 2; do mkdir -p state/db; echo a > state/db/given
+    docker run -q --rm --mount type=bind,src=$PWD/state/db,dst=/db busybox sh -c 'ls /db; touch /db/made'; rm -rf state/db; ls -A state; done`);
+  expect(out).toBe('given\ngiven\n');
+});

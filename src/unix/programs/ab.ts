@@ -92,7 +92,7 @@ export const ab: Program = function* (process) {
       else if (size !== length) different++;
       if (outcome.status < 200 || outcome.status > 299) wrong++;
       bytes += size;
-      total += size + statusLine(outcome.status).length + 4;
+      total += size + statusLine(outcome).length + 4;
       for (const [name, value] of lines) total += name.length + value.length + 4;
     }
     yield sleep(sim, longest + millisecond);

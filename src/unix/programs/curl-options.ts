@@ -28,6 +28,8 @@ export interface CurlRequest {
   agent: string | undefined;
   dumpHeader: string | undefined;
   unixSocket: string | undefined;
+  /** The name of the file of `-T`, which goes behind a URL that ends in a slash. */
+  upload?: string;
   cacert?: string;
   cookieJar?: string;
   /** Lines of a file of cookies; undefined while curl keeps none. */
@@ -169,6 +171,7 @@ const others: Readonly<Record<string, (request: CurlRequest, value: string, proc
   },
   'upload-file': (request, value, process) => {
     request.method ??= 'PUT';
+    if (value !== '-') request.upload = value.replace(/.*\//, '');
     request.data = dataOf(process, `@${value}`, true);
   },
   // Fields of a form go as those of `-d` do, without the contents of files.

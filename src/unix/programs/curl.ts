@@ -50,7 +50,7 @@ function isFailure(value: Got | Failure): value is Failure {
 }
 
 /** The headers of a request, by lower-case name, as the options make them. */
-function requestHeaders(options: CurlRequest, target: Target): Record<string, string> {
+function requestHeaders(options: CurlRequest, target: Target, body: string | undefined): Record<string, string> {
   const headers: Record<string, string> = {
     host: target.authority,
     'user-agent': options.agent ?? `curl/${version}`,
@@ -58,8 +58,8 @@ function requestHeaders(options: CurlRequest, target: Target): Record<string, st
   };
   const user = options.user ?? target.user;
   if (user !== undefined) headers.authorization = `Basic ${base64(user)}`;
-  if (options.data !== undefined && !options.get) {
-    headers['content-length'] = String(byteLength(options.data));
+  if (body !== undefined) {
+    headers['content-length'] = String(byteLength(body));
     headers['content-type'] = options.json ? 'application/json' : 'application/x-www-form-urlencoded';
     if (options.json) headers.accept = 'application/json';
   }
@@ -83,7 +83,7 @@ function* requestOnce(
   options: Session,
   target: Target,
   method: string,
-  body: string,
+  body: string | undefined,
 ): Run<Got | Failure> {
   const { sim } = process;
   const tell = (text: string) => {
@@ -104,7 +104,7 @@ function* requestOnce(
   else if (address !== target.host)
     tell(`* Host ${target.host}:${target.port} was resolved.\n* IPv6: (none)\n* IPv4: ${address}\n`);
   if (!open) tell(`*   Trying ${address}:${target.port}...\n`);
-  const headers = requestHeaders(options, target);
+  const headers = requestHeaders(options, target, body);
   const path =
     options.get && options.data !== undefined
       ? `${target.path}${target.path.includes('?') ? '&' : '?'}${options.data}`
@@ -115,7 +115,7 @@ function* requestOnce(
       : undefined;
   const refusal = shown && distrust(process, options, target.host, shown);
   if (refusal) return refusal;
-  const request = httpRequest(path, { method, headers, body, ...(shown && { isSequel: true }) });
+  const request = httpRequest(path, { method, headers, body: body ?? '', ...(shown && { isSequel: true }) });
   const outcome = socket
     ? yield* askSocket(process, socket, request)
     : yield* options.kept.ask(process, target, address, request);
@@ -146,7 +146,7 @@ function* requestOnce(
   for (const [name, value] of Object.entries(headers))
     tell(`> ${name.replace(/(^|-)[a-z]/g, (letters) => letters.toUpperCase())}: ${value}\n`);
   tell('> \n');
-  if (body !== '') tell(`* upload completely sent off: ${byteLength(body)} bytes\n`);
+  if (body) tell(`* upload completely sent off: ${byteLength(body)} bytes\n`);
   if (!(yield* comesInTime(process, outcome.took, options.maxTime))) {
     const waited = Math.floor((sim.now - begun) / millisecond);
     return { code: 28, text: `Operation timed out after ${waited} milliseconds with 0 bytes received` };
@@ -154,7 +154,7 @@ function* requestOnce(
   yield sleep(sim, roundTrip);
   keepCookies(process, options, headers.host, outcome.headers['set-cookie']);
   const answer = answerHeaders(process, outcome.headers, byteLength(outcome.body));
-  tell(`< ${statusLine(outcome.status)}\n${answer.map(([name, value]) => `< ${name}: ${value}\n`).join('')}< \n`);
+  tell(`< ${statusLine(outcome)}\n${answer.map(([name, value]) => `< ${name}: ${value}\n`).join('')}< \n`);
   return { target, address, outcome, headers: answer, redirects: 0, isReused: open !== undefined };
 }
 
@@ -167,7 +167,7 @@ function locationOf({ headers, target }: Got): Target | undefined {
 }
 
 function responseHead({ outcome, headers }: Got): string {
-  return `${statusLine(outcome.status)}\r\n${headers.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`;
+  return `${statusLine(outcome)}\r\n${headers.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`;
 }
 
 const methodOf = ({ method, head, data, get }: CurlRequest): string =>
@@ -176,7 +176,7 @@ const methodOf = ({ method, head, data, get }: CurlRequest): string =>
 /** A request with all redirects that it is to follow; `heads` gets the heads of the answers on the way. */
 function* transfer(process: Process, options: Session, first: Target, heads: string[]): Run<Got | Failure> {
   let method = methodOf(options);
-  let body = options.get ? '' : (options.data ?? '');
+  let body = options.get ? undefined : options.data;
   let target = first;
   for (let redirects = 0; ; redirects++) {
     const got = yield* requestOnce(process, options, target, method, body);
@@ -189,7 +189,7 @@ function* transfer(process: Process, options: Session, first: Target, heads: str
       return { code: 47, text: `Maximum (${options.maxRedirects}) redirects followed` };
     if ([301, 302, 303].includes(got.outcome.status) && method === 'POST' && options.method === undefined) {
       method = 'GET';
-      body = '';
+      body = undefined;
     }
     target = next;
   }
@@ -270,6 +270,8 @@ const meterHead =
   '  % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current\n' +
   '                                 Dload  Upload   Total   Spent    Left  Speed\n';
 
+const refusalOf = ({ outcome }: Got): string => `The requested URL returned error: ${outcome.status}`;
+
 function* fetchOne(process: Process, options: Session, url: string): Run {
   const { sim } = process;
   const begun = sim.now;
@@ -283,7 +285,9 @@ function* fetchOne(process: Process, options: Session, url: string): Run {
     return code;
   };
   // One slash or three do as well: Docker's old pages ask `http:/v1.24/info`.
-  const target = parseUrl(url.replace(/^(https?):\/{1,3}(?=[^/])/i, '$1://'));
+  const target = parseUrl(
+    url.replace(/^(https?):\/{1,3}(?=[^/])/i, '$1://') + (url.endsWith('/') ? (options.upload ?? '') : ''),
+  );
   if (!target || /[ \t\r\n]/.test(url))
     return failed({
       code: 3,
@@ -309,6 +313,8 @@ function* fetchOne(process: Process, options: Session, url: string): Run {
       : [408, 429, 500, 502, 503, 504].includes(got.outcome.status) ||
         (options.retryAll && options.fail && got.outcome.status >= 400);
     if (!passing || attempt >= options.retry) break;
+    if (!quiet && isFailure(got)) process.stderr(`curl: (${got.code}) ${got.text}\n`);
+    else if (!quiet && !isFailure(got) && options.fail) process.stderr(`curl: (22) ${refusalOf(got)}\n`);
     const pause = options.retryDelay ?? Math.min(2 ** attempt, 600);
     if (!options.silent) {
       const why = isFailure(got)
@@ -341,9 +347,7 @@ function* fetchOne(process: Process, options: Session, url: string): Run {
     if (options.dumpHeader === '-') process.stdout(heads.join(''));
     else writeFile(process, options.dumpHeader, heads.join(''));
   }
-  const refusal = refusedByServer
-    ? { code: 22, text: `The requested URL returned error: ${outcome.status}` }
-    : undefined;
+  const refusal = refusedByServer ? { code: 22, text: refusalOf(got) } : undefined;
   if (refusal) {
     if (!quiet) process.stderr(`curl: (22) ${refusal.text}\n`);
     status = 22;

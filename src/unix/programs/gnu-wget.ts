@@ -209,7 +209,7 @@ class Download {
     for (let redirects = 0; ; redirects++) {
       const got = yield* this.#ask(target, url);
       if (typeof got === 'number') return got;
-      const status = statusLine(got.status).replace(/^\S+ /, '');
+      const status = statusLine(got).replace(/^\S+ /, '');
       const headers = answerHeaders(process, got.headers, byteLength(got.body));
       const header = (wanted: string) => headers.find(([name]) => name === wanted)?.[1];
       this.#tell(`HTTP request sent, awaiting response... ${options.has('S') ? '' : status}\n`);

@@ -47,6 +47,7 @@ const statusTexts: Readonly<Record<number, string>> = {
   206: 'Partial Content',
   301: 'Moved Permanently',
   302: 'Found',
+  303: 'See Other',
   304: 'Not Modified',
   307: 'Temporary Redirect',
   308: 'Permanent Redirect',
@@ -55,7 +56,13 @@ const statusTexts: Readonly<Record<number, string>> = {
   403: 'Forbidden',
   404: 'Not Found',
   405: 'Method Not Allowed',
+  406: 'Not Acceptable',
+  408: 'Request Timeout',
   409: 'Conflict',
+  410: 'Gone',
+  413: 'Request Entity Too Large',
+  415: 'Unsupported Media Type',
+  422: 'Unprocessable Entity',
   429: 'Too Many Requests',
   500: 'Internal Server Error',
   501: 'Not Implemented',
@@ -64,13 +71,26 @@ const statusTexts: Readonly<Record<number, string>> = {
   504: 'Gateway Timeout',
 };
 
-/** `404 Not Found`. */
-export function statusLine(status: number): string {
-  return `HTTP/1.1 ${status} ${statusTexts[status] ?? ''}`.trimEnd();
+const textsOfNginx: Readonly<Record<number, string>> = {
+  302: 'Moved Temporarily',
+  405: 'Not Allowed',
+  503: 'Service Temporarily Unavailable',
+  504: 'Gateway Time-out',
+};
+
+/** `Not Found`, in the words of a server. */
+export const statusText = (status: number, server = ''): string =>
+  (server.startsWith('nginx') && textsOfNginx[status]) || (statusTexts[status] ?? '');
+
+/** `HTTP/1.1 404 Not Found`. nginx has words of its own for its own pages, and Python's server speaks HTTP/1.0. */
+export function statusLine({ status, headers: { server = '' }, body }: HttpAnswer): string {
+  const version = /^(?:Base|Simple)HTTP\//.test(server) ? '1.0' : '1.1';
+  return `HTTP/${version} ${status} ${statusText(status, body.includes('<hr><center>nginx') ? server : '')}`.trimEnd();
 }
 
 function headerName(name: string): string {
   if (name === 'etag') return 'ETag';
+  if (name === 'www-authenticate') return 'WWW-Authenticate';
   return name.replace(/(^|-)([a-z])/g, (_, before: string, letter: string) => before + letter.toUpperCase());
 }
 
@@ -144,9 +164,10 @@ export function httpText({ method, path, headers, body }: HttpRequest): string {
 }
 
 /** An answer as a server writes it. */
-export function answerText(process: Process, { status, headers, body }: HttpAnswer, method: string): string {
+export function answerText(process: Process, answer: HttpAnswer, method: string): string {
+  const { headers, body } = answer;
   const lines = answerHeaders(process, headers, byteLength(body)).map(([name, value]) => `${name}: ${value}\r\n`);
-  return `${statusLine(status)}\r\n${lines.join('')}\r\n${method === 'HEAD' ? '' : body}`;
+  return `${statusLine(answer)}\r\n${lines.join('')}\r\n${method === 'HEAD' ? '' : body}`;
 }
 
 /** What a program wrote to a client, as an answer. */

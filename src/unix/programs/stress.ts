@@ -36,8 +36,12 @@ function read(words: readonly string[]) {
 const spins =
   /^yes$|^cat \/dev\/(?:zero|urandom)$|^(?:ba|a)?sh -c .*\bwhile (?:true|:) ?; ?do (?:true|:) ?; ?done|^(?:python3? -c|node -e) while ?(?:\((?:true|1)\) ?(?:\{ ?\}|;)|(?:True|1): pass)$/;
 
+const isOfLimit = (word: string): boolean => /^(?:-|\d|[A-Z]+$)/.test(word);
+
 /** The load of `stress`, `stress-ng` and loops that never rest; undefined for all other processes. */
 export function loadOf([name = '', ...words]: readonly string[]): Load | undefined {
+  // `timeout` runs its command as a part of itself.
+  if (toolName(name) === 'timeout') return loadOf(words.slice(words.findIndex((word) => !isOfLimit(word))));
   if (spins.test([toolName(name), ...words].join(' ')) || readsForever(toolName(name), words))
     return { cpus: 1, memory: 0 };
   if (!/^stress(?:-ng)?$/.test(toolName(name))) return undefined;

@@ -79,7 +79,7 @@ function* download(process: Process, options: Options, first: Target): Run {
     const answer = answerHeaders(process, outcome.headers, byteLength(outcome.body));
     if (options.has('S')) {
       const lines = answer.map(([name, value]) => `  ${name}: ${value}\n`).join('');
-      stderr(`  ${statusLine(outcome.status)}\n${lines}  \n`);
+      stderr(`  ${statusLine(outcome)}\n${lines}  \n`);
     }
     const location = answer.find(([name]) => name === 'Location')?.[1];
     if ([301, 302, 303, 307, 308].includes(outcome.status) && location !== undefined) {
@@ -93,8 +93,7 @@ function* download(process: Process, options: Options, first: Target): Run {
       target = next;
       continue;
     }
-    if (outcome.status < 200 || outcome.status >= 300)
-      return fail(`server returned error: ${statusLine(outcome.status)}`);
+    if (outcome.status < 200 || outcome.status >= 300) return fail(`server returned error: ${statusLine(outcome)}`);
     if (options.has('s')) {
       if (!quiet) stderr('remote file exists\n');
       return 0;

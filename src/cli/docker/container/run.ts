@@ -148,14 +148,14 @@ async function runningContainer(api: Api, name: string): Promise<ContainerInspec
 }
 
 export const attach: Handler = async ({ cli, flags, operands }) => {
-  const api = await cli.lastingApi();
+  const passes = !flags.changed('sig-proxy') || flags.is('sig-proxy');
+  const api = await (passes ? cli.lastingApi() : cli.api());
   const name = operands[0]!;
   const { Config } = await runningContainer(api, name);
   const tty = Config.Tty ?? false;
   checkTerminal(cli, !flags.is('no-stdin'), tty);
   const input = !flags.is('no-stdin') && (Config.OpenStdin ?? false);
-  const proxy = (!flags.changed('sig-proxy') || flags.is('sig-proxy')) && !tty;
-  const release = proxy ? passSignals(cli, api, name) : () => {};
+  const release = passes && !tty ? passSignals(cli, api, name) : () => {};
   try {
     const detachKeys = await detachKeysOf(cli, flags.text('detach-keys'));
     const query = { stream: true, stdin: input, stdout: true, stderr: true, detachKeys };

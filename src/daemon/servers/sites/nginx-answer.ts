@@ -1,19 +1,11 @@
-// nginx's own pages, its refusals, and the headers that it adds to any answer.
-import { overlaps } from '../../../network/ipam';
+// nginx's own pages, and what it adds to any answer.
 import type { Process } from '../../../unix';
-import { httpDate, statusLine } from '../../../unix/programs/http-client';
-import { isLoggedIn } from '../../../unix/programs/passwords';
+import { httpDate, statusText } from '../../../unix/programs/http-client';
 import type { HttpReply } from '../server';
-import { all } from './nginx-conf';
 import type { Question, Scope } from './nginx-question';
-import { expanded, setting } from './nginx-question';
+import { expanded, inherited, setting } from './nginx-question';
 
-const titles: Readonly<Record<number, string>> = {
-  401: 'Authorization Required',
-  405: 'Not Allowed',
-  413: 'Request Entity Too Large',
-  503: 'Service Temporarily Unavailable',
-};
+const titles: Readonly<Record<number, string>> = { 302: 'Found', 401: 'Authorization Required' };
 
 /** One transparent pixel. `\udcXX` is the byte XX. */
 const pixel =
@@ -29,7 +21,7 @@ export const fixedPages: ReadonlyMap<string, HttpReply> = new Map([
 
 /** nginx's own page for a status. */
 export function page(status: number, location?: string): HttpReply {
-  const title = titles[status] ? `${status} ${titles[status]}` : statusLine(status).slice('HTTP/1.1 '.length);
+  const title = `${status} ${titles[status] ?? statusText(status, 'nginx')}`;
   return {
     status,
     headers: { 'content-type': 'text/html', ...(location !== undefined && { location }) },
@@ -37,32 +29,20 @@ export function page(status: number, location?: string): HttpReply {
   };
 }
 
-/** The answer to a request that is too large, or whose client may not ask. */
-export function refusal({ fs }: Process, { request }: Question, scope: Scope): HttpReply | undefined {
-  const [, most, unit = ''] =
-    /^(\d+)([kmg])?/.exec(setting(scope, 'client_max_body_size')?.[0]?.toLowerCase() ?? '1m') ?? [];
-  if (Number(most) > 0 && request.body.length > Number(most) * 1_024 ** ' kmg'.indexOf(unit)) return page(413);
-  const rules = scope
-    .map((block) => block.filter(({ name }) => name === 'allow' || name === 'deny'))
-    .find(({ length }) => length > 0);
-  const client = request.client ?? '127.0.0.1';
-  const rule = rules?.find(({ args: [who = ''] }) =>
-    /^[\d.]+\/\d+$/.test(who) ? overlaps(who, `${client}/32`) : who === 'all' || who === client,
-  );
-  if (rule?.name === 'deny') return page(403);
-  const realm = setting(scope, 'auth_basic')?.[0];
-  const file = setting(scope, 'auth_basic_user_file')?.[0];
-  if (realm === undefined || realm === 'off' || file === undefined) return undefined;
-  const { authorization } = request.headers;
-  const users = fs.read(file.startsWith('/') ? file : `/etc/nginx/${file}`);
-  if (authorization && users === undefined) return page(403);
-  if (isLoggedIn(users?.split('\n') ?? [], authorization)) return undefined;
-  return { ...page(401), headers: { 'content-type': 'text/html', 'www-authenticate': `Basic realm="${realm}"` } };
-}
-
 const hours: Readonly<Record<string, number>> = { m: 1 / 60, h: 1, d: 24, w: 168, M: 720, y: 8_760 };
 
-/** `charset`, `expires` and `add_header`. */
+/** A text after the replacements of `sub_filter`. */
+function filtered(process: Process, question: Question, scope: Scope, { body, headers }: HttpReply): string {
+  const types = ['text/html', ...(setting(scope, 'sub_filter_types') ?? [])];
+  if (!types.includes('*') && !types.includes(headers?.['content-type']?.split(';')[0] ?? '')) return body;
+  const flags = setting(scope, 'sub_filter_once')?.[0] === 'off' ? 'gi' : 'i';
+  return inherited(scope, 'sub_filter').reduce((text, { args }) => {
+    const [old = '', next = ''] = args.map((word) => expanded(word, question, process));
+    return old ? text.replace(new RegExp(old.replace(/[^\w\s]/g, '\\$&'), flags), () => next) : text;
+  }, body);
+}
+
+/** `charset`, `expires`, `add_header` and `sub_filter`. */
 export function withHeaders(process: Process, question: Question, scope: Scope, reply: HttpReply): HttpReply {
   const headers = { ...reply.headers };
   const [charset = 'off'] = setting(scope, 'charset') ?? [];
@@ -74,14 +54,13 @@ export function withHeaders(process: Process, question: Question, scope: Scope, 
     headers.expires = httpDate(process.sim.now + age * 1e6);
     headers['cache-control'] = age < 0 ? 'no-cache' : `max-age=${age}`;
   }
-  for (const { args } of all(
-    scope.find((block) => all(block, 'add_header').length > 0),
-    'add_header',
-  )) {
+  for (const { args } of inherited(scope, 'add_header')) {
     const [name, value] = [args[0]!.toLowerCase(), expanded(args[1] ?? '', question, process)];
     // A name stands once here, with all its values.
     if (value && (reply.status < 400 || args[2] === 'always'))
       headers[name] = headers[name] && name !== 'content-type' ? `${headers[name]}, ${value}` : value;
   }
-  return { ...reply, headers };
+  const body = filtered(process, question, scope, reply);
+  if (body !== reply.body) delete headers['content-length'];
+  return { ...reply, headers, body };
 }

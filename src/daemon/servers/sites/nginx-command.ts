@@ -36,7 +36,7 @@ function dump({ fs, argv }: Process): string {
 /** Whether a command tests, shows or tells nginx something, and does not start it. */
 export function isNginxCommand([name = '', ...words]: readonly string[]): boolean {
   if (toolName(name) === 'service') return /^nginx (?:reload|status|stop)$/.test(words.join(' '));
-  return toolName(name) === 'nginx' && words.some((word) => /^-[tTvVs]$/.test(word));
+  return toolName(name) === 'nginx' && words.some((word) => /^-(?:q?[tT]q?|[vVs])$/.test(word));
 }
 
 /** `nginx -t`, `-v`, `-s reload` and `service nginx reload` beside the server; `reload` lets it read its files again. */
@@ -63,9 +63,10 @@ export function nginxCommand(signal: (number: number) => void, reload: () => voi
       return 1;
     }
     if (isTest) {
-      stderr(
-        `nginx: the configuration file ${file} syntax is ok\nnginx: configuration file ${file} test is successful\n`,
-      );
+      if (!argv.some((word) => /^-[tT]?q[tT]?$/.test(word)))
+        stderr(
+          `nginx: the configuration file ${file} syntax is ok\nnginx: configuration file ${file} test is successful\n`,
+        );
       if (argv.includes('-T')) stdout(dump(process));
       return 0;
     }

@@ -146,7 +146,11 @@ export function readConfiguration(
         at++;
         directives.push({ ...directive, block: block(true, letter && blocks[letter]?.[name.text]) });
       } else if (name.text === 'include' && depth < 10) {
-        for (const path of included(files, args[0]?.text ?? ''))
+        const paths = included(files, directive.args[0] ?? '');
+        // The line stays for a file that isn't here.
+        if (paths.length === 0 && !directive.args[0]?.includes('*'))
+          directives.push({ ...directive, block: undefined });
+        for (const path of paths)
           directives.push(...readConfiguration(files, path, { place: letter ?? '', isAdded, depth: depth + 1 }));
       } else directives.push({ ...directive, block: undefined });
     }

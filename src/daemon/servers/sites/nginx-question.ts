@@ -17,6 +17,12 @@ export interface Question {
   readonly request: HttpRequest;
   readonly server: Directive;
   readonly http: readonly Directive[];
+  /** nginx asks itself, to decide on another request. */
+  readonly isPart?: boolean;
+  /** The status of the failure for which it gets a page of `error_page`. */
+  readonly status?: number | undefined;
+  /** Another server has answered it. */
+  isPassed?: boolean;
   /** The blocks that it is in now. */
   scope?: Scope;
   /** The path without its query, as rewrites left it. */
@@ -42,6 +48,10 @@ export function setting(scope: Scope, name: string): readonly string[] | undefin
   }
   return undefined;
 }
+
+/** The directives of a name in the innermost block that has any. */
+export const inherited = (scope: Scope, name: string): readonly Directive[] =>
+  scope.map((block) => all(block, name)).find(({ length }) => length > 0) ?? [];
 
 /** A text with the values of its variables, also of those that `map` makes; unknown ones are empty. */
 export function expanded(
@@ -73,6 +83,12 @@ export function remember(match: RegExpExecArray, { variables }: Question): void 
   for (const [name, text = ''] of Object.entries(match.groups ?? {})) variables.set(name, text);
 }
 
+/** The name in a header `Authorization`, whether or not its password is right. */
+function userOf(authorization = ''): string {
+  const [, text = ''] = /^Basic ((?:[\da-z+/]{4})*(?:[\da-z+/]{2}==|[\da-z+/]{3}=)?)$/i.exec(authorization) ?? [];
+  return atob(text).split(':')[0]!;
+}
+
 /** The value of a variable that nginx itself sets; empty for an unknown one. */
 export function variable(
   name: string,
@@ -102,9 +118,10 @@ export function variable(
     case 'scheme':
       return /443$/.test(String(port)) ? 'https' : 'http';
     case 'remote_addr':
+    case 'binary_remote_addr':
       return client;
     case 'remote_user':
-      return '-';
+      return userOf(headers.authorization);
     case 'proxy_add_x_forwarded_for':
       return forwarded ? `${forwarded}, ${client}` : client;
     case 'server_port':

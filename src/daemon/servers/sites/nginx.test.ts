@@ -12,7 +12,7 @@ function site(server: string) {
   const file = '/etc/nginx/conf.d/default.conf';
   const { err, code } = sh(`cat > ${file} <<'END'\n${server}\nEND\nnginx -s reload`);
   const logs = () => web.logs.read({ stdout: true, stderr: true }).map(({ text }) => text);
-  return { sh, err, code, logs, get: (path: string) => sh(`curl -s http://localhost:8080${path}`).out };
+  return { sh, sim, err, code, logs, get: (path: string) => sh(`curl -s http://localhost:8080${path}`).out };
 }
 
 it("keeps the captures of a server's name", () => {
@@ -125,12 +125,12 @@ it('follows the directives that change an answer, and tells of those that it ign
       location /old { rewrite ^/old(.*) /new$1 permanent; }
       location /cors { if ($request_method = OPTIONS) { add_header X-C 1; return 204; } return 404; }
       location /auth { auth_basic x; auth_basic_user_file /tmp/users; proxy_pass http://localhost:8081; }
-      location /sub { sub_filter a b; return 444; }
+      location /sub { limit_rate 1k; return 444; }
     }`);
   expect(get('/map/a -i')).toMatch(/Content-Type: application\/json[\s\S]*max-age=3600[\s\S]*got-a$/);
   expect(get('/api/a%20b')).toBe('GET /a%20b');
   expect(get('/api/ -d 123456')).toContain('413 Request Entity Too Large');
-  expect(get('/api/ -T /dev/null') + get('/api/ -F a=1')).toBe('PUT /POST /');
+  expect(get('/api/ -T /dev/null') + get('/api/ -F a=1')).toBe('PUT /nullPOST /');
   expect(get('/api -I') + get('/api/go -I')).toMatch(/:8080\/api\/\r[\s\S]*:8080\/api\/x\r/);
   expect(get('/same').slice(0, 3)).toBe(get('/same').slice(0, 3));
   expect(get('/late')).toContain('502 Bad Gateway');
@@ -139,7 +139,7 @@ it('follows the directives that change an answer, and tells of those that it ign
   sh('echo u:{PLAIN}p > /tmp/users');
   expect(get('/auth -u u:p') + get('/auth -u u:wrong')).toMatch(/^GET \/auth<html>[\s\S]*401 Authorization Required/);
   expect(sh('curl -s localhost:8080/sub').code).toBe(52);
-  expect(logs().join('\n')).toMatch(/no resolver defined to resolve app[\s\S]*ignores the directive "sub_filter"/);
+  expect(logs().join('\n')).toMatch(/no resolver defined to resolve app[\s\S]*ignores the directive "limit_rate"/);
   expect(sh('nginx -t -c /tmp/none').err).toContain('configuration file /tmp/none test failed');
   expect(sh('curl -x app:80 localhost:8080').err).toContain('is not simulated');
   expect(sh('curl -f --retry 1 --retry-all-errors localhost:1').err).toContain('Will retry');
@@ -189,4 +189,72 @@ it('needs places to write in a read-only container, and a capability to give the
   expect(last({ ReadonlyRootfs: true }, 'nginx')).toContain('(30: Read-only file system)');
   expect(last({ CapDrop: ['ALL'] })).toContain('chown("/var/cache/nginx/client_temp", 101) failed');
   expect(last({ CapDrop: ['ALL'], CapAdd: ['CHOWN', 'SETUID', 'SETGID'] })).toBe('runs');
+});
+
+// nginx 1.22 gave the answers of the following tests.
+it.each([
+  ['location / { proxy_pass app:80; }', 'invalid URL prefix'],
+  ['location ~ a { proxy_pass http://app/b; }', '"proxy_pass" cannot have URI part'],
+  ['location / { } location ^~ / { }', 'duplicate location "/"'],
+  ['root /a; root /b;', '"root" directive is duplicate'],
+  [`return 200 \${APP_ENV};`, 'unknown "app_env" variable'],
+  [`listen \${PORT};`, `host not found in "\${PORT}" of the "listen" directive`],
+  ['listen 443 ssl;', 'no "ssl_certificate" is defined'],
+  ['listen 81 default_server; } server { listen *:81 default_server;', 'a duplicate default server for 0.0.0.0:81'],
+  ['} upstream none { } server {', 'no servers are inside upstream'],
+  ['client_max_body_size 10MB;', '"client_max_body_size" directive invalid value'],
+  ['access_log /dev/stdout json;', 'unknown log format "json"'],
+])('refuses %s', (lines, why) => {
+  const { err, code } = site(`server { ${lines} }`);
+  expect([code, err]).toEqual([1, expect.stringContaining(why)]);
+});
+
+it('takes variables from maps, captures and set, and from files that the simulation lacks', () => {
+  const { sh, code } =
+    site(`map $uri $Kind { ~(?<last>.)$ 1; } server { listen [::]:80 default_server; listen 80 default_server;
+    location = / { set $own 1; return 200 "$kind $last $own $1 $upstream_addr"; } location / { } location ~ / { } location ~ / { } }`);
+  expect([code, sh('nginx -tq')]).toEqual([0, expect.objectContaining({ err: '', code: 0 })]);
+  expect(site('server { include /etc/ssl/own.conf; listen 443 ssl; return 200 $own; }').code).toBe(0);
+});
+
+it('limits the rate of requests, at once or by letting them wait', () => {
+  const { sh, sim } =
+    site(`limit_req_zone $binary_remote_addr zone=one:1m rate=1r/s; limit_req_zone $host zone=two:1m rate=10r/s;
+    server { listen 8080; location /now { limit_req zone=one burst=2 nodelay; limit_req_status 429; empty_gif; }
+      location /slow { limit_req zone=two burst=1; empty_gif; } }`);
+  const codes = (path: string) =>
+    sh(`for i in 1 2 3 4 5; do curl -so /dev/null -w '%{http_code} ' localhost:8080/${path}; done`).out;
+  expect(codes('now')).toBe('200 200 200 429 429 ');
+  sim.runFor(second);
+  expect(codes('now')).toBe('200 429 429 429 429 ');
+  expect(codes('slow')).toBe('200 200 200 200 200 ');
+});
+
+it('asks another location whether a client may pass, and limits methods', () => {
+  const { get } = site(`server { listen 8080; location / { auth_request /check; proxy_pass http://app; }
+    location = /check { internal; if ($http_x_token = good) { return 204; } return 401; }
+    location /read { limit_except GET { deny all; } proxy_pass http://app; }
+    location /near { satisfy any; allow 127.0.0.1; deny all; auth_basic x; auth_basic_user_file /none; proxy_pass http://app; } }`);
+  const status = (words: string) => get(`${words} -o /dev/null -w '%{http_code}'`);
+  const asked = ['/', '/ -H X-Token:good', '/check', '/read -I', '/read -d a', '/near'];
+  expect(asked.map(status).join(' ')).toBe('401 200 404 200 403 200');
+});
+
+it('changes pages, knows unchanged files, and adds headers by the status of the failure', () => {
+  const { get, sh } =
+    site(`server { listen 8080; root /usr/share/nginx/html; add_header X-Good 1; error_page 404 /50x.html;
+    location /sub/ { proxy_pass http://localhost:8080/; sub_filter 'WELCOME to' 'Hello, $host:'; } location /go { return 302 /; } }`);
+  expect(get('/sub/').match(/Hello.*!|Welcome to/g)).toEqual(['Hello, localhost: nginx!', 'Welcome to']);
+  expect(get('/none -I')).toMatch(/^HTTP\/1.1 404 (?![\s\S]*X-Good)/);
+  expect(get('/go -I')).toMatch(/^HTTP\/1.1 302 Moved Temporarily\r/);
+  const tag = /ETag: (.*)/.exec(get('/ -I'))![1];
+  expect(sh(`curl -sw '%{http_code}' -H 'If-None-Match: ${tag}' localhost:8080`).out).toBe('304');
+});
+
+it("writes empty values and quotes as the log's format says", () => {
+  const { get, logs } = site(`log_format j escape=json '{"user":"$remote_user","from":"$http_referer"}';
+    log_format p '$remote_user $http_referer $upstream_status'; upstream two { server app:81; server app:80 backup; }
+    server { listen 8080; location /j { access_log /dev/stdout j; return 204; } location /p { access_log /dev/stdout p; proxy_pass http://two; } }`);
+  for (const words of [`/j -e 'a"b'`, '/p -u ann:x']) get(words);
+  expect(logs().filter((line) => /^(?:\{|ann)/.test(line))).toEqual(['{"user":"","from":"a\\"b"}', 'ann - 502, 200']);
 });

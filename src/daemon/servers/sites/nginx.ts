@@ -1,14 +1,16 @@
 import { hashText } from '../../../sim/hash';
 import type { HttpRequest, Process } from '../../../unix';
 import { hostAddresses, httpRequest } from '../../../unix';
-import { logTime } from '../../../unix/log-time';
 import type { HttpReply } from '../server';
-import { fixedPages, page, refusal, withHeaders } from './nginx-answer';
+import { Access } from './nginx-access';
+import { fixedPages, page, withHeaders } from './nginx-answer';
 import type { Directive } from './nginx-conf';
 import { all, ConfigurationError, readConfiguration } from './nginx-conf';
 import { checkFolders } from './nginx-folders';
+import { logAnswer, logError } from './nginx-log';
+import { checkHttp } from './nginx-mistakes';
 import type { Question, Scope } from './nginx-question';
-import { decoded, expanded, expression, remember, setting, variable } from './nginx-question';
+import { decoded, expanded, expression, inherited, remember, setting } from './nginx-question';
 import { fastcgi } from './php';
 import type { Site } from './site';
 import { askedHost, below, headersOfFile, isOfRootAlone, typeOf } from './site';
@@ -34,12 +36,9 @@ export function leavesDaemon(argv: readonly string[], process: Process): boolean
 const templates = '/etc/nginx/templates';
 /** Rewrites that lead to others must end. */
 const mostTurns = 10;
-const combined =
-  '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"';
 
 /** Directives that change real answers, and none here. The log says so when a request meets one. */
-const ignored =
-  /^(?:auth_request|limit_(?:req|conn|rate|except)|proxy_cache|real_ip_header|sub_filter|mirror|\w+_by_lua\w*)$/;
+const ignored = /^(?:limit_(?:conn|rate)|proxy_cache|real_ip_header|mirror|\w+_by_lua\w*)$/;
 
 const usualPorts: Readonly<Record<string, number>> = { https: 443, fastcgi: 9000 };
 
@@ -48,6 +47,8 @@ export class Nginx implements Site {
   readonly #http: readonly Directive[];
   readonly #stream: readonly Directive[];
   readonly #pidFile: string | undefined;
+  readonly #isExtended: boolean;
+  readonly #access: Access;
   readonly #turns = new Turns();
   readonly #told = new Set<string>();
   /** The server that has the latest connection of each stream. */
@@ -64,8 +65,9 @@ export class Nginx implements Site {
     this.#fillTemplates();
     const text = process.fs.read(mainFile) ?? '';
     // Modules bring directives of their own: those that a file loads, and those that OpenResty has.
-    const isExtended = /^\s*load_module\s/m.test(text) || process.fs.exists('/usr/bin/openresty');
-    const main = readConfiguration(process.fs, mainFile, { isAdded: () => isExtended });
+    this.#isExtended = /^\s*load_module\s/m.test(text) || process.fs.exists('/usr/bin/openresty');
+    const main = readConfiguration(process.fs, mainFile, { isAdded: () => this.#isExtended });
+    this.#access = new Access(process);
     if (all(main, 'events').length === 0) throw new Error('no "events" section in configuration');
     const inside = (name: string) => all(main, name).flatMap(({ block }) => block ?? []);
     this.#http = inside('http');
@@ -73,8 +75,9 @@ export class Nginx implements Site {
     this.#pidFile = /\bpid +([^\s;]+)/.exec(argv.join(' '))?.[1] ?? all(main, 'pid')[0]?.args[0];
   }
 
-  /** Opens certificates, addresses of upstreams and folders, as nginx does when it starts. Throws for the first that isn't there. */
+  /** Checks its settings, and opens certificates, addresses of upstreams and folders, as nginx does when it starts. Throws for the first mistake. */
   checkSurroundings(): void {
+    checkHttp(this.#http, this.#isExtended);
     this.#checkCertificates();
     this.#checkHosts();
     checkFolders(this.process, all(this.#http, 'client_body_temp_path')[0]?.args[0], this.#pidFile);
@@ -195,7 +198,7 @@ export class Nginx implements Site {
       request,
       server,
       http: this.#http,
-      uri: decoded(uri),
+      uri: decoded(uri).replace(/\/+/g, '/'),
       args,
       variables: new Map(),
       hops: [],
@@ -208,7 +211,7 @@ export class Nginx implements Site {
     const name = version ? `nginx/${version}` : 'nginx';
     const found = this.#respond(question, 0);
     const reply = { ...found, body: found.body.replace('<hr><center>nginx<', `<hr><center>${name}<`) };
-    this.#log(question, reply);
+    logAnswer(this.process, question, reply);
     if (reply.status === 444) return { status: 200, body: '', raw: '' };
     const { 'last-modified': modified, location, ...others } = reply.headers ?? {};
     // Paths become addresses with the port that nginx itself listens on, which may be another one than the published.
@@ -217,7 +220,7 @@ export class Nginx implements Site {
     const headers = {
       server: name,
       date: '',
-      ...(reply.status !== 204 && { 'content-type': '', 'content-length': '' }),
+      ...(reply.status !== 204 && reply.status !== 304 && { 'content-type': '', 'content-length': '' }),
       ...(modified && { 'last-modified': modified }),
       ...(own && { location: own }),
       connection: 'keep-alive',
@@ -260,7 +263,8 @@ export class Nginx implements Site {
     // A location inherits from those around it. An `if` that holds comes before all of them.
     const scope = [...blocks.map(({ block }) => block ?? []), ...outer];
     question.scope = scope;
-    if (turn === 0 && question.uri === uri && all(location?.block, 'internal').length > 0) return page(404);
+    if (turn === 0 && question.uri === uri && all(location?.block, 'internal').length > 0)
+      return this.#finished(question, scope, page(404), turn);
     const done = location && this.#instructions(question, location.block ?? []);
     if (done === 'again') return turn < mostTurns ? this.#respond(question, turn + 1) : page(500);
     for (const { name, args } of question.request.isProbe ? [] : scope.flat()) {
@@ -269,20 +273,25 @@ export class Nginx implements Site {
       this.process.stderr(`# The simulation ignores the directive "${name}"\n`);
     }
     const own = question.scope;
-    const reply = done ?? refusal(this.process, question, own) ?? this.#content(question, location, own, turn);
+    const ask = (path: string) => {
+      const request = { ...question.request, method: 'GET', body: '' };
+      return this.#respond(
+        { ...question, request, uri: path, variables: new Map(question.variables), isPart: true },
+        1,
+      );
+    };
+    const refusal = done || question.isPart ? undefined : this.#access.refusal(question, own, ask);
+    const reply = done ?? refusal ?? this.#content(question, location, own, turn);
     // A location that took the request over has finished the answer.
     return question.scope === own ? this.#finished(question, own, reply, turn) : reply;
   }
 
   /** An answer with its headers, or the page that `error_page` puts in its place. */
-  #finished(question: Question, scope: Scope, reply: HttpReply, turn: number): HttpReply {
-    const pages = all(
-      scope.find((block) => all(block, 'error_page').length > 0),
-      'error_page',
-    );
+  #finished(question: Question, scope: Scope, found: HttpReply, turn: number): HttpReply {
+    const reply = found.status === 200 && question.status ? { ...found, status: question.status } : found;
+    const pages = inherited(scope, 'error_page');
     const { args = [] } = pages.find(({ args }) => args.slice(0, -1).includes(String(reply.status))) ?? {};
-    const isPassed = question.variables.has('upstream_status');
-    const isTaken = isPassed
+    const isTaken = question.isPassed
       ? setting(scope, 'proxy_intercept_errors')?.[0] === 'on'
       : reply.body.includes('<center>nginx');
     if (args.length === 0 || !isTaken || turn >= mostTurns) return withHeaders(this.process, question, scope, reply);
@@ -290,9 +299,9 @@ export class Nginx implements Site {
     if (!/^[/@]/.test(target)) return page(302, target);
     const [named, uri] = target.startsWith('@') ? [target, question.uri] : [undefined, target];
     const request = named ? question.request : { ...question.request, method: 'GET', body: '' };
-    const other = this.#respond({ ...question, request, uri }, mostTurns, named);
-    const status = args.find((word) => word.startsWith('='))?.slice(1);
-    return other.status !== 200 || status === '' ? other : { ...other, status: Number(status ?? reply.status) };
+    const given = args.find((word) => word.startsWith('='))?.slice(1);
+    const status = given === '' ? undefined : Number(given ?? reply.status);
+    return this.#respond({ ...question, request, uri, status }, mostTurns, named);
   }
 
   /** The location for a path, with those that it stands in. */
@@ -437,14 +446,15 @@ export class Nginx implements Site {
     const { method } = question.request;
     if (!/^(?:GET|HEAD)$/.test(method) && (file !== undefined || method !== 'POST')) return page(405);
     if (file !== undefined && isOfRootAlone(this.process, file, configurationOf(this.process.argv))) {
-      this.#complain(question, `open() "${file}" failed (13: Permission denied)`);
+      logError(this.process, question, `open() "${file}" failed (13: Permission denied)`);
       return page(403);
     }
     if (file !== undefined) {
       const type = typeOf(file, setting(scope, 'default_type')?.[0] ?? 'text/plain');
       const tag = (modified: number, size: number) => `${Math.floor(modified / 1e6).toString(16)}-${size.toString(16)}`;
-      const headers = { 'content-type': type, ...headersOfFile(this.process, file, tag) };
-      return { status: 200, headers, body: fs.read(file)! };
+      const headers: Record<string, string> = { 'content-type': type, ...headersOfFile(this.process, file, tag) };
+      const isKnown = !question.status && question.request.headers['if-none-match'] === headers.etag;
+      return { status: isKnown ? 304 : 200, headers, body: isKnown ? '' : fs.read(file)! };
     }
     if (uri.endsWith('/') && fs.isFolder(place)) {
       if (setting(scope, 'autoindex')?.[0] === 'on') {
@@ -452,10 +462,10 @@ export class Nginx implements Site {
         const body = `<html>\r\n<head><title>Index of ${uri}</title></head>\r\n<body>\r\n<h1>Index of ${uri}</h1><hr><pre><a href="../">../</a>\r\n${lines.join('')}</pre><hr></body>\r\n</html>\r\n`;
         return { status: 200, headers: { 'content-type': 'text/html' }, body };
       }
-      this.#complain(question, `directory index of "${place}/" is forbidden`);
+      logError(this.process, question, `directory index of "${place}/" is forbidden`);
       return page(403);
     }
-    this.#complain(question, `open() "${files[0]}" failed (2: No such file or directory)`);
+    logError(this.process, question, `open() "${files[0]}" failed (2: No such file or directory)`);
     return page(404);
   }
 
@@ -473,16 +483,16 @@ export class Nginx implements Site {
     const hasVariables = (pass.args[0] ?? '').includes('$');
     const host = authority.replace(/:\d+$/, '');
     if (hasVariables && !/^[\d.]+$/.test(host) && !this.#upstream(host) && !setting(scope, 'resolver')) {
-      this.#complain(question, `no resolver defined to resolve ${host}`);
+      logError(this.process, question, `no resolver defined to resolve ${host}`);
       return page(502);
     }
     const rest = (from: number) => encodeURI(uri.slice(from)) + query;
     const target = !path ? rest(0) : hasVariables ? path : path + rest(prefix.length);
-    const headers: Record<string, string> = { ...request.headers, host: authority, connection: 'close' };
-    const own = scope.find((block) => block.some(({ name }) => name === 'proxy_set_header')) ?? [];
+    const { upgrade: _, ...given } = request.headers;
+    const headers: Record<string, string> = { ...given, host: authority, connection: 'close' };
     for (const {
       args: [name = '', value = ''],
-    } of all(own, 'proxy_set_header')) {
+    } of inherited(scope, 'proxy_set_header')) {
       const text = expanded(value, question, this.process, { proxy_host: authority });
       if (text === '') delete headers[name.toLowerCase()];
       else headers[name.toLowerCase()] = text;
@@ -503,25 +513,27 @@ export class Nginx implements Site {
     const { hops, variables } = question;
     const me = `nginx on ${this.process.hostname}`;
     const fill = (key: string) => expanded(key, question, this.process);
+    const note = (name: string, value: string) =>
+      variables.set(name, [variables.get(name) ?? [], value].flat().join(', '));
     for (const { host, address, port } of this.#backends(authority, usualPorts[scheme] ?? 80, fill, isVariable)) {
       if (address === undefined) {
-        this.#complain(question, `${host} could not be resolved (3: Host not found)`);
+        logError(this.process, question, `${host} could not be resolved (3: Host not found)`);
         hops.push(`${me}: ${host} does not resolve`);
         continue;
       }
       hops.push(`${me}: passes it on to ${host} at ${address}, port ${port}`);
       const outcome = this.process.http(address, port, { ...sent, isConfigured: true });
       hops.push(...outcome.hops);
-      const tried = variables.get('upstream_addr');
-      variables.set('upstream_addr', `${tried ? `${tried}, ` : ''}${address}:${port}`);
+      note('upstream_addr', `${address}:${port}`);
+      note('upstream_status', String(outcome.kind === 'answer' ? outcome.status : 502));
       if (outcome.kind === 'answer') {
-        variables.set('upstream_status', String(outcome.status));
+        question.isPassed = true;
         const { server: _, date: __, connection: ___, ...rest } = outcome.headers;
         return { status: outcome.status, headers: rest, body: outcome.body };
       }
       const why = outcome.kind === 'refused' ? '111: Connection refused' : '113: Host is unreachable';
       const place = `upstream: "${scheme}://${address}:${port}${scheme === 'fastcgi' ? '' : sent.path}"`;
-      this.#complain(question, `connect() failed (${why}) while connecting to upstream`, place);
+      logError(this.process, question, `connect() failed (${why}) while connecting to upstream`, place);
     }
     return page(502);
   }
@@ -548,40 +560,5 @@ export class Nginx implements Site {
       ? shares[(hashText(fill(key)) >>> 0) % shares.length]
       : usuals[this.#turns.next(authority, weights)];
     return [...(first ? [first] : []), ...servers.filter((one) => one !== first)];
-  }
-
-  #log(question: Question, { status, body }: HttpReply): void {
-    if (question.request.isProbe) return;
-    const scope = question.scope ?? [];
-    const [file, format = 'combined'] = setting(scope, 'access_log') ?? ['/var/log/nginx/access.log'];
-    if (file === 'off') return;
-    const named = all(this.#http, 'log_format').find(({ args }) => args[0] === format);
-    const parts = named?.args.slice(1).filter((part) => !part.startsWith('escape=')) ?? [combined];
-    const empty = (name: string) => variable(name, question, this.process) || '-';
-    const line = expanded(parts.join(''), question, this.process, {
-      status: String(status),
-      body_bytes_sent: String(question.request.method === 'HEAD' ? 0 : body.length),
-      http_referer: empty('http_referer'),
-      http_user_agent: empty('http_user_agent'),
-      http_x_forwarded_for: empty('http_x_forwarded_for'),
-      request_time: '0.001',
-    });
-    this.process.stdout(`${line}\n`);
-  }
-
-  #complain(question: Question, why: string, more?: string): void {
-    const { request } = question;
-    if (request.isProbe) return;
-    const time = logTime(this.process.sim.now);
-    const [, day, month, year, clock] = /^(\d+)\/(\w+)\/(\d+):([\d:]+)/.exec(time)!;
-    const number = String('JanFebMarAprMayJunJulAugSepOctNovDec'.indexOf(month!) / 3 + 1).padStart(2, '0');
-    const about = [
-      `client: ${request.client ?? '127.0.0.1'}`,
-      `server: ${variable('server_name', question, this.process)}`,
-      `request: "${request.method} ${request.path} HTTP/1.1"`,
-      ...(more === undefined ? [] : [more]),
-      `host: "${request.headers.host ?? ''}"`,
-    ];
-    this.process.stderr(`${year}/${number}/${day} ${clock} [error] 29#29: *1 ${why}, ${about.join(', ')}\n`);
   }
 }

@@ -1,6 +1,6 @@
 import { second } from '../../../sim';
 import type { HttpRequest, Process } from '../../../unix';
-import { statusLine } from '../../../unix/programs/http-client';
+import { statusText } from '../../../unix/programs/http-client';
 import { isLoggedIn } from '../../../unix/programs/passwords';
 import type { HttpReply } from '../server';
 import { ofGo } from '../server';
@@ -20,7 +20,7 @@ export interface Passage extends HttpRequest {
 
 /** An answer that has only the words of its status. */
 export const plain = (status: number, headers?: Record<string, string>): HttpReply =>
-  ofGo(status, statusLine(status).slice('HTTP/1.1 200 '.length), headers);
+  ofGo(status, statusText(status), headers);
 
 export const redirect = ({ method }: HttpRequest, location: string, isPermanent: boolean): HttpReply =>
   plain(method === 'GET' ? (isPermanent ? 301 : 302) : isPermanent ? 308 : 307, { location });

@@ -5,6 +5,35 @@ from _program import driven, serving, waits
 from _site import Headers, Unknown, ask
 
 
+_errors = {
+    400: ("Bad Request", "Bad request syntax or unsupported method"),
+    401: ("Unauthorized", "No permission -- see authorization schemes"),
+    403: ("Forbidden", "Request forbidden -- authorization will not help"),
+    404: ("Not Found", "Nothing matches the given URI"),
+    405: ("Method Not Allowed", "Specified method is invalid for this resource"),
+    500: ("Internal Server Error", "Server got itself in trouble"),
+    501: ("Not Implemented", "Server does not support this operation"),
+    503: ("Service Unavailable", "The server cannot process the request due to a high load"),
+}
+
+_types = {"css": "text/css", "html": "text/html", "js": "text/javascript", "json": "application/json", "txt": "text/plain"}
+
+_page = """<!DOCTYPE HTML>
+<html lang="en">
+    <head>
+        <meta charset="utf-8">
+        <title>Error response</title>
+    </head>
+    <body>
+        <h1>Error response</h1>
+        <p>Error code: %d</p>
+        <p>Message: %s.</p>
+        <p>Error code explanation: %d - %s.</p>
+    </body>
+</html>
+"""
+
+
 class _Output:
     def __init__(self):
         self.text = b""
@@ -37,8 +66,23 @@ class BaseHTTPRequestHandler:
         self.sent = {"server": "BaseHTTP/0.6 " + given["python"]}
         work = getattr(self, "do_" + self.command, None)
         if work is None:
+            self.send_error(501, "Unsupported method ('%s')" % self.command)
+        else:
+            driven(work())
+
+    def send_error(self, code, message=None, explain=None):
+        code = int(code)
+        usual, why = _errors.get(code, (None, None))
+        if usual is None:
             raise Unknown()
-        driven(work())
+        driven(self.log_error("code %d, message %s", code, message or usual))
+        self.send_response(code)
+        self.sent["content-type"] = "text/html;charset=utf-8"
+        self.wfile.write((_page % (code, message or usual, code, explain or why)).encode())
+
+    def log_error(self, form, *words):
+        if not self.is_probe:
+            driven(self.log_message(form, *words))
 
     def send_response(self, code, message=None):
         self.status = int(code)
@@ -64,7 +108,32 @@ class BaseHTTPRequestHandler:
         ask("print", [2, "%s - - [%s] %s\n" % (self.address_string(), self.log_date_time_string(), form % words)])
 
 
+class SimpleHTTPRequestHandler(BaseHTTPRequestHandler):
+    """Serves the pages and texts of the current folder. Lists of folders and other files aren't simulated."""
+
+    def do_GET(self):
+        path = self.path.split("?")[0]
+        name = "." + path + ("index.html" if path.endswith("/") else "")
+        kind = _types.get(name.rsplit(".", 1)[1])
+        if kind is None or ".." in path or "%" in path:
+            raise Unknown()
+        try:
+            with open(name) as file:
+                text = file.read()
+        except OSError:
+            if path.endswith("/"):
+                raise Unknown()
+            return self.send_error(404, "File not found")
+        self.send_response(200)
+        self.send_header("Content-type", kind)
+        self.wfile.write(text.encode())
+
+    do_HEAD = do_GET
+
+
 class HTTPServer:
+    allow_reuse_address = True
+
     def __init__(self, address, handler):
         self.server_address = address
         self.handler = handler
@@ -73,6 +142,9 @@ class HTTPServer:
 
     def _serve(self):
         yield from serving(self.server_address[1], self.answer, self.server_address[0], True)
+
+    def server_close(self):
+        pass
 
     def __enter__(self):
         return self

@@ -1,0 +1,8 @@
+"""Servers for the handlers of http.server. Other protocols aren't simulated."""
+from http.server import HTTPServer as TCPServer
+
+ThreadingTCPServer = TCPServer
+
+
+class ThreadingMixIn:
+    pass
