@@ -491,7 +491,10 @@ export type LabDockerFolder = Readonly<Record<string, string | null>>;
 
 /** `PUT /lab/nodes/{id}/files`: what is at absolute paths of a machine's disk: a text, true for a folder, null to take it away. */
 export type LabFiles = Readonly<Record<string, LabFile | LabOwned | null>>;
-export type LabFile = string | true | { readonly text: string; readonly mode: number } | LabLink;
+export type LabFile = string | true | LabText | LabLink;
+
+/** A file with its mode. `age`: seconds since its last change. */
+export type LabText = { readonly text: string; readonly mode: number; readonly age?: number };
 
 /** A file, or without a text a folder, with its mode, owner and time in microseconds. A folder keeps its files, unless it is made `anew`. */
 export interface LabOwned {

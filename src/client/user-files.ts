@@ -4,13 +4,17 @@ import { isAtOrBelow, skippedFolders } from '../formats/paths';
 import type { Files } from '../unix/files';
 import { FileSystem, normalizePath } from '../unix/files/file-system';
 
-/** A file of the user's for a machine's disk. Only of programs the mode matters. */
-export const fileOf = (text: string, mode: number): LabFile => ((mode & 0o111) === 0 ? text : { text, mode });
+/** A file of the user's for a machine's disk. Only of programs the mode matters. `age`: seconds since its last change. */
+export function fileOf(text: string, mode: number, age = 0): LabFile {
+  const isProgram = (mode & 0o111) !== 0;
+  return age > 0 ? { text, mode: isProgram ? mode : 0o644, age } : isProgram ? { text, mode } : text;
+}
 
 function isSame(one: LabFile | undefined, other: LabFile): boolean {
-  if (typeof one !== 'object' || typeof other !== 'object') return one === other;
-  if (isLink(one) || isLink(other)) return JSON.stringify(one) === JSON.stringify(other);
-  return one.text === other.text && one.mode === other.mode;
+  const [first, next] = [one, other].map((file) => (typeof file === 'string' ? { text: file, mode: 0o644 } : file));
+  if (typeof first !== 'object' || typeof next !== 'object') return first === next;
+  if (isLink(first) || isLink(next)) return JSON.stringify(first) === JSON.stringify(next);
+  return first.text === next.text && first.mode === next.mode;
 }
 
 /** What one mount may bring: more is a mistake, and would be copied at each start. */
@@ -171,6 +175,11 @@ export class UserFiles {
     }
   }
 
+  /** A file's age in seconds. It counts whole hours, so that two runs of a script give the same. */
+  #ageOf(modified: number): number {
+    return Math.floor(((this.options.now?.() ?? modified) - modified) / 3_600e6) * 3_600;
+  }
+
   #sharedNames(): readonly string[] {
     return this.files
       .list(shared)
@@ -194,7 +203,7 @@ export class UserFiles {
       } else if (kind === 'file') {
         const mark = `${size} ${modified} ${mode}`;
         const known = this.#marks.get(path) === mark ? this.#copied.get(path) : undefined;
-        const file = known ?? fileOf(this.files.read(path) ?? '', mode);
+        const file = known ?? fileOf(this.files.read(path) ?? '', mode, this.#ageOf(modified));
         characters += typeof file === 'object' && !isLink(file) ? file.text.length : String(file).length;
         found.set(path, file);
         // A file that was just written may change again without another time.

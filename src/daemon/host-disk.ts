@@ -2,6 +2,8 @@ import type { LabFiles, LabWrittenFiles } from '../api';
 import { isLink, isOwned } from '../api';
 import { mountTable, readShares } from '../formats/mount-table';
 import { isInVolume, overlap, restoredMark } from '../formats/paths';
+import type { Micros } from '../sim';
+import { second } from '../sim';
 import type { MountedFiles, StoredFiles } from '../unix/files/file-system';
 import { FileSystem } from '../unix/files/file-system';
 import { serviceFiles, serviceText } from './engine-settings';
@@ -192,14 +194,17 @@ export class HostDisk {
   }
 
   /** Puts a user's files there: a text, true for a folder, null to take it away. */
-  give(path: string, file: LabFiles[string]): void {
+  give(path: string, file: LabFiles[string], now: Micros = 0): void {
     if (path === `${swarmFolder}/docker-state.json` && file !== null) this.files.write(restoredMark, '');
     this.#giving = path;
     if (file !== true) this.changes.forget(path, file === null);
     try {
       if (file === null) this.files.remove(path);
-      else if (file === true) this.files.makeFolder(path);
-      else if (isLink(file)) {
+      else if (file === true) {
+        const isNew = !this.files.isFolder(path);
+        this.files.makeFolder(path);
+        if (isNew) this.files.change(path, { modified: now });
+      } else if (isLink(file)) {
         this.files.remove(path);
         this.files.link(path, file.link);
         // A machine has all time zones, and containers mount /etc/localtime.
@@ -210,8 +215,12 @@ export class HostDisk {
         else this.files.write(path, file.text);
         this.files.change(path, { mode, uid, gid, modified });
       } else {
-        this.files.write(path, typeof file === 'string' ? file : file.text);
-        if (typeof file === 'object') this.files.change(path, { mode: file.mode });
+        const { text, age = 0, ...facts } = typeof file === 'string' ? { text: file } : file;
+        this.files.write(path, text);
+        this.files.change(path, {
+          ...('mode' in facts && { mode: facts.mode }),
+          modified: Math.max(0, now - age * second),
+        });
       }
     } finally {
       this.#giving = undefined;

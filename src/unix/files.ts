@@ -20,6 +20,7 @@ export type Files = Pick<
   | 'list'
 > & {
   isMountPoint?(path: string): boolean;
+  isBound?(path: string): boolean;
   isReadOnly?(path: string): boolean;
   /** Whether the permission bits keep the program's user from running (1), writing (2) or reading (4) what is at a path. */
   denies?(path: string, bit: 1 | 2 | 4): boolean;

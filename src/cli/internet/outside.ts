@@ -65,9 +65,9 @@ async function containerFor(client: EngineClient, server: string): Promise<strin
 /** What the machine's own resolver knows: machines of the simulation, and names of the world outside of it. */
 async function ownReply(client: EngineClient, name: string, type: string, loads: boolean): Promise<DnsReply> {
   const bare = name.replace(/\.$/, '').toLowerCase();
-  const machine = (await client.lab.nodes()).find(
-    (node) => isCalled(node, bare) || isCalled(node, ofMachine.exec(bare)?.[1] ?? bare),
-  );
+  // A machine has its name in each domain, as for `ssh`.
+  const short = ofMachine.exec(bare)?.[1] ?? (addressOf(bare) ? bare : bare.replace(/\..*/, ''));
+  const machine = (await client.lab.nodes()).find((node) => isCalled(node, bare) || isCalled(node, short));
   // Programs that load a page fail at once for a site that the simulation doesn't have.
   const address =
     wildcardAddress(bare) ?? machine?.Address ?? addressOf(bare) ?? (loads ? undefined : siteAddress(`${bare}.`));

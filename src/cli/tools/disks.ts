@@ -48,3 +48,10 @@ export function* bringOver(process: Process): Run<void> {
   yield* process.outside!.store(process, process.hostname, writtenOn(process, process.hostname));
   yield* diskOf(process, process.hostname);
 }
+
+/** Forgets the disks of machines that were removed: a new machine of the same name begins empty. */
+export function* forgetRemoved(process: Process): Run<void> {
+  const known = disks.get(process.processes);
+  for (const [name, { disk }] of known ?? [])
+    if (disk && !(yield* process.outside!.machine(process, name, true))) known!.delete(name);
+}

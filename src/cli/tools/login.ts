@@ -5,6 +5,7 @@ import type { Neighbour } from '../../unix/outside';
 import { onTerminal } from '../../unix/process';
 import type { Run } from '../../unix/run-command';
 import { call, derive } from '../../unix/run-command';
+import { glob } from '../../unix/shell/glob';
 import { onMachine } from '../shell/descriptors';
 import { openTunnels } from '../shell/tunnels';
 import { diskOf, writtenOn } from './disks';
@@ -181,6 +182,13 @@ export function* sideOf(process: Process, given: string): Run<Side | undefined> 
   return { fs: disk.files, path: inHome, machine: place.name };
 }
 
+/** The sources that a word names: another machine expands its patterns. Undefined where there is no such machine. */
+export function* sourcesOf(process: Process, given: string): Run<readonly Side[] | undefined> {
+  const side = yield* sideOf(process, given);
+  const paths = side?.machine === undefined ? undefined : glob(side.fs, side.path, '/');
+  return side && (paths?.map((path) => ({ ...side, path })) ?? [side]);
+}
+
 /** Keeps the files that a command wrote on a machine. */
 export const keep = (process: Process, machine: string): Run<void> =>
   process.outside!.store(process, machine, writtenOn(process, machine));
@@ -223,15 +231,19 @@ export const scp: Program = function* (process): Run {
   if (far !== undefined) greet(process, far);
   let status = 0;
   for (const word of words) {
-    const from = yield* sideOf(process, word);
-    const isFolder = from?.fs.isFolder(from.path);
-    if (!from?.fs.exists(from.path) || (isFolder && !isWhole)) {
-      if (from) process.stderr(`scp: ${word}: ${isFolder ? 'not a regular file' : 'No such file or directory'}\n`);
-      status = 1;
-      continue;
+    const sources = yield* sourcesOf(process, word);
+    if (!sources) status = 1;
+    for (const from of sources ?? []) {
+      const isFolder = from.fs.isFolder(from.path);
+      if (!from.fs.exists(from.path) || (isFolder && !isWhole)) {
+        process.stderr(`scp: ${word}: ${isFolder ? 'not a regular file' : 'No such file or directory'}\n`);
+        status = 1;
+        continue;
+      }
+      // `site/.` means the folder's contents.
+      const name = /(?:^|[/:])\.$/.test(word) ? '.' : from.path.slice(from.path.lastIndexOf('/') + 1);
+      copy(from, to.fs.isFolder(to.path) ? { ...to, path: normalizePath(name, to.path) } : to, keepsTimes);
     }
-    const name = from.path.slice(from.path.lastIndexOf('/') + 1);
-    copy(from, to.fs.isFolder(to.path) ? { ...to, path: normalizePath(name, to.path) } : to, keepsTimes);
   }
   if (to.machine !== undefined) yield* keep(process, to.machine);
   return status;

@@ -4,7 +4,7 @@ import { normalizePath } from '../../unix/files/file-system';
 import { lacks } from '../../unix/programs/without';
 import type { Run } from '../../unix/run-command';
 import type { Side } from './login';
-import { copy, isSame, keep, sideOf } from './login';
+import { copy, isSame, keep, sideOf, sourcesOf } from './login';
 
 /** Options that have a value in the next word. */
 const valued =
@@ -110,9 +110,13 @@ export const rsync: Program = function* (process): Run {
     archive(from, target);
   };
   let status = 0;
+  const sources: (readonly [word: string, from: Side])[] = [];
   for (const word of words) {
-    const from = yield* sideOf(process, word);
-    if (!from) return 255;
+    const found = yield* sourcesOf(process, word);
+    if (!found) return 255;
+    sources.push(...found.map((from) => [word, from] as const));
+  }
+  for (const [word, from] of sources) {
     const name = from.path.replace(/^.*\//, '');
     if (!from.fs.exists(from.path)) {
       process.stderr(`rsync: [sender] link_stat "${from.path}" failed: No such file or directory (2)\n`);

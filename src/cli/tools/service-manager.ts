@@ -6,7 +6,9 @@ import { normalizePath } from '../../unix/files/file-system';
 import { hostnameOf } from '../../unix/machine';
 import { optionValue } from '../../unix/option-value';
 import { chown } from '../../unix/programs/chown';
+import { formattedTime } from '../../unix/programs/date';
 import { hostname as tellHostname } from '../../unix/programs/hostname';
+import { enginePid } from '../../unix/programs/listeners';
 import { changeUser } from '../../unix/programs/new-accounts';
 import type { Run } from '../../unix/run-command';
 import { derive, finish } from '../../unix/run-command';
@@ -20,7 +22,7 @@ import { asked, keep } from './login';
 import { mount } from './nfs';
 import { ownMachine, setLink, switchEngine } from './own-machine';
 import { shownProperties } from './system-facts';
-import { descriptionOf, isActive, reloadUnit, startUnit, stopUnit } from './units';
+import { descriptionOf, isActive, journalOf, reloadUnit, startUnit, stopUnit } from './units';
 
 /** Verbs that change whether a service runs. */
 const changes: Readonly<Record<string, string>> = {
@@ -239,7 +241,11 @@ export const serviceManager: Program = function* (process): Run {
   if (change !== 'stop') yield* bringOver(process);
   if (change !== 'stop' && fs.remove(restoredMark))
     stderr('# A simulated backup has no services, secrets or configs: the swarm has those that it had last\n');
+  if (change !== 'stop') fs.remove(journalOf('docker'));
   if (why === undefined) return 0;
+  const at = `${formattedTime(process.sim.now, '%b %d %H:%M:%S')} ${process.hostname}`;
+  const last = 'systemd[1]: Failed to start docker.service - Docker Application Container Engine.';
+  fs.write(journalOf('docker'), `${at} dockerd[${enginePid}]: failed to start daemon: ${why}\n${at} ${last}\n`);
   stderr(`${failedJob('docker')}# The engine doesn't start: ${why}\n`);
   return 1;
 };

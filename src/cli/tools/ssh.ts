@@ -9,7 +9,7 @@ import type { Run } from '../../unix/run-command';
 import { call, derive, finish } from '../../unix/run-command';
 import { withoutGlobals } from '../machine/commands';
 import { cloudScript } from './cloud-init';
-import { diskOf } from './disks';
+import { diskOf, forgetRemoved } from './disks';
 import { asked, behindOptions, keep, loggedIn, scp } from './login';
 
 const profileFile = '/var/lib/boot2docker/profile';
@@ -46,6 +46,7 @@ export function withSsh(dockerMachine: Program): Program {
     const copies = command === 'scp' && words.length > 0;
     const sides = given.map((word) => word.replace(/^([^/:@]+):/, `${user}@$1:`));
     if (copies) return yield* finish(scp, derive(process, { argv: sides }));
+    if (command === 'create') yield* forgetRemoved(process);
     if (command !== 'ssh') return yield* finish(dockerMachine, process);
     let url = '';
     const asked = derive(process, {
@@ -112,6 +113,7 @@ function* transfer(process: Process, given: readonly string[], options: readonly
 /** `multipass launch`, with copies of the folders of `--mount FOLDER[:PATH]`. */
 function* launch(multipass: Program, process: Process): Run {
   const { argv } = process;
+  yield* forgetRemoved(process);
   const config = optionValue(argv, '--cloud-init');
   const status = yield* config === undefined ? withUbuntu(multipass, process) : launched(multipass, process, config);
   const name = optionValue(argv, '-n', '--name') ?? 'primary';

@@ -297,7 +297,8 @@ export class ContainerProcess implements Process {
 
   get engine(): Program | undefined {
     const { container, env, extra } = this;
-    const named = env.get('DOCKER_HOST');
+    const named =
+      /^(?:-H|--host)[ =]?(?!unix:)([^ =]+)/.exec(this.argv.slice(1).join(' '))?.[1] ?? env.get('DOCKER_HOST');
     const isOwn = named === undefined || (ownEnginePort.test(named) && this.hasTool('dockerd'));
     const reaches = !isOwn || container.mounts.some(({ source }) => engineSocket.test(source));
     // The first process has an engine only where its script has started one.

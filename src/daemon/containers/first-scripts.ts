@@ -3,6 +3,7 @@ import type { Run } from '../../unix/run-command';
 import { call, derive } from '../../unix/run-command';
 import type { Behaviour } from '../images/definition';
 import { firstOwner, generatedPassword, givenTo } from '../servers/sites/database-files';
+import { collectionsFile } from '../servers/sites/mongodb';
 import type { Dialect } from '../servers/sql/reader';
 import type { Container } from './container';
 import { say, serverLog } from './server-log';
@@ -58,6 +59,21 @@ export function* makeTables(container: Container, behaviour: Behaviour, dialect:
     process.stdout('\n\n');
   }
   process.stdout(after);
+}
+
+/** Runs the scripts that a user gave MongoDB, unless it has data already. */
+export function* makeCollections(process: Process): Run<void> {
+  const { fs, env, stdout } = process;
+  if (!fs.isFolder(folder) || fs.exists(collectionsFile(process))) return;
+  const [user, password] = ['USERNAME', 'PASSWORD'].map((name) => givenTo(process, `MONGO_INITDB_ROOT_${name}`));
+  const login = user ? ['-u', user, '-p', password!, '--authenticationDatabase', 'admin'] : [];
+  const client = [process.hasTool('mongosh') ? 'mongosh' : 'mongo', '--quiet', ...login];
+  for (const name of fs.list(folder).filter((one) => /\.(?:js|sh)$/.test(one))) {
+    const path = `${folder}/${name}`;
+    stdout(`/usr/local/bin/docker-entrypoint.sh: running ${path}\n`);
+    const argv = name.endsWith('.sh') ? ['bash', path] : [...client, env.get('MONGO_INITDB_DATABASE') || 'test', path];
+    yield* call(derive(process, { argv }));
+  }
 }
 
 const ofNginx = '/docker-entrypoint.d';

@@ -13,9 +13,9 @@ import { socatLine } from '../../unix/programs/socat';
 import { asksVersion } from '../../unix/programs/versions';
 import { onPath } from '../../unix/search-path';
 import { interpreterOf, kernelRefusal } from '../../unix/table';
-import { contentsOf } from '../images/contents';
+import { contentsOf, resolvedIn } from '../images/contents';
 import type { Behaviour, ImageDefinition, SiteName } from '../images/definition';
-import { assumedServer, withoutInit } from '../images/made-image';
+import { assumedServer, isForServer, wholeCommand, withoutInit } from '../images/made-image';
 import { programFile } from '../images/system-files';
 import { startServer } from '../servers';
 import type { Site } from '../servers/sites';
@@ -33,7 +33,7 @@ import { hasDatabase, makeDatabase, otherVersion } from '../servers/sites/databa
 import { aboutItself, chore, endsSoon, isChore, isJob, isUsualProgram, ownCommands } from './command-kinds';
 import { usualArgv } from './configuration';
 import type { Container } from './container';
-import { makeTables, runStartScripts } from './first-scripts';
+import { makeCollections, makeTables, runStartScripts } from './first-scripts';
 import { lockData, wasLockedOut } from './folder-locks';
 import { hardenedEnd } from './hardened';
 import { inlineServer } from './inline-server';
@@ -55,7 +55,7 @@ export function unwrapped(definition: ImageDefinition, argv: readonly string[]):
   if (!definition.entrypointRunsArguments || toolName(argv[0] ?? '') !== toolName(script))
     return withoutInit(argv, definition);
   const rest = argv.slice(definition.entrypoint!.length);
-  const usual = definition.command ?? [];
+  const usual = wholeCommand(definition);
   // Without arguments most scripts have nothing to run, and end.
   if (rest.length === 0) return definition.subcommands ? usual : [];
   const [first = ''] = rest;
@@ -72,7 +72,7 @@ export function unwrapped(definition: ImageDefinition, argv: readonly string[]):
   // Consul's command begins with `agent`, which is one of its subcommands.
   const isOther = isOwn && !/^-/.test(first) && first !== usual[0] && definition.tools?.includes(usual[0]!) === false;
   const program = typeof subcommands === 'string' ? [subcommands] : (isOther ? definition.tools! : usual).slice(0, 1);
-  return first.startsWith('-') || isOwn ? [...program, ...rest] : withoutInit(rest, definition);
+  return isForServer(first) || isOwn ? [...program, ...rest] : withoutInit(rest, definition);
 }
 
 const nothing: Behaviour = { onTerm: 0, runsFor: 0, exitCode: 0 };
@@ -158,12 +158,13 @@ const client =
 const commandsAndTools = new Set(['cp', 'diff', 'kill', 'login', 'ps', 'rm', 'top', 'wait']);
 
 /** Whether a command is a shell script of an image that was made here. */
-function isOwnScript(command: string, { servers, files = {}, workingDir = '/' }: ImageDefinition): boolean {
+function isOwnScript(command: string, image: ImageDefinition): boolean {
+  const { servers, files = {}, workingDir = '/' } = image;
   if (!servers) return false;
   const paths = command.includes('/')
     ? [normalizePath(command, workingDir)]
     : [...usualFolders, ...(/\.sh$/.test(command) ? [workingDir] : [])].map((folder) => normalizePath(command, folder));
-  const content = paths.map((path) => files[path]).find((one) => one !== undefined);
+  const content = paths.map((path) => files[resolvedIn(image, path)]).find((one) => one !== undefined);
   return typeof content === 'string' && /^(?:#!.*\b(?:ba|da|a)?sh\b|(?!#!|\x7fELF|#assumed))/.test(content);
 }
 
@@ -195,7 +196,10 @@ function decide(definition: ImageDefinition, argv: readonly string[]): Main {
     (definition.servers && /^[^/\s]+\s/.test(name))
   )
     return { kind: 'program', argv: wanted };
-  if (isJob(wanted, definition)) return { kind: 'server', behaviour: job };
+  // These leave their results in a mounted folder.
+  const leavesFiles = /^(?:go|npm|pnpm|yarn)$/.test(name) && contentsOf(definition).tools.has(name);
+  if (isJob(wanted, definition))
+    return leavesFiles ? { kind: 'program', argv: wanted } : { kind: 'server', behaviour: job };
   // The entry point of an image that nobody described mostly has the image's name: `alpine/git version`.
   if (definition.unknown) {
     const argv = [toolName(definition.name.replace(/:.*$/, '')), ...wanted];
@@ -391,9 +395,9 @@ export function runsOwnEntrypoint({ definition, argv }: Container): boolean {
   return script === undefined || argv.some((word) => word.includes(toolName(script)));
 }
 
-/** Whether nginx's own entry script runs, and a build, a mount or a config may have given it more scripts. */
-const hasStartScripts = ({ argv, definition, mounts, task }: Container): boolean =>
-  argv[0] === '/docker-entrypoint.sh' && Boolean(definition.steps || task?.files || mounts.length > 0);
+/** Whether the image's own entry script runs, and a build, a mount or a config may have given it more scripts. */
+const hasGivenScripts = ({ argv, definition, mounts, task }: Container): boolean =>
+  toolName(argv[0] ?? '') === 'docker-entrypoint.sh' && Boolean(definition.steps || task?.files || mounts.length > 0);
 
 /** Servers that write what the real ones write. Others keep their data in files of the simulation's own kind. */
 const trueWriters: ReadonlySet<SiteName> = new Set(['nginx', 'httpd', 'fluentd']);
@@ -468,7 +472,7 @@ function falseStart(
 function* serve(container: Container, behaviour: Behaviour, process: Process): Generator<Wait, number, void> {
   noteStandIn(container, behaviour, process);
   const { site } = behaviour;
-  if (site === 'nginx' && hasStartScripts(container)) {
+  if (site === 'nginx' && hasGivenScripts(container)) {
     const status = yield* runStartScripts(process);
     if (status !== 0) return status;
   }
@@ -497,6 +501,7 @@ function* serve(container: Container, behaviour: Behaviour, process: Process): G
     if (behaviour.server) container.server = startServer(behaviour.server, process);
     if (database && isNew) yield* makeTables(container, behaviour, database, process);
     else if (isNew) say(container, behaviour, 'firstLogs', process);
+    if (site === 'mongodb' && hasGivenScripts(container)) yield* makeCollections(process);
     say(container, behaviour, 'readyLogs', process);
   }
   const status = yield* runApplication(container, behaviour, process, true);

@@ -98,7 +98,7 @@ function lackingApplication(container: Container, process: Process, argv: readon
   const isStart = /^npm (?:run )?start$/.test(argv.join(' '));
   if (isStart && manifest === undefined && cwd === '/')
     return { said: 'npm error code ENOENT\nnpm error path /package.json\n', code: 254 };
-  const { file, module, npm, server } = applicationOf(argv, env, manifest) ?? {};
+  const { file, module, npm, server } = applicationOf(argv, env, (path) => fs.read(normalizePath(path, cwd))) ?? {};
   if (isStart && npm && !manifest?.includes('"start"') && !fs.exists(normalizePath('server.js', cwd)))
     return { said: 'npm error Missing script: "start"\n', code: 1 };
   const isPlain = npm && /^node \S+\.[cm]?js$/.test(npm.script) && !manifest?.includes('"pre');

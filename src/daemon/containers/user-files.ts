@@ -71,6 +71,10 @@ export class UserFiles extends FileSystem {
     return this.files.isMountPoint(path);
   }
 
+  override isBound(path: string): boolean {
+    return this.files.isBound(path);
+  }
+
   override isWritten(path: string): boolean {
     return this.files.isWritten(path);
   }

@@ -131,14 +131,16 @@ function isBefore(tag: string, version: string): boolean {
   return index >= 0 && own[index] !== undefined && own[index] < numbersOf(version)[index]!;
 }
 
-/** The user that an image runs as owns the folders where it works and keeps data. Other users own their homes. */
+/** The user that an image runs as owns the folders where it works and keeps data, and a server's only account owns its volumes. Other users own their homes. */
 function ownFolders({ user = '', accounts = {}, workingDir, volumes = [], files = {} }: ImageDefinition) {
   const folders = Object.keys(files).flatMap((path) => (path.endsWith('/') ? [path.slice(0, -1)] : []));
   const owned = (name: string, paths: readonly string[]) => {
     const [uid, gid = uid] = (accounts[name] ?? name).split(':').map(Number);
     return uid && gid !== undefined ? paths.map((path) => [path, { uid, gid }] as const) : [];
   };
+  const [account, other] = Object.keys(accounts);
   const all = [
+    ...(account && !other ? owned(account, volumes) : []),
     ...owned(user.split(':')[0]!, [workingDir ?? [], volumes, folders].flat()),
     ...folders.flatMap((path) => (path.startsWith('/home/') ? owned(path.slice('/home/'.length), [path]) : [])),
   ];

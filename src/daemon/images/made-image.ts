@@ -2,7 +2,7 @@ import type { Content } from '../../formats/far-bytes';
 import { millisecond, second } from '../../sim';
 import type { StoredFiles } from '../../unix/files/file-system';
 import { toolName } from '../../unix/table';
-import { contentsOf } from './contents';
+import { contentsOf, isBaseTool } from './contents';
 import type { Behaviour, ImageDefinition } from './definition';
 import { programFile, systemFiles } from './system-files';
 
@@ -92,12 +92,28 @@ export function asBase(image: ImageDefinition): ImageDefinition {
   };
 }
 
-/** A command line without `tini` or `dumb-init`, which only run the rest. In the catalogue's images they stand for the server. */
-export function withoutInit(argv: readonly string[], { servers }: ImageDefinition): readonly string[] {
+/** A command line without `tini`, `gosu` and their like, which only run the rest. In the catalogue's images they stand for the server. */
+export function withoutInit(argv: readonly string[], image: ImageDefinition): readonly string[] {
+  const { servers } = image;
   const name = toolName(argv[0] ?? '');
-  if (!servers || servers[name] || !/^(?:tini|dumb-init)$/.test(name)) return argv;
+  if (!servers || servers[name]) return argv;
+  // Simulated programs run as the user that these name. Servers don't look at their user.
+  if (/^(?:gosu|su-exec)$/.test(name) && argv.length > 2 && !isBaseTool(toolName(argv[2]!), image))
+    return argv.slice(2);
+  if (!/^(?:tini|dumb-init)$/.test(name)) return argv;
   const at = argv.findIndex((word, at) => at > 0 && !word.startsWith('-'));
   return at < 0 ? argv : argv.slice(at);
+}
+
+/** Whether an entry script puts its server in front of a word: a flag, or Redis's file of settings. */
+export const isForServer = (word = ''): boolean => /^-|\.conf$/.test(word);
+
+/** An image's command, behind the server's name where a build left only the server's arguments. */
+export function wholeCommand({ command = [], entrypoint = [], servers = {} }: ImageDefinition): readonly string[] {
+  if (!isForServer(command[0])) return command;
+  const names = Object.keys(servers);
+  const server = names[names.indexOf(toolName(entrypoint[0] ?? '')) + 1];
+  return server === undefined ? command : [server, ...command];
 }
 
 /** An image that starts another program than the one that it was made of. */
@@ -110,7 +126,8 @@ export function withMain(image: ImageDefinition, before: ImageDefinition): Image
   if (sameEntrypoint && same(image.command, before.command)) return image;
   const { entrypointRunsArguments, subcommands, scripted: _, ...rest } = image;
   const wrapped = sameEntrypoint && entrypointRunsArguments;
-  const [name = ''] = withoutInit([...((!wrapped && image.entrypoint) || []), ...(image.command ?? [])], image);
+  const argv = wrapped ? wholeCommand(image) : [...(image.entrypoint ?? []), ...(image.command ?? [])];
+  const [name = ''] = withoutInit(argv, image);
   return {
     ...rest,
     ...(wrapped && { entrypointRunsArguments }),

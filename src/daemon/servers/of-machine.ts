@@ -11,9 +11,8 @@ import { certificatesIn } from './server';
 import { Haproxy } from './sites/haproxy';
 import { Nginx } from './sites/nginx';
 import type { Site } from './sites/site';
+import { addToLog } from './sites/site';
 
-/** A log keeps its last 100,000 letters at most. */
-const longestLog = 100_000;
 /** A server that passes requests on to itself must end. */
 const deepest = 4;
 
@@ -23,11 +22,13 @@ type Surroundings = Pick<Process, 'fs' | 'hostname' | 'http' | 'sim' | 'stderr' 
 export function serverProcess(name: MachineServer, { file, hosts }: StartedServer, around: Surroundings): Process {
   const { fs, hostname, http, sim, stderr, stdout } = around;
   const names = [...hosts].map(([host, address]) => `${address} ${host}\n`).join('');
-  const files: Pick<Files, 'exists' | 'isFolder' | 'list' | 'read' | 'stat'> = {
+  const files: Pick<Files, 'exists' | 'isFolder' | 'list' | 'read' | 'resolve' | 'stat' | 'write'> = {
     read: (path) => (path === '/etc/hosts' ? names : fs.read(path)),
     exists: (path) => fs.exists(path),
     isFolder: (path) => fs.isFolder(path),
     list: (path) => fs.list(path),
+    resolve: (path) => fs.resolve(path),
+    write: (path, text) => fs.write(path, text),
     stat: (path, link) => fs.stat(path, link),
   };
   return {
@@ -92,8 +93,7 @@ export class MachineServers {
     const { fs, sim, hostname, http } = this;
     const log = (file: string) => (text: string) => {
       const path = name === 'nginx' ? `/var/log/nginx/${file}.log` : '/var/log/haproxy.log';
-      const all = (fs.read(path) ?? '') + text;
-      fs.write(path, all.length > longestLog ? all.slice(all.indexOf('\n', longestLog / 2) + 1) : all);
+      addToLog(fs, path, text);
     };
     const process = serverProcess(name, readStarted(mark), {
       fs,

@@ -46,7 +46,7 @@ function put({ engine, params, json }: RouteContext<NodeEngine>) {
   if (entries.reduce((sum, [, file]) => sum + (textOf(file)?.length ?? 0), 0) > most)
     throw new EngineError(413, `one request takes at most ${most} characters`);
   const { disk, containers } = engine.cluster.machine(params.id!).daemon;
-  for (const [path, file] of entries) if (!emptyLog(containers, path)) disk.give(path, file);
+  for (const [path, file] of entries) if (!emptyLog(containers, path)) disk.give(path, file, engine.cluster.sim.now);
   return done;
 }
 
@@ -59,5 +59,6 @@ function textOf(file: LabFiles[string]): string | undefined {
       : undefined;
   }
   if (typeof file === 'string') return file;
-  return file === null || file === true ? undefined : isLink(file) ? file.link : file.text;
+  if (file === null || file === true) return undefined;
+  return isLink(file) ? file.link : Number.isSafeInteger(file.age ?? 0) ? file.text : undefined;
 }

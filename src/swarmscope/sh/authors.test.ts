@@ -289,3 +289,37 @@ it('multipass copies a folder only when it is told to', async () => {
     for flag in '' -r; do multipass transfer $flag deep/app vm:; multipass exec vm -- test -f /home/ubuntu/app/a; echo $?; done`);
   expect(out).toBe('1\n0\n');
 });
+
+it.each([
+  'JOIN=$(docker swarm join-token worker | grep -- --token); ssh 10.1.0.2 "$JOIN"',
+  'SSH=ssh; $SSH 10.1.0.2 "docker swarm join --token $(docker swarm join-token -q worker) swarm-1:2377"',
+  'T=$(docker swarm join-token -q worker); export DOCKER_HOST=ssh://10.1.0.2\ndocker swarm join --token $T swarm-1:2377',
+])('a script that asks for a swarm and lets a machine join begins without one: %s', async (joins) => {
+  const { out } = await page(`#!/bin/bash\ndocker info | grep -q 'Swarm: active' || docker swarm init\n${joins}\n`);
+  expect(out).toContain('This node joined a swarm as a worker.');
+});
+
+it('so does one whose loop calls the script that makes the swarm', async () => {
+  await run('mkdir steps; echo docker swarm init > steps/1.sh');
+  expect((await page('#!/bin/bash\nfor step in steps/*.sh; do bash $step; done\n')).out).toContain('Swarm initialized');
+});
+
+it('another machine expands the patterns of scp and rsync, and has its name in each domain', async () => {
+  const { out } = await run(`ssh swarm-2 'mkdir -p /old /new; echo a > /old/a.tgz; echo b > /old/b.gz'; mkdir got
+    scp swarm-2:/old/*.tgz got; rsync -a swarm-2:/old/*.gz got; scp -r got/. swarm-2:/new; ssh swarm-2 cat /new/*
+    docker -H ssh://swarm-2 run -qd -p 80:80 nginx > /dev/null; curl -s swarm-2.example.org | grep -c '<h1>'`);
+  expect(out).toBe('a\nb\n1\n');
+});
+
+it('a new machine has none of the files of a removed one with its name', async () => {
+  const { out } = await run(`docker-machine create m > /dev/null; docker-machine ssh m 'echo old > /opt/token'
+    docker-machine rm -y m > /dev/null; docker-machine create m > /dev/null; docker-machine ssh m cat /opt/token; echo $?`);
+  expect(out).toBe('1\n');
+});
+
+it("docker -H in a container reaches another container's engine", async () => {
+  const { out } = await run(`{ docker network create net
+    docker run -qd --privileged --name inner -h inner --net net -e DOCKER_TLS_CERTDIR= docker:dind; } > /dev/null; sleep 20
+    docker run -q --net net docker:cli docker -H tcp://inner:2375 info -f '{{.Name}}'`);
+  expect(out).toBe('inner\n');
+});

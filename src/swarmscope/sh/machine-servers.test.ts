@@ -141,3 +141,9 @@ it("a unit doesn't get the script's variables, and MySQL says what it makes", as
     docker logs db 2>&1 | grep -o 'Creating database.*'; docker exec db mysql -uroot --version | grep -c Ver`);
   expect(out).toBe('swarm-1\nCreating database shop\n1\n');
 });
+
+it("the journal shows why the engine didn't start, until it does", async () => {
+  const { out } = await run(`for settings in '{"live-restore": true}' {}; do
+    echo "$settings" > /etc/docker/daemon.json; systemctl restart docker; journalctl -u docker | grep -c live-restore; done`);
+  expect(out).toBe('1\n0\n');
+});

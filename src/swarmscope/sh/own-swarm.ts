@@ -1,7 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { withoutPrompts } from '../../cli/shell/prompts';
+import { disk, shownPath } from '../../client/node/disk';
 import { contentOf } from '../../formats/octets';
+import { glob } from '../../unix/shell/glob';
 import { optionsOf } from '../../unix/table';
 import type { Wanted } from './options';
 
@@ -15,8 +17,9 @@ const asks = /\b(?:info|node (?:ls|list|inspect))\b.*(?:Swarm|\|\||&&|> ?\/dev\/
 /** A branch in which a script fails, or asks what to do, because there is a swarm already. */
 const refuses = /^\s*if [^\n!]*\bactive\b[^\n!]*\n(?:(?![ \t]*fi\b).*\n){0,8}?[ \t]*(?:exit [1-9]|(?:fatal|read)\b)/m;
 
-/** A line that lets another machine join. */
-const joinsOthers = /\b(?:ssh\w* |multipass exec |docker (?:-H|--host|--context)|DOCKER_HOST=).*\bswarm join /;
+/** A line that lets another machine join, also with a command that the script keeps in a variable. */
+const joinsOthers =
+  /\b(?:ssh\w*\}?"? |multipass exec |docker (?:-H|--host|--context)|DOCKER_HOST=).*(?:\bswarm join |\$\{?\w*join(?:_?c(?:m|omman)d)?\b)|\bexport DOCKER_HOST=["']?(?:ssh|tcp):[\s\S]*\bswarm join /i;
 
 /** A branch of `case` for one of a script's tasks, or for a point of its menu. */
 const task = /^[ \t]*["']?-*(?:init|create|setup|deploy|status|up|start|1)\b[^()\n]*\)/m;
@@ -149,7 +152,8 @@ export function fittedTo(text: string, wanted: Wanted): Wanted & { readonly note
   }
   if (!/\bswarm (?:join|init) /.test(script) && /\bdocker-machine (?:env|ip|ssh)\b/.test(script))
     return { ...wanted, machineManagers: machineManagers(script) };
-  if (!/\bswarm join /.test(script) || /\bdocker (?:container )?exec\b/.test(script)) return wanted;
+  if (!(/\bswarm join /.test(script) || joinsOthers.test(script)) || /\bdocker (?:container )?exec\b/.test(script))
+    return wanted;
   const note = 'This script lets machines join: the others begin outside of the swarm';
   return { ...wanted, swarm: { ...swarm, managers: 1, init: 1 }, note };
 }
@@ -199,6 +203,12 @@ function needsOf(stack: string): string {
   return words ? `\n${words}` : '';
 }
 
+/** A script with a line for each file that a loop such as `for step in steps/*.sh` calls. */
+const withListed = (script: string, folder: string): string =>
+  script.replace(/\bfor \w+ in ([\w./-]*[*[][\w*[\]?.-]*\.sh)\b/g, (_, pattern: string) =>
+    (glob(disk, pattern, shownPath(folder)) ?? []).join('\n'),
+  );
+
 /**
  * A script with those that it and they call, each indented behind the first line that calls it, and with the needs
  * of its stack files. Variables before a path are taken for one of `folders`: those that the script begins in, is in, or enters.
@@ -210,7 +220,7 @@ function withCalled(script: string, given: readonly string[], seen = new Set<str
     /((?:\.(?:ba)?sh|\bmake)\b[^\n;&|"']*)(?:;|&&)(?=.*(?:\.(?:ba)?sh|\bmake)\b)/g,
     '$1\n',
   );
-  return calls.replace(/^.{1,500}$/gm, (line) => {
+  return withListed(calls, folders[0]!).replace(/^.{1,500}$/gm, (line) => {
     const plain = line.replace(/\$\w+/g, '');
     const entered = /\bcd ([\w./-]+)/.exec(plain)?.[1];
     if (entered) folders.unshift(path.resolve(folders[0]!, entered));

@@ -371,6 +371,11 @@ export class FileSystem {
     return isMade || this.#given?.has(path) === true || this.#mounts.some(({ target }) => target === path);
   }
 
+  /** Whether a path shows a part of other files, as a bind mount does. A volume is shown whole. */
+  isBound(path: string): boolean {
+    return Boolean(this.#mounts.find(({ target }) => `${path}/`.startsWith(`${target}/`))?.source);
+  }
+
   #checkWritable(path: string): void {
     if (this.isReadOnly(path) || this.#given?.has(path) || (this.#made && isKernels(path)))
       throw new Error('Read-only file system');
@@ -440,8 +445,9 @@ export class FileSystem {
     if (mounted) {
       if (mounted.readOnly) throw new Error('Read-only file system');
       this.#announce(mounted);
+      const made = mounted.files.#missing(mounted.path);
       mounted.files.makeFolder(mounted.path);
-      mounted.files.#stamp(mounted.path, this.#now);
+      for (const folder of made) mounted.files.#stamp(folder, this.#now);
       return;
     }
     const place = this.#followed(path);
@@ -450,11 +456,17 @@ export class FileSystem {
       return;
     }
     this.#checkWritable(path);
+    if (this.#now) for (const folder of this.#missing(path)) this.#stamp(folder);
     this.#folders ??= new Set();
     this.#folders.add(path);
     this.#tree?.add(path);
-    this.#stamp(path);
     this.onChange?.(path);
+  }
+
+  /** A folder, and the missing ones above it. */
+  #missing(path: string): readonly string[] {
+    const above = normalizePath('..', path);
+    return this.isFolder(above) ? [path] : [path, ...this.#missing(above)];
   }
 
   isFolder(path: string): boolean {

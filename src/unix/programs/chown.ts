@@ -3,10 +3,11 @@ import { readOptions, usage } from '../options';
 import type { Process, Program } from '../process';
 import { missing, onFiles } from './on-files';
 
-function idOf({ fs }: Process, file: string, name: string): number | undefined {
+/** A name that only an image's makers know gets the first usual number. */
+function idOf({ fs, anyFile }: Process, file: string, name: string): number | undefined {
   if (/^\d+$/.test(name)) return Number(name);
   const line = (fs.read(file) ?? '').split('\n').find((one) => one.split(':')[0] === name);
-  return line === undefined ? (name === 'root' ? 0 : undefined) : Number(line.split(':')[2]);
+  return line === undefined ? (name === 'root' ? 0 : anyFile ? 1_000 : undefined) : Number(line.split(':')[2]);
 }
 
 export const chown: Program = (process) => {

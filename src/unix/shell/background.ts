@@ -4,6 +4,7 @@ import type { Job } from './jobs';
 import { roomToFork, startJob } from './jobs';
 import type { Shell } from './shell';
 import type { StatementNode } from './syntax';
+import { parseShell } from './syntax';
 import { hear, leaves } from './traps';
 
 /** Jobs that write to a pipe or a substitution, whose reader waits for them. */
@@ -38,10 +39,13 @@ export function background(statement: StatementNode, parent: Shell): void {
       child.leaf = statement.pipelines.length === 1 && pipeline?.commands.length === 1;
       // The job of `( ... ) &` is that subshell itself, so that its traps get the job's signals.
       const [only] = child.leaf && !pipeline?.negated ? pipeline!.commands : [];
-      if (only?.type !== 'Subshell' || only.redirections.length > 0)
-        return yield* child.whole([{ ...statement, background: false }]);
+      if (only?.type !== 'Subshell') return yield* child.whole([{ ...statement, background: false }]);
       child.leaf = false;
-      return yield* child.whole(only.body);
+      if (only.redirections.length === 0) return yield* child.whole(only.body);
+      // `exec` keeps the redirections for the traps, too.
+      const [opening] = parseShell('exec').statements;
+      const commands = [{ ...opening!.pipelines[0]!.commands[0]!, redirections: only.redirections }];
+      return yield* child.whole([{ ...opening!, pipelines: [{ ...opening!.pipelines[0]!, commands }] }, ...only.body]);
     },
     derive(parent.process, { patience: undefined }),
     {

@@ -13,7 +13,7 @@ import { switchInOrder } from '../../machine/power';
 import { isCalled, isOn } from '../../shell/engines';
 import { openTunnel } from '../../shell/tunnels';
 import { waitFor } from '../../shell/wait-for';
-import { diskOf } from '../disks';
+import { diskOf, forgetRemoved } from '../disks';
 import { keep, loggedIn } from '../login';
 import { labOf, outsideOf } from '../own-machine';
 import type { Machine } from './vagrantfile';
@@ -80,6 +80,7 @@ export class Guest {
     const { process, machine, hostname } = this;
     const { addresses, cpus, megabytes, box } = machine;
     const lab = labOf(process);
+    yield* forgetRemoved(process);
     const isTaken = (yield* waitFor(lab.nodes())).some((node) => isCalled(node, hostname));
     const name = isTaken ? this.#otherName : hostname;
     const address = addresses.find((one) => one !== undefined);

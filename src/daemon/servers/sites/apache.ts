@@ -10,6 +10,9 @@ import { below, headersOfFile, isOfRootAlone, typeOf } from './site';
 
 const defaultRoot = '/usr/local/apache2/htdocs';
 
+/** The version of PHP that a system's package brings. */
+const packagedPhp = '8.2.28';
+
 /** Settings, as the official image and the packages of systems have them. */
 const settingsFiles = [
   '/usr/local/apache2/conf/httpd.conf',
@@ -41,11 +44,14 @@ export class Apache implements Site {
   }
 
   get #settings(): string {
-    const { fs } = this.process;
+    const { fs, env } = this.process;
     const more = settingsFolders
       .filter((folder) => fs.isFolder(folder))
       .flatMap((folder) => fs.list(folder).map((name) => `${folder}/${name}`));
-    return [...settingsFiles, ...more].map((file) => fs.read(file) ?? '').join('\n');
+    // PHP's image has a link to that site.
+    const usual = env.has('PHP_VERSION') ? ['/etc/apache2/sites-available/000-default.conf'] : [];
+    const texts = [...settingsFiles, ...more, ...usual].map((file) => fs.read(file) ?? '');
+    return texts.join('\n').replace(/\$\{(\w+)\}/g, (whole, name: string) => env.get(name) ?? whole);
   }
 
   listens(port: number): boolean {
@@ -91,7 +97,7 @@ export class Apache implements Site {
     if (method !== 'GET' && method !== 'HEAD' && method !== 'POST')
       return page(405, 'Method Not Allowed', `The requested method ${method} is not allowed for this URL.`);
     const { env } = this.process;
-    const php = env.get('PHP_VERSION');
+    const php = env.get('PHP_VERSION') ?? (this.process.hasTool('php') ? packagedPhp : undefined);
     const isOfficial = php === undefined && fs.isFolder(defaultRoot);
     const usual = isOfficial ? defaultRoot : (env.get('APACHE_DOCUMENT_ROOT') ?? '/var/www/html');
     const root = /^\s*DocumentRoot\s+"?([^"\s]+)/m.exec(this.#settings)?.[1] ?? usual;
@@ -102,7 +108,9 @@ export class Apache implements Site {
       const moved = page(301, 'Moved Permanently', `The document has moved <a href="${location}">here</a>.`);
       return { ...moved, headers: { ...moved.headers, location } };
     }
-    const index = php !== undefined && fs.exists(below(place, 'index.php')) ? 'index.php' : 'index.html';
+    // The systems' packages look for `index.html` first, and PHP's image looks for it last.
+    const isFirst = env.has('PHP_VERSION') || !fs.exists(below(place, 'index.html'));
+    const index = php !== undefined && isFirst && fs.exists(below(place, 'index.php')) ? 'index.php' : 'index.html';
     const file = fs.isFolder(place) ? below(place, index) : place;
     const body = fs.read(file);
     const server = php === undefined ? 'Apache/2.4.63 (Unix)' : 'Apache/2.4.62 (Debian)';

@@ -40,6 +40,12 @@ const changes = new Set(
   'insert update delete drop dropDatabase create createIndexes createUser dropUser updateUser'.split(' '),
 );
 
+/** The file with a server's documents and users. */
+export function collectionsFile(process: Process): string {
+  const usual = process.fs.isFolder('/bitnami/mongodb') ? '/bitnami/mongodb' : '/data/db';
+  return `${setting(process, 'dbpath') || usual}/collections.json`;
+}
+
 /** MongoDB: documents on its volume, users, and replica sets whose members have the same ones. */
 export class Mongodb implements Site {
   constructor(private readonly process: Process) {}
@@ -54,15 +60,8 @@ export class Mongodb implements Site {
       : undefined;
   }
 
-  get #file(): string {
-    const { fs } = this.process;
-    const folder =
-      setting(this.process, 'dbpath') || (fs.isFolder('/bitnami/mongodb') ? '/bitnami/mongodb' : '/data/db');
-    return `${folder}/collections.json`;
-  }
-
   get #state(): State {
-    const kept = this.process.fs.read(this.#file);
+    const kept = this.process.fs.read(collectionsFile(this.process));
     if (kept !== undefined) return JSON.parse(kept) as State;
     const root = givenTo(this.process, 'MONGO_INITDB_ROOT_USERNAME');
     const password =
@@ -73,7 +72,7 @@ export class Mongodb implements Site {
   }
 
   #store(state: State): void {
-    this.process.fs.write(this.#file, JSON.stringify(state));
+    this.process.fs.write(collectionsFile(this.process), JSON.stringify(state));
   }
 
   get #setName(): string | undefined {

@@ -1,14 +1,18 @@
 // The lines that nginx writes about a request.
 import type { Process } from '../../../unix';
+import { normalizePath } from '../../../unix/files/file-system';
 import { formattedTime } from '../../../unix/programs/date';
 import { byteLength } from '../../../unix/programs/http-client';
 import type { HttpReply } from '../server';
 import { all } from './nginx-conf';
 import type { Question } from './nginx-question';
-import { expanded, setting, variable } from './nginx-question';
+import { expanded, inherited, setting, variable } from './nginx-question';
+import { addToLog } from './site';
 
 const combined =
   '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"';
+
+const usualLogs = /^\/var\/log\/nginx\/(?:access|error)\.log$/;
 
 /** A value in a log, by the format's `escape=`. */
 function escaped(value: string, how: string | undefined): string {
@@ -16,20 +20,39 @@ function escaped(value: string, how: string | undefined): string {
   return how === 'escape=none' ? value : value.replaceAll('"', '\\x22') || '-';
 }
 
-/** Writes the line of the access log. */
+/** Writes a line into a log file, or to a stream of the container where the file leads there. */
+function writeLine(process: Process, path: string, line: string, stream: 'stdout' | 'stderr'): void {
+  const { fs, env } = process;
+  const file = fs.resolve(path);
+  // The official image has links to its output there. A new volume gets them, and a machine's folder hides them.
+  const isLink = env.has('NGINX_VERSION') && usualLogs.test(file) && !fs.isBound?.(file);
+  const isFile = !isLink && /^\/(?!dev\/|proc\/)/.test(file) && fs.isFolder(normalizePath('..', file));
+  try {
+    if (isFile) addToLog(fs, file, line);
+    else process[stream](line);
+  } catch {
+    // The real one wouldn't have started.
+    process[stream](line);
+  }
+}
+
+/** Writes the lines of the access logs. */
 export function logAnswer(process: Process, question: Question, { status, body }: HttpReply): void {
   const { request, scope = [], http } = question;
-  const [file, format = 'combined'] = setting(scope, 'access_log') ?? [];
-  if (request.isProbe || file === 'off') return;
-  const [, ...parts] = all(http, 'log_format').find(({ args }) => args[0] === format)?.args ?? [format, combined];
-  const how = parts[0]?.startsWith('escape=') ? parts.shift() : undefined;
+  if (request.isProbe) return;
   const own = {
     status: String(status),
     body_bytes_sent: String(request.method === 'HEAD' ? 0 : byteLength(body)),
     request_time: '0.001',
   };
-  const filled = (name: string) => escaped(expanded(name, question, process, own), how);
-  process.stdout(`${parts.join('').replace(/\$(?:\{\w+\}|\w+)/g, filled)}\n`);
+  const logs = inherited(scope, 'access_log').map(({ args }) => args);
+  if (logs.some(([file]) => file === 'off')) return;
+  for (const [file = '/var/log/nginx/access.log', format = 'combined'] of logs.length > 0 ? logs : [[]]) {
+    const [, ...parts] = all(http, 'log_format').find(({ args }) => args[0] === format)?.args ?? [format, combined];
+    const how = parts[0]?.startsWith('escape=') ? parts.shift() : undefined;
+    const filled = (name: string) => escaped(expanded(name, question, process, own), how);
+    writeLine(process, file, `${parts.join('').replace(/\$(?:\{\w+\}|\w+)/g, filled)}\n`, 'stdout');
+  }
 }
 
 /** Writes a line of the error log. */
@@ -44,5 +67,6 @@ export function logError(process: Process, question: Question, why: string, more
     `host: "${request.headers.host ?? ''}"`,
   ];
   const time = formattedTime(process.sim.now, '%Y/%m/%d %H:%M:%S');
-  process.stderr(`${time} [error] 29#29: *1 ${why}, ${about.join(', ')}\n`);
+  const [file = '/var/log/nginx/error.log'] = setting(question.scope ?? [], 'error_log') ?? [];
+  writeLine(process, file, `${time} [error] 29#29: *1 ${why}, ${about.join(', ')}\n`, 'stderr');
 }

@@ -116,3 +116,12 @@ export function isOfRootAlone({ fs, user }: Process, file: string, settings = ''
   if (stat?.uid !== 0 || stat.gid !== 0 || stat.mode & 0o004 || !/^(?:root|0|)$/.test(user)) return false;
   return !/^\s*user\s+root\b/m.test(fs.read(settings) ?? '');
 }
+
+/** A log keeps its last 100,000 letters at most. */
+const longestLog = 100_000;
+
+/** Adds lines to a log file. */
+export function addToLog(fs: Pick<Process['fs'], 'read' | 'write'>, path: string, lines: string): void {
+  const all = (fs.read(path) ?? '') + lines;
+  fs.write(path, all.length > longestLog ? all.slice(all.indexOf('\n', longestLog / 2) + 1) : all);
+}

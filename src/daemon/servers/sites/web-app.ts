@@ -77,7 +77,7 @@ export class WebApp implements Site {
     this.#isQuiet = isQuiet;
     const { env } = process;
     const file = application.file && normalizePath(application.file, cwd);
-    const folder = (file?.replace(/\/[^/]*$/, '') ?? cwd) || '/';
+    const folder = (file?.replace(/\/[^/]*$/, '') ?? normalizePath(application.folder ?? '', cwd)) || '/';
     const version = `v${env.get('NODE_VERSION') ?? '22.20.0'}`;
     const program = {
       ...application,
@@ -360,7 +360,7 @@ export function openWebApp(
     const application =
       translated(process, argv, cwd) ??
       pythonApplication(process, argv, cwd) ??
-      applicationOf(argv, process.env, process.fs.read(normalizePath('package.json', cwd)));
+      applicationOf(argv, process.env, (path) => process.fs.read(normalizePath(path, cwd)));
     if (application) return new WebApp(process, cwd, application, isQuiet, ends);
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;

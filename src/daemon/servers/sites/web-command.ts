@@ -12,6 +12,8 @@ import { pythonCommand } from '../../../unix/programs/python';
 export interface Application extends Partial<NodeCommand> {
   readonly language: 'python' | 'javascript';
   readonly module?: string;
+  /** The folder of that module, where it isn't the working folder. */
+  readonly folder?: string;
   readonly name?: string;
   readonly port?: number;
   /** Address that it listens on. */
@@ -84,16 +86,37 @@ function fileServer(name: string, words: readonly string[], env: ReadonlyMap<str
   return { language: 'javascript', server: name, port, shown: { folder, isSingle } };
 }
 
-/** The application that a command line starts: `python app.py`, `flask run`, `gunicorn app:app`, `node server.js`. `manifest` is the text of package.json. */
+/** Gives the text of a file by its path from the working folder. */
+type Reader = (path: string) => string | undefined;
+
+/** The address and the application that Gunicorn's file of settings and its variables name, as its arguments. */
+function gunicornWords(words: readonly string[], env: ReadonlyMap<string, string>, read: Reader): readonly string[] {
+  const text = read(optionValue(words, '--config', '-c') ?? 'gunicorn.conf.py') ?? '';
+  const line = (name: string) => new RegExp(`^${name} *=(.*)`, 'm').exec(text)?.[1];
+  const bind = line('bind');
+  // The file is a program. Where it computes the address, the port is a variable's or the last number that it names.
+  const port =
+    (/PORT/.test(text) && env.get('PORT')) || (bind?.match(/\d{2,5}(?![\d.])/g) ?? text.match(/\b\d{4}\b/g))?.at(-1);
+  const plain = /^ *\[?["']([^"'{%]+)["']\]?\s*(?:#|$)/.exec(bind ?? '')?.[1];
+  const given = bind === undefined ? env.get('PORT') : (port ?? '8000');
+  const address = plain ?? (given && `0.0.0.0:${given}`);
+  const application = /["'](.+)["']/.exec(line('wsgi_app') ?? '')?.[1];
+  const more = [...(env.get('GUNICORN_CMD_ARGS')?.split(/\s+/) ?? []), ...(application ? [application] : [])];
+  return address && optionValue([...words, ...more], '--bind', '-b') === undefined
+    ? [...more, '--bind', address]
+    : more;
+}
+
+/** The application that a command line starts: `python app.py`, `flask run`, `gunicorn app:app`, `node server.js`. */
 export function applicationOf(
   argv: readonly string[],
   env: ReadonlyMap<string, string>,
-  manifest = '',
+  read: Reader = () => undefined,
 ): Application | undefined {
   const [program = '', ...words] = argv;
   let name = toolName(program);
   if (/^(?:npm|yarn|pnpm)$/.test(name)) {
-    const npm = scriptOf([name, ...words], manifest);
+    const npm = scriptOf([name, ...words], read('package.json') ?? '');
     // The server is the last of its commands, behind its variables.
     const command = npm?.script.replace(/^.*&&/, '').replace(/^\s*(?:cross-env\s+)?(?:\w+=\S*\s+)*/, '');
     const application =
@@ -114,6 +137,7 @@ export function applicationOf(
     name = python.module;
     words.splice(0, words.length, ...python.words);
   }
+  if (name === 'gunicorn') words.push(...gunicornWords(words, env, read));
   const value = (...options: readonly string[]) => optionValue(words, ...options);
   const bound = value('--bind', '-b') ?? '';
   const port = Number(value('--port', '-p') ?? (/\d+$/.exec(bound)?.[0] || usualPorts[name]));
@@ -158,7 +182,17 @@ export function applicationOf(
   const host = value('--host') ?? (bound.includes(':') ? bound.replace(/:\d*$/, '') : '127.0.0.1');
   const workers = Number(value('--workers', '-w') ?? env.get('WEB_CONCURRENCY')) || 1;
   const options = name === 'gunicorn' ? { workers, worker: value('--worker-class', '-k') ?? 'sync' } : undefined;
-  return { language: 'python', module, name: app, port, host, server: name, ...(options && { options }) };
+  const folder = value('--chdir', '--app-dir', '--pythonpath');
+  return {
+    language: 'python',
+    module,
+    name: app,
+    port,
+    host,
+    server: name,
+    ...(options && { options }),
+    ...(folder && { folder }),
+  };
 }
 
 /** How an application that is a container's first process ends at SIGINT or SIGTERM, where its own code doesn't hear them; undefined if it goes on. */

@@ -2,9 +2,10 @@ import { assumedText } from '../../../api';
 import type { HttpRequest, Process } from '../../../unix';
 import { hostAddresses, httpRequest } from '../../../unix';
 import type { HttpReply } from '../server';
+import { Apache } from './apache';
 import { givenTo } from './database-files';
 import type { Site } from './site';
-import { askedPath } from './site';
+import { askedPath, below, isOfRootAlone } from './site';
 
 /** The image's description has the pages of a WordPress that works. */
 const described: HttpReply = { status: 200, body: '', isUnknown: true };
@@ -22,9 +23,12 @@ export class Wordpress implements Site {
     private readonly image = '',
   ) {}
 
-  answer(_port: number, request: HttpRequest): HttpReply {
+  answer(port: number, request: HttpRequest): HttpReply {
     const { env, fs } = this.process;
     const path = askedPath(request);
+    const file = below('/var/www/html', path);
+    if (file !== '/var/www/html/index.php' && fs.stat(file)?.kind === 'file')
+      return new Apache(this.process).answer(port, request);
     // Before 5.7 the image's script made the database itself, as root.
     const isOld = /:(?:[34]|5\.[0-6])\b/.test(this.image);
     if (isOld || fs.exists('/var/www/html/wp-config.php') || !/\/$|\.php$/.test(path)) return described;
@@ -47,6 +51,8 @@ export class Wordpress implements Site {
       NAME: 'wordpress',
     }).map(([name, usual]) => {
       const variable = `WORDPRESS_DB_${name}`;
+      // PHP reads these files as www-data.
+      if (isOfRootAlone(process, process.env.get(`${variable}_FILE`) ?? '/')) return '';
       return givenTo(process, variable) || (process.env.has(variable) ? '' : usual);
     });
     const [host = '', port] = place.split(':');

@@ -135,6 +135,7 @@ module.exports = {
   'github.com/labstack/echo/middleware': echoMiddleware,
   'github.com/labstack/gommon/log': {},
   'github.com/go-chi/chi': { NewRouter: chiRouter },
+  'github.com/pressly/chi': { NewRouter: chiRouter },
   'github.com/go-chi/chi/v5': { NewRouter: chiRouter, URLParam: (request, name) => request.values[name] ?? '' },
   'github.com/go-chi/chi/middleware': {},
   'github.com/go-chi/chi/v5/middleware': {},

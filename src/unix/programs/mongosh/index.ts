@@ -72,7 +72,7 @@ export const mongosh: Program = function* (process) {
         );
         return isModern ? 1 : 253;
       }
-      yield* shownResult(program, scope, shell);
+      yield* runProgram(translated(program), scope);
     }
     return hasWork ? 0 : yield* typed(shell, scope);
   } catch (error) {
