@@ -47,7 +47,9 @@ export class Pace {
       const outcome = yield* waitFor(ask());
       // The next request may reach a replica that is still starting.
       if (outcome.kind === 'answer' && isRepeated) this.begin();
-      if (outcome.kind !== 'refused' || this.clock.now() >= end) return outcome;
+      // A task that crashes is gone before its balancer hears of that.
+      const isDown = outcome.kind === 'refused' || (outcome.kind === 'unreachable' && isRepeated);
+      if (!isDown || this.clock.now() >= end) return outcome;
       yield* waitFor(this.clock.sleep(between));
     }
   }

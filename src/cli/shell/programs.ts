@@ -107,7 +107,7 @@ export const shellPrograms: Readonly<Record<string, ShellTool>> = {
     ]),
   ),
   ...Object.fromEntries(['systemctl', 'service'].map((name) => [name, () => serviceManager])),
-  ...Object.fromEntries(['reboot', 'poweroff', 'halt', 'shutdown'].map((name) => [name, () => powerSwitch])),
+  ...Object.fromEntries(['reboot', 'poweroff', 'halt', 'shutdown', 'init'].map((name) => [name, () => powerSwitch])),
   ...Object.fromEntries(
     ['amazon-linux-extras', 'apt-get', 'apt', 'yum', 'dnf', 'apk', 'pacman', 'zypper'].map((name) => [
       name,

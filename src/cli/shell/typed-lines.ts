@@ -12,7 +12,7 @@ export const detachKeys = '\x10\x11';
 
 const exit = /^(?:exit|logout);?$/;
 /** Commands that end a login with its machine. */
-const powerOff = /^(?:sudo +)?(?:halt|poweroff|reboot|shutdown (?:-\w+ )*now)$/;
+const powerOff = /^(?:sudo +)?(?:halt|init [06]|poweroff|reboot|shutdown (?:-\w+ )*now)$/;
 export const quit = /^(?:exit(?:\(\))?|quit(?:\(\))?|\\q);?$/i;
 const shell = /^(?:\/usr)?(?:\/bin\/)?(?:ba|a|da|z)?sh$/;
 export const client = /^(?:mariadb|mongo|mongosh|mysql|psql|redis-cli)$/;

@@ -272,13 +272,16 @@ function* switched(process: Process, again: boolean): Run {
   return 0;
 }
 
-/** `reboot`, `poweroff`, `halt` and `shutdown`: what a later time is given for happens at once, too. */
+/** `reboot`, `poweroff`, `halt`, `shutdown`, `init 0` and `init 6`: what a later time is given for happens at once, too. */
 export const powerSwitch: Program = function* (process): Run {
   const [name, ...words] = process.argv;
-  if (words.some((word) => /^(?:-c|--help)$/.test(word))) return 0;
+  if (words.some((word) => /^(?:-c|--help)$/.test(word)) || (name === 'init' && !/^[06]$/.test(`${words}`))) return 0;
   if (words.some((word) => /^(?:\+[1-9]\d*|\d+:\d+)$/.test(word)))
     process.stderr("# The simulation doesn't wait for that time: use sleep before shutdown now\n");
-  const again = name === 'reboot' || words.some((word) => /^(?:-[a-zA-Z]*r[a-zA-Z]*|--reboot)$/.test(word));
+  const again =
+    name === 'reboot' ||
+    words.some((word) => /^(?:-[a-zA-Z]*r[a-zA-Z]*|--reboot)$/.test(word)) ||
+    `${process.argv}` === 'init,6';
   return yield* switched(process, again);
 };
 

@@ -29,7 +29,7 @@ import {
   withoutRunner,
   workingSite,
 } from '../servers/sites';
-import { hasDatabase, makeDatabase, otherVersion } from '../servers/sites/database-files';
+import { hasDatabase, hasDataLine, makeDatabase, otherVersion } from '../servers/sites/database-files';
 import { aboutItself, chore, endsSoon, isChore, isJob, isUsualProgram, ownCommands } from './command-kinds';
 import { usualArgv } from './configuration';
 import type { Container } from './container';
@@ -485,6 +485,7 @@ function* serve(container: Container, behaviour: Behaviour, process: Process): G
     return failure.code;
   }
   if (database && isNew) makeDatabase(database, process);
+  else if (database === 'postgres' && runsOwnEntrypoint(container)) process.stdout(hasDataLine);
   const lockedOut = site && (yield* lockData(container, site, process));
   if (lockedOut) return lockedOut;
   if (awaitsOthers(behaviour)) yield* sayAndWait(container, behaviour, process);

@@ -1,3 +1,5 @@
+import type { Behaviour } from '../images/definition';
+import { troubleOfSite } from '../servers/sites';
 import type { Container } from './container';
 import type { ContainerContext } from './context';
 import { applicationHears, mainOf } from './main-process';
@@ -26,6 +28,21 @@ export function stopSignal(container: Container): number {
 /** Signals that end no process: from CHLD to URG, and WINCH. */
 const harmless = new Set([17, 18, 19, 20, 21, 22, 23, 28]);
 
+/** Lets a server read its files again, where a signal means that to it. One whose files have a mistake goes on as it was. */
+function reloads(container: Container, { site }: Behaviour, number: number): boolean {
+  if (site === 'prometheus') return container.site?.hears?.(number) ?? false;
+  const process = container.serverProcess();
+  if (!process || !(site === 'haproxy' ? number === 1 || number === 12 : site === 'nginx' && number === 1))
+    return false;
+  const before = container.site;
+  container.site = undefined;
+  const trouble = troubleOfSite(site!, container, process, true);
+  if (trouble === undefined) return true;
+  container.site = before;
+  process.stderr(trouble);
+  return true;
+}
+
 /** Gives a signal to the first process (API-42). */
 export function deliver(container: Container, number: number, context: ContainerContext): void {
   const { running } = container;
@@ -40,6 +57,7 @@ export function deliver(container: Container, number: number, context: Container
   const behaviour = main.kind === 'server' ? main.behaviour : shellServer?.exec ? shellServer.behaviour : undefined;
   if (behaviour) {
     if (running.hears(number) || applicationHears(container, behaviour, number)) return;
+    if (reloads(container, behaviour, number)) return;
     const { onTerm, termDelay = 0 } = behaviour;
     if (onTerm !== 'ignored') {
       if (!heard.includes(number)) return;

@@ -53,8 +53,9 @@ const named = new Set(['debian', 'node', 'traefik', 'ubuntu']);
 /** Elastic's images are there by their version alone. */
 const isElastic = /^(?:elasticsearch|kibana|logstash|docker\.elastic\.co\/.*)$/;
 
-/** Versions that images don't have whose first number has stood for many years. */
-const noVersion = /^(?:(?:nginx|busybox):(?!1\.)|httpd:(?!2\.)|alpine:(?![23]\.))\d+\.\d/;
+/** Versions that images don't have whose first number has stood for many years, and those that have lost their points. */
+const noVersion =
+  /^(?:(?:nginx|busybox):(?!1\.)|httpd:(?!2\.)|alpine:(?![23]\.))\d+\.\d|^(?:httpd|mariadb|mongo|mysql|nginx|node|php|postgres|python|redis):\d{3}/;
 
 /** Whether an image may have a tag: `nginx:broken`, `nginx:9.9` and `redis:nosuch` are there to fail. Only tags of official images are known. */
 function mayBeTag(repository: string, tag: string): boolean {

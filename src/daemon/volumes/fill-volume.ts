@@ -1,4 +1,4 @@
-import { treeOf } from '../../unix/files/file-system';
+import { treeOf } from '../../unix/files/path-tree';
 import { contentsOf, resolvedIn } from '../images/contents';
 import type { ImageDefinition } from '../images/definition';
 import type { Place } from './volume-place';

@@ -323,3 +323,35 @@ it("docker -H in a container reaches another container's engine", async () => {
     docker run -q --net net docker:cli docker -H tcp://inner:2375 info -f '{{.Name}}'`);
   expect(out).toBe('inner\n');
 });
+
+it("a rotation of the certificate ends the swarm's own token", async () => {
+  const { err } = await run(`old=$(docker swarm join-token -q worker); ssh swarm-3 docker swarm leave
+    docker swarm ca --rotate -q; ssh swarm-3 docker swarm join --token $old swarm-1:2377`);
+  expect(err).toContain('remote CA does not match fingerprint');
+});
+
+it('a script that lets containers join has no other nodes, also behind chmod', async () => {
+  await run(`cat > inner.sh <<'END'
+    docker node ls > /dev/null 2>&1 || docker swarm init > /dev/null
+    docker run -dq --privileged --name w1 docker:dind > /dev/null; sleep 20
+    docker exec w1 docker swarm join --token $(docker swarm join-token -q worker) $(hostname -i):2377 > /dev/null
+    docker node ls -q | wc -l
+END`);
+  expect((await page('#!/bin/bash\nchmod +x *; ./inner.sh\n')).out).toBe('2\n');
+});
+
+it('init 0 stops a machine, and init 6 starts it again', async () => {
+  const { out } = await run(`ssh swarm-2 init 0; ssh swarm-3 init 6; sleep 60; docker node ls --format {{.Status}}`);
+  expect(out).toBe('Ready\nDown\nReady\n');
+});
+
+it("a reader's request doesn't hang while an update's task crashes", async () => {
+  const { err } = await page(`echo 'from flask import Flask; Flask("a").run(host="0.0.0.0", port=8000)' > app.py
+printf 'FROM python:3-alpine\\nADD app.py /\\nCMD ["python", "/app.py"]\\n' > Dockerfile; docker build -qt me/w:bad .
+echo 'RUN pip install flask' >> Dockerfile; docker build -qt me/w:ok .
+docker push -q me/w:bad; docker push -q me/w:ok
+docker service create -q --name w -p 8000:8000 me/w:ok
+docker service update -d --image me/w:bad w
+curl -sS 127.0.0.1:8000`);
+  expect(err).toContain('curl: (7)');
+});

@@ -46,8 +46,8 @@ it('nginx writes its log into a mounted folder and into files of other names', a
     await printed(`lines() { curl -so /dev/null localhost; docker logs app 2>&1 | grep -c GET; }
     start 'FROM nginx' -p 80:80 -v $PWD/logs:/var/log/nginx; lines; grep -c GET logs/access.log
     start 'FROM nginx' -p 80:80 -v logs:/var/log/nginx; lines
-    echo 'server { access_log /tmp/a.log; access_log /dev/stdout; return 200; }' > default.conf
-    start 'FROM nginx\\nCOPY default.conf /etc/nginx/conf.d' -p 80:80; lines; docker exec app grep -c GET /tmp/a.log`),
+    echo 'server { access_log /srv/a.log; access_log /dev/stdout; return 200; }' > default.conf
+    start 'FROM nginx\\nCOPY default.conf /etc/nginx/conf.d' -p 80:80; lines; docker exec app grep -c GET /srv/a.log`),
   ).toBe('0\n1\n1\n1\n1\n');
 });
 
@@ -74,7 +74,7 @@ it('a server starts behind a link to its entry script, and behind su-exec', asyn
 it('mounted files and new folders have their age', async () => {
   expect(
     await printed(`mkdir kept; touch kept/new; touch -d '10 days ago' kept/old
-    docker run -v $PWD/kept:/kept -v data:/data alpine sh -c 'mkdir -p /data/a/b; find /kept /data/a -mtime +7'`),
+    docker run -v $PWD/kept:/kept -v data:/data alpine sh -c 'mkdir -p /data/a/b; ln -s a /data/last; find /kept /data -mtime +7'`),
   ).toBe('/kept/old\n');
 });
 
@@ -106,4 +106,79 @@ it("WordPress serves added files, and can't read a secret that is root's alone",
 it("Python's rotating handlers write their file", async () => {
   const program = `import logging.handlers as h, logging as l; l.root.addHandler(h.RotatingFileHandler("a", maxBytes=9)); l.error("x")`;
   expect(await printed(`docker run python sh -c 'python -c "$0"; cat a' '${program}'`)).toBe('x\n');
+});
+
+it('nginx, HAProxy and Prometheus read their files again at HUP, unless those have a mistake', async () => {
+  expect(
+    await printed(`mkdir n h p; write() {
+      echo "server { return 200 $1; }$2" > n/a.conf; printf "scrape_configs: [{job_name: $1}]$2" > p/prometheus.yml
+      printf "defaults\\n mode http\\nfrontend f\\n bind *:80\\n$2 http-request return status 200 content-type text/plain string $1\\n" > h/haproxy.cfg; }
+    ask() { sleep 5; curl -s localhost:81 localhost:82; curl -s localhost:83/api/v1/status/config | grep -o 'v[0-9]'; }
+    reload() { docker kill -s HUP $(docker ps -q) > /dev/null; }
+    write v1; { docker run -d -p 81:80 -v $PWD/n:/etc/nginx/conf.d nginx; docker run -d -p 82:80 -v $PWD/h:/usr/local/etc/haproxy haproxy
+    docker run -d -p 83:9090 -v $PWD/p:/etc/prometheus prom/prometheus; } > /dev/null
+    ask; write v2; ask; reload; ask; write v3 ' }}'; reload; ask`),
+  ).toBe('v1v1v1\nv1v1v1\nv2v2v2\nv2v2v2\n');
+});
+
+it('nginx splits clients, and Traefik fits patterns of headers and logs in JSON', async () => {
+  expect(
+    await printed(`echo 'split_clients $arg_id $side { 30% a; * b; } server { return 200 "$side\\n"; }' > default.conf
+    start 'FROM nginx\\nCOPY default.conf /etc/nginx/conf.d' -p 80:80 -l 'traefik.http.routers.r.rule=HeaderRegexp(\`Cookie\`, \`new=[12]\`)'
+    curl -s 'localhost?id=[1-200]' | sort | uniq -c | awk '{ print $2, int($1 / 50) }'
+    docker run -d --name edge -p 81:80 -v /var/run/docker.sock:/var/run/docker.sock traefik:v3.1 --providers.docker --accesslog --accesslog.format=json > /dev/null
+    sleep 9; for n in 1 3; do curl -so /dev/null -b new=$n localhost:81; done; docker logs edge 2>&1 | grep '^{' | jq .DownstreamStatus`),
+  ).toBe('a 1\nb 2\n200\n404\n');
+});
+
+it('psql takes its password from a file, and drops the tables with their schema', async () => {
+  expect(
+    await printed(`start 'FROM postgres' -p 5432:5432 -e POSTGRES_PASSWORD=a:b; export PGPASSFILE=kept PGHOST=127.0.0.1 PGUSER=postgres
+    printf '%s\\n' '*:*:*:ann:x' '*:5432:*:postgres:a\\:b' > kept; psql -wc 'select 1' || echo open; chmod 600 kept
+    psql -qc 'create table t(a int); drop schema public cascade; create schema public'; psql -c 'create table t(a int)'`),
+  ).toBe('open\nCREATE TABLE\n');
+});
+
+it('mongoimport takes lines and arrays, and mongoexport gives them back', async () => {
+  expect(
+    await printed(`start 'FROM mongo'; tool() { docker exec -i app mongo$1 -d shop -c items "\${@:2}"; }
+    printf '{"a": 1}\\n{"a": 2}\\n' | tool import; echo '[{"a": 3}]' | tool import --jsonArray; echo '[]' | tool import || echo array
+    tool export | jq -j .a`),
+  ).toBe('array\n123');
+});
+
+it('htpasswd -v checks a password, and leaves the file alone', async () => {
+  expect(await printed('htpasswd -bc f ann x; for p in y x; do htpasswd -vb f ann $p; echo $?; done')).toBe('3\n0\n');
+});
+
+it('a backup image has the clients of its packages, and cron gets the variables of /etc/environment', async () => {
+  expect(
+    await printed(`echo '* * * * * root echo $DB $(which pg_dump mariadb-dump | wc -l) >> /log' > job
+    start 'FROM debian\\nRUN apt-get update && apt-get install -y cron postgresql-client-16 mariadb-client\\nCOPY job /etc/cron.d\\nCMD printenv > /etc/environment; cron -f' -e DB=shop
+    sleep 60; docker exec app head -1 /log`),
+  ).toBe('shop 2\n');
+});
+
+it('PostgreSQL shows the settings of a given file, and says when it finds its data', async () => {
+  expect(
+    await printed(`printf "max_connections = 222 # many\\nwork_mem = '9MB'\\n" > p.conf
+    start 'FROM postgres\\nCOPY p.conf /\\nCMD ["postgres", "-c", "config_file=/p.conf", "--work-mem=1MB"]' -e POSTGRES_PASSWORD=p
+    docker exec app psql -U postgres -Atc 'show max_connections' -c 'show work_mem'
+    docker restart app > /dev/null; sleep 9; docker logs app 2>&1 | grep -c 'Skipping initialization'`),
+  ).toBe('222\n1MB\n1\n');
+});
+
+it('try_files leads a client to the folder with its slash', async () => {
+  expect(
+    await printed(`echo 'server { root /usr/share/nginx; try_files $uri $uri/ =404; }' > default.conf
+    start 'FROM nginx\\nCOPY default.conf /etc/nginx/conf.d' -p 80:80
+    for path in html html/; do curl -so /dev/null -w '%{http_code} ' localhost/$path; done`),
+  ).toBe('301 200 ');
+});
+
+it('whoami takes its port from a variable, and a version without its points has no image', async () => {
+  expect(
+    await printed(`docker run -d -p 80:81 -e WHOAMI_PORT_NUMBER=81 traefik/whoami > /dev/null; curl -s localhost | grep -c Hostname
+    docker pull -q redis:306 || echo none`),
+  ).toBe('1\nnone\n');
 });

@@ -19,7 +19,7 @@ const refuses = /^\s*if [^\n!]*\bactive\b[^\n!]*\n(?:(?![ \t]*fi\b).*\n){0,8}?[ 
 
 /** A line that lets another machine join, also with a command that the script keeps in a variable. */
 const joinsOthers =
-  /\b(?:ssh\w*\}?"? |multipass exec |docker (?:-H|--host|--context)|DOCKER_HOST=).*(?:\bswarm join |\$\{?\w*join(?:_?c(?:m|omman)d)?\b)|\bexport DOCKER_HOST=["']?(?:ssh|tcp):[\s\S]*\bswarm join /i;
+  /\b(?:ssh\w*\}?"? |multipass exec |docker (?:-H|--host|--context|exec )|DOCKER_HOST=).*(?:\bswarm join |\$\{?\w*join(?:_?c(?:m|omman)d)?\b)|\bexport DOCKER_HOST=["']?(?:ssh|tcp):[\s\S]*\bswarm join /i;
 
 /** A branch of `case` for one of a script's tasks, or for a point of its menu. */
 const task = /^[ \t]*["']?-*(?:init|create|setup|deploy|status|up|start|1)\b[^()\n]*\)/m;
@@ -215,9 +215,9 @@ const withListed = (script: string, folder: string): string =>
  */
 function withCalled(script: string, given: readonly string[], seen = new Set<string>()): string {
   const folders = [...given];
-  // Each call of a script or of `make` ends its line, so that the next one is found, too.
+  // Each call of a script, of `make` or of `chmod` ends its line, so that the next one is found, too.
   const calls = commandsOf(script).replace(
-    /((?:\.(?:ba)?sh|\bmake)\b[^\n;&|"']*)(?:;|&&)(?=.*(?:\.(?:ba)?sh|\bmake)\b)/g,
+    /((?:\.(?:ba)?sh|\bmake|\bchmod)\b[^\n;&|"']*)(?:;|&&)(?=.*(?:\.(?:ba)?sh|\bmake)\b)/g,
     '$1\n',
   );
   return withListed(calls, folders[0]!).replace(/^.{1,500}$/gm, (line) => {

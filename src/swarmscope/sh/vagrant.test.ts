@@ -180,3 +180,16 @@ it('triggers run on the host and on their machines, before and after their comma
   );
   expect(out).toBe(`    b: from a\n    a: from a\n${'a'.padEnd(26)}running (virtualbox)\n`);
 });
+
+it("a command that names one machine doesn't need the file that another machine's block reads", async () => {
+  const folder = project({
+    Vagrantfile: configured(`
+      config.vm.define("first") { |one| one.vm.provision "shell", inline: "echo kept > /vagrant/word" }
+      config.vm.define("second") { |one| one.vm.provision "shell", inline: "echo got #{File.read('word').strip}" }`),
+  });
+  const { out } = await runScript(
+    folder,
+    'vagrant up second 2> /dev/null; echo $?; vagrant up first > /dev/null; vagrant up second | grep got',
+  );
+  expect(out).toBe('1\n    second: got kept\n');
+});

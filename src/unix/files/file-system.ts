@@ -6,7 +6,7 @@ import type { FileFacts, FileStat } from './file-facts';
 import { fileStat, pipeBit, usualFileMode, usualFolderMode } from './file-facts';
 import type { MadeFiles } from './made';
 import { isKernels } from './made';
-import { PathTree } from './path-tree';
+import { PathTree, treeOf } from './path-tree';
 
 /** A volume or host folder shown at a path of a container. */
 export interface MountedFiles {
@@ -69,14 +69,6 @@ export function normalizePath(path: string, cwd = '/'): string {
 export const busy = 'Device or resource busy';
 const deleted = null;
 const noFolders: ReadonlySet<string> = new Set();
-const baseTrees = new WeakMap<ReadonlyMap<string, Content>, PathTree>();
-
-/** The paths of an image's files; the same tree for all its containers. */
-export function treeOf(base: ReadonlyMap<string, Content>): PathTree {
-  const tree = baseTrees.get(base) ?? new PathTree(base.keys());
-  baseTrees.set(base, tree);
-  return tree;
-}
 
 /** Whether a path meets none of a few links. Comparing it with each costs less than looking up each of its folders. */
 function isPastFewLinks(path: string, links: ReadonlyMap<string, string>): boolean {
@@ -241,9 +233,10 @@ export class FileSystem {
       // A folder on the way to another mount is there, whatever this one has.
       const found =
         mounted.files.stat(mounted.path, link) ?? (this.isFolder(path) ? mounted.files.stat('/') : undefined);
-      return found && mounted.path === '/' && mounted.files.#facts?.get('/') === undefined
-        ? { ...found, mode: usualFolderMode(path) }
-        : found;
+      const isUsual = mounted.path === '/' && mounted.files.#facts?.get('/')?.mode === undefined;
+      // A mount has no time for what it had from the start.
+      const modified = found?.modified || this.#born;
+      return found && { ...found, modified, ...(isUsual && { mode: usualFolderMode(path) }) };
     }
     const target = this.#links?.get(path);
     const facts = this.#facts?.get(path);
@@ -301,6 +294,7 @@ export class FileSystem {
       const inside = target.startsWith('/') ? this.#mounted(normalizePath(target))?.path : undefined;
       this.#announce(mounted);
       mounted.files.link(mounted.path, inside ?? target);
+      mounted.files.#stamp(mounted.path, this.#now);
       return;
     }
     const place = this.#inFolder(path);

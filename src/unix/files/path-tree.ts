@@ -47,3 +47,12 @@ export class PathTree {
     }
   }
 }
+
+const baseTrees = new WeakMap<ReadonlyMap<string, unknown>, PathTree>();
+
+/** The paths of an image's files; the same tree for all its containers. */
+export function treeOf(base: ReadonlyMap<string, unknown>): PathTree {
+  const tree = baseTrees.get(base) ?? new PathTree(base.keys());
+  baseTrees.set(base, tree);
+  return tree;
+}

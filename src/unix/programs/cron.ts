@@ -65,7 +65,14 @@ function isDue([minute = '', hour = '', day = '', month = '', weekday = '']: rea
   );
 }
 
-/** The jobs that are due at a time, or without one at the start. Debian's cron gives them none of the container's variables. */
+/** The variables that `/etc/environment` gives each login. */
+const loginVariables = (fs: Process['fs']): [string, string][] =>
+  [...(fs.read('/etc/environment') ?? '').matchAll(/^(?:export )?(\w+)=["']?(.*?)["']?$/gm)].map(([, name, value]) => [
+    name!,
+    value!,
+  ]);
+
+/** The jobs that are due at a time, or without one at the start. Debian's cron gives them none of the container's own variables. */
 function* jobsOf(process: Process, own: string | undefined, time?: Date) {
   const { fs } = process;
   const isDebian = isGnu(process);
@@ -76,7 +83,7 @@ function* jobsOf(process: Process, own: string | undefined, time?: Date) {
     isDebian && isOwn ? ['/etc/crontab', ...filesIn('/etc/cron.d').filter((path) => /\/[\w-]+$/.test(path))] : [];
   for (const path of [...(own ? [own] : folders).flatMap(filesIn), ...ofSystem]) {
     const text = fs.read(path) ?? '';
-    const env = new Map(isDebian && isOwn ? [['PATH', '/usr/bin:/bin']] : process.env);
+    const env = new Map(isDebian && isOwn ? [...loginVariables(fs), ['PATH', '/usr/bin:/bin']] : process.env);
     for (const line of isDebian && !text.endsWith('\n') ? [] : text.split('\n')) {
       const [, name, value = ''] = /^(\w+) *= *["']?(.*?)["']?$/.exec(line) ?? [];
       if (name) env.set(name, value);

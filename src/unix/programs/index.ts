@@ -56,7 +56,7 @@ import { kill, killall, pgrep, pidof, pkill } from './kill';
 import { ls } from './ls';
 import { mktemp } from './mktemp';
 import { mongosh } from './mongosh';
-import { mongodump, mongorestore } from './mongosh/dump';
+import { mongodump, mongoexport, mongoimport, mongorestore } from './mongosh/dump';
 import { df, mount, mountpoint, umount } from './mount';
 import { mysql, mysqladmin, mysqldump } from './mysql';
 import { nc } from './nc';
@@ -260,6 +260,8 @@ export const programs: Readonly<Record<string, Installed>> = {
   mktemp: everywhere(mktemp, '/bin'),
   mongo: added(mongosh),
   mongodump: added(mongodump),
+  mongoexport: added(mongoexport),
+  mongoimport: added(mongoimport),
   mongorestore: added(mongorestore),
   mongosh: added(mongosh),
   more: everywhere(pager, '/bin'),

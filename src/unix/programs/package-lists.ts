@@ -10,6 +10,9 @@ export interface Package {
   readonly anyFile?: boolean;
 }
 
+const ofPostgres = 'psql pg_isready pg_dump pg_dumpall pg_restore createdb dropdb createuser dropuser'.split(' ');
+const ofMariadb = 'mysql mysqladmin mysqldump mariadb mariadb-admin mariadb-dump';
+
 /** Packages of Alpine. */
 const ofAlpine: Readonly<Record<string, Package>> = {
   ldns: { version: '1.8.4-r0', tools: [] },
@@ -63,7 +66,7 @@ const ofAlpine: Readonly<Record<string, Package>> = {
   jq: { version: '1.7.1-r0', tools: ['jq'], needs: ['oniguruma'] },
   'netcat-openbsd': { version: '1.226-r2', tools: ['nc'] },
   'busybox-extras': { version: '1.37.0-r12', tools: ['telnet', 'httpd'] },
-  'postgresql-client': { version: '17.4-r0', tools: ['psql', 'pg_isready'] },
+  'postgresql-client': { version: '17.4-r0', tools: ofPostgres },
   redis: { version: '7.2.7-r0', tools: ['redis-server', 'redis-cli'] },
 };
 
@@ -94,7 +97,7 @@ const ofDebian: Readonly<Record<string, Package>> = {
   telnet: { version: '0.17+2.4-2+deb12u1', tools: ['telnet'] },
   traceroute: { version: '1:2.1.2-1', tools: ['traceroute'] },
   jq: { version: '1.6-2.1', tools: ['jq'] },
-  'postgresql-client': { version: '15+248', tools: ['psql', 'pg_isready'] },
+  'postgresql-client': { version: '15+248', tools: ofPostgres },
   'redis-tools': { version: '5:7.0.15-1~deb12u3', tools: ['redis-cli'] },
   bash: { version: '5.2.15-2+b7', tools: ['bash'] },
 };
@@ -119,9 +122,10 @@ const others: Readonly<Record<string, string>> = {
   'gettext-base': 'envsubst',
   gnupg: 'gpg',
   'inetutils-ping': 'ping',
-  'mariadb-client': 'mysql mysqladmin mysqldump mariadb mariadb-admin',
+  'mariadb-client': ofMariadb,
+  'mongodb-tools': 'mongodump mongoexport mongoimport mongorestore',
   'mysql-client': 'mysql mysqladmin mysqldump',
-  'default-mysql-client': 'mysql mysqladmin mysqldump',
+  'default-mysql-client': ofMariadb,
   'netcat-traditional': 'nc',
   'nmap-ncat': 'ncat',
   nodejs: 'node',
@@ -142,6 +146,7 @@ const packageName = /^[a-z0-9.][a-z0-9+._-]*$/i;
 /** A package of a system; undefined for what is no name of one. */
 function find(name: string, listed: Readonly<Record<string, Package>>, version: string): Package | undefined {
   if (Object.hasOwn(listed, name)) return listed[name];
+  if (/^postgresql(?:\d+-client|-client-\d+)$/.test(name)) return listed['postgresql-client'];
   if (!packageName.test(name)) return undefined;
   const known = Object.hasOwn(others, name) ? others[name] : undefined;
   return { version, tools: known === undefined ? [name, unlisted] : known.split(' ').filter(Boolean), anyFile: true };

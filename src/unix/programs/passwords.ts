@@ -61,6 +61,9 @@ function fitsHash(password: string, hash: string): boolean {
   return hash === `{PLAIN}${password}` || hash === `{SHA}${btoa(String.fromCharCode(...sha1(utf8ToBytes(password))))}`;
 }
 
+const hashOf = (lines: readonly string[], user = ''): string | undefined =>
+  lines.map((line) => line.trim().split(':')).find(([name]) => name === user)?.[1];
+
 /** An engine sends this to a registry, or to a proxy in front of it, in place of an account: stored swarms keep no passwords. */
 export const engineLogin = 'Engine';
 
@@ -75,7 +78,7 @@ export function isLoggedIn(lines: readonly string[], authorization = ''): boolea
     return false;
   }
   const [user, password] = given.split(/:(.*)/s);
-  const hash = lines.map((line) => line.trim().split(':')).find(([name]) => name === user)?.[1];
+  const hash = hashOf(lines, user);
   return password !== undefined && hash !== undefined && fitsHash(password, hash);
 }
 
@@ -98,7 +101,16 @@ export function* opensslPasswd(process: Process): Run {
   return 0;
 }
 
-/** `htpasswd [-nbicBmD] [-C COST] [FILE] USER [PASSWORD]`. */
+/** Says whether a password is that of a user in the text of a file. */
+function verified({ stderr }: Process, text: string, user: string, password: string): number {
+  const hash = hashOf(text.split('\n'), user);
+  const fits = hash !== undefined && fitsHash(password, hash);
+  const why = hash === undefined ? `User ${user} not found` : 'password verification failed';
+  stderr(`${fits ? `Password for user ${user} correct.` : why}\n`);
+  return fits ? 0 : hash === undefined ? 6 : 3;
+}
+
+/** `htpasswd [-nbicBmDv] [-C COST] [FILE] USER [PASSWORD]`. */
 export const htpasswd: Program = function* (process) {
   const { has, value, operands, wrong } = readOptions(process.argv.slice(1), { flags: 'nbicBmDv', values: 'C' });
   const rest = [...operands];
@@ -125,6 +137,7 @@ export const htpasswd: Program = function* (process) {
   let line = '';
   if (!has('D')) {
     const password = given ?? (yield* readAll(process)).split(/\r?\n/, 1)[0]!;
+    if (has('v')) return verified(process, before, user, password);
     const salt = () => `$2b$${String(cost).padStart(2, '0')}$${encodeBase64(utf8ToBytes(saltOf(process, 16)), 16)}`;
     const hash = has('B')
       ? hashSync(password, salt()).replace('$2b$', '$2y$')

@@ -105,6 +105,16 @@ interface Wanted {
   readonly options: ReturnType<typeof readOptions>;
 }
 
+/** The password that `~/.pgpass` has for a host, port, database and user. The file must be closed to others. */
+function keptPassword({ cwd, env, fs }: Process, wanted: readonly string[]): string {
+  const path = normalizePath(env.get('PGPASSFILE') ?? `${env.get('HOME')}/.pgpass`, cwd);
+  const text = (fs.stat(path)?.mode ?? 0) & 0o077 ? undefined : fs.read(path);
+  const rows = (text?.split(/\r?\n/) ?? []).map((line) =>
+    line.split(/(?<!\\):/).map((one) => one.replace(/\\(.)/g, '$1')),
+  );
+  return rows.find((row) => wanted.every((one, at) => row[at] === one || row[at] === '*'))?.[4] ?? '';
+}
+
 /** Whom a tool asks by its options. `names` are its operands: the database, and the user. */
 export function wantedOf(
   process: Process,
@@ -130,7 +140,11 @@ export function wantedOf(
   const headers = {
     user,
     database,
-    authorization: pair('password') ?? url?.[2] ?? process.env.get('PGPASSWORD') ?? '',
+    authorization:
+      pair('password') ??
+      url?.[2] ??
+      process.env.get('PGPASSWORD') ??
+      keptPassword(process, [host ?? 'localhost', `${port}`, database, user]),
     ...(host === undefined && { socket: 'yes' }),
   };
   const name = host === undefined ? 'on socket "/var/run/postgresql/.s.PGSQL.5432"' : `at "${host}", port ${port}`;

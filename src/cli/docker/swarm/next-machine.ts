@@ -28,6 +28,17 @@ export const forgetRoles = ({ process: { clock } }: Cli): boolean => asked.delet
 
 const swarmOf = (token: string): string => token.replace(/-[^-]*$/, '');
 
+/** The first parts of the tokens that the script's own swarm had before its certificate changed, by the clock of its shell. */
+const ended = new WeakMap<object, readonly string[]>();
+
+/** Remembers that a rotation of the certificate ends a swarm's tokens: they don't pass for those of the script's author. */
+export function endTokens({ process: { clock } }: Cli, { JoinTokens }: Swarm): void {
+  ended.set(clock, [...(ended.get(clock) ?? []), swarmOf(JoinTokens.Worker)]);
+}
+
+const hasEnded = ({ process: { clock } }: Cli, token: string): boolean =>
+  ended.get(clock)?.includes(swarmOf(token)) ?? false;
+
 /** The roles that the tokens of a script's author got, by the clock of its shell. */
 const given = new WeakMap<object, Map<string, Role>>();
 
@@ -54,12 +65,13 @@ function roleOf({ process: { clock } }: Cli, token: string, { JoinTokens }: Swar
 const taken = new WeakMap<object, Map<string, string>>();
 
 /** This swarm's token for a role. A whole token that has joined before stands for the same one again, so a rotation ends it. */
-function ownToken({ process: { clock } }: Cli, token: string, role: Role, { JoinTokens }: Swarm): string {
+function ownToken(cli: Cli, token: string, role: Role, { JoinTokens }: Swarm): string {
+  const { clock } = cli.process;
   const newest = role === 'manager' ? JoinTokens.Manager : JoinTokens.Worker;
   if (!/^SWMTKN-1-[0-9a-z]{40,}-[0-9a-z]{20,}$/.test(token)) return newest;
   const tokens = taken.get(clock) ?? new Map<string, string>();
   const earlier = tokens.get(`${role} ${token}`) ?? token;
-  const own = swarmOf(earlier) === swarmOf(newest) ? earlier : newest;
+  const own = swarmOf(earlier) === swarmOf(newest) || hasEnded(cli, earlier) ? earlier : newest;
   taken.set(clock, tokens.set(`${role} ${token}`, own));
   return own;
 }
@@ -105,7 +117,7 @@ export async function joinOwnSwarm<Request extends Wish>(
     const { ControlAvailable, NodeAddr } = (await manager.system.info()).Swarm;
     if (!ControlAvailable) continue;
     const swarm = await manager.swarm.inspect();
-    if (isKnown && !isForeign(request.JoinToken, swarm)) return undefined;
+    if (isKnown && (hasEnded(cli, request.JoinToken) || !isForeign(request.JoinToken, swarm))) return undefined;
     cli.error(
       isKnown
         ? `# This token is of another swarm: the one of ${Hostname} is taken instead\n`

@@ -140,14 +140,17 @@ function machinesIn(file: string, project: ProjectWorld): Machine[] {
   const defines = common.part('vm').calls.filter(({ name }) => name === 'define');
   const nameOf = ({ values }: Call) => textOf(values[0]);
   const names = defines.length > 0 ? new Set(defines.map(nameOf)) : ['default'];
-  return [...names].map((name) =>
-    machineOf(
-      name,
-      defines.filter((one) => nameOf(one) === name),
-      common,
-      project.folder,
-    ),
-  );
+  const asked = project.words.filter((word) => [...names].includes(word));
+  return [...names].map((name) => {
+    const own = defines.filter((one) => nameOf(one) === name);
+    try {
+      return machineOf(name, own, common, project.folder);
+    } catch (thrown) {
+      // Vagrant reads only the blocks of the machines that a command names: another may want a file that isn't there yet.
+      if (thrown instanceof NeedsCommand || asked.length === 0 || asked.includes(name)) throw thrown;
+      return machineOf(name, [], common, project.folder);
+    }
+  });
 }
 
 /** The Vagrantfile at or above the current folder. */

@@ -54,6 +54,9 @@ export function hasDatabase(dialect: 'postgres' | 'mysql', process: Pick<Process
   return ['PG_VERSION', 'ibdata1', 'tables.json'].some((name) => process.fs.exists(`${folder}/${name}`));
 }
 
+/** The line of PostgreSQL's entry script for a folder that isn't new. */
+export const hasDataLine = '\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n';
+
 /** The last words of PostgreSQL where another major version made its data. */
 export function otherVersion({ env, fs, sim }: Pick<Process, 'env' | 'fs' | 'sim'>): string | undefined {
   const made = fs.read(`${dataFolder('postgres', { env, fs })}/PG_VERSION`)?.trim();
@@ -61,7 +64,7 @@ export function otherVersion({ env, fs, sim }: Pick<Process, 'env' | 'fs' | 'sim
   if (!made || !own || Number.parseInt(made, 10) === Number.parseInt(own, 10)) return undefined;
   const start = `${timestamp(sim.now).slice(0, 19).replace('T', ' ')}.000 UTC [1]`;
   return (
-    '\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n' +
+    hasDataLine +
     `${start} FATAL:  database files are incompatible with server\n` +
     `${start} DETAIL:  The data directory was initialized by PostgreSQL version ${made}, which is not compatible with this version ${env.get('PG_VERSION') ?? own}.\n`
   );

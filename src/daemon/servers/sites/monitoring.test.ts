@@ -15,7 +15,7 @@ it('Elasticsearch keeps documents and finds them again', () => {
   expect(curl('localhost:9200/_cat/indices?h=health,index,docs.count')).toBe('yellow books 2\n');
 });
 
-it('Prometheus tells which targets of its file are up', () => {
+it('Prometheus shows which targets of its file are up, and reads the file again at HUP', () => {
   const { daemon, sim } = testNode({ preload: ['prom/node-exporter', 'prom/prometheus'] });
   const target = run(daemon, 'prom/node-exporter', [], {}, {}, 'node');
   const jobs = `scrape_configs: [{job_name: a, static_configs: [{targets: ['node:9100', 'nobody:1']}]}]`;
@@ -25,6 +25,8 @@ it('Prometheus tells which targets of its file are up', () => {
   const ask = (query: string) =>
     JSON.parse(exec(daemon, server, ['wget', '-qO-', `http://localhost:9090/api/v1/query?query=${query}`]).out).data;
   expect(target.status).toBe('running');
+  expect(ask('up').result).toHaveLength(1);
+  daemon.containers.kill(server, 'HUP');
   expect(ask('up').result.map(({ value }: { value: [number, string] }) => value[1])).toEqual(['1', '0']);
   expect(ask('node_load1').result[0].metric.instance).toBe('node:9100');
 });

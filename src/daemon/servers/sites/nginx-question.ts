@@ -1,5 +1,6 @@
 import { hostOf } from '../../../network/address';
 import { overlaps } from '../../../network/ipam';
+import { hashText } from '../../../sim/hash';
 import type { HttpRequest, Process } from '../../../unix';
 import { clientPort } from '../../../unix/capture';
 import { logTime } from '../../../unix/log-time';
@@ -53,7 +54,17 @@ export function setting(scope: Scope, name: string): readonly string[] | undefin
 export const inherited = (scope: Scope, name: string): readonly Directive[] =>
   scope.map((block) => all(block, name)).find(({ length }) => length > 0) ?? [];
 
-/** A text with the values of its variables, also of those that `map` makes; unknown ones are empty. */
+/** The value of `split_clients` for a text. The hash is the simulation's own, so a given text may get another one than in nginx. */
+function shareOf({ block = [] }: Directive, text: string): string {
+  let left = (hashText(text) % 10_000) / 100;
+  for (const { name, args } of block) {
+    left -= Number.parseFloat(name);
+    if (name === '*' || left < 0) return args[0] ?? '';
+  }
+  return '';
+}
+
+/** A text with the values of its variables, also of those that `map` and `split_clients` make; unknown ones are empty. */
 export function expanded(
   text: string,
   question: Question,
@@ -64,8 +75,10 @@ export function expanded(
     const name = (braced ?? plain)!;
     const known = more[name] ?? question.variables.get(name);
     const map = all(question.http, 'map').find(({ args }) => args[1] === `$${name}`);
-    if (known !== undefined || !map) return known ?? variable(name, question, process);
+    const split = all(question.http, 'split_clients').find(({ args }) => args[1] === `$${name}`);
+    if (known !== undefined || !(map || split)) return known ?? variable(name, question, process);
     const inner = { ...more, [name]: '' };
+    if (!map) return shareOf(split!, expanded(split!.args[0]!, question, process, inner));
     const value = expanded(map.args[0]!, question, process, inner);
     const fits = ({ name: key }: Directive) => {
       const match = key.startsWith('~') && expression(key.replace(/^~\*?/, ''), key[1] === '*')?.exec(value);

@@ -401,7 +401,9 @@ export class Nginx implements Site {
       const uri = expanded(attempt, question, this.process);
       const place = this.#place(uri, location, scope);
       const isThere = uri.endsWith('/') ? this.process.fs.isFolder(place) : this.process.fs.read(place) !== undefined;
-      if (isThere) return this.#file(Object.assign(question, { uri }), location, scope, turn);
+      // nginx takes the slash for a mark, and not for a part of the path.
+      const found = attempt.endsWith('/') ? uri.slice(0, -1) || '/' : uri;
+      if (isThere) return this.#file(Object.assign(question, { uri: found }), location, scope, turn);
     }
     const last = expanded(attempts.at(-1) ?? '=404', question, this.process);
     if (last.startsWith('=')) return page(Number(last.slice(1)) || 404);

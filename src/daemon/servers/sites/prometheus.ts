@@ -1,4 +1,4 @@
-import { parse } from 'yaml';
+import { parse, parseDocument } from 'yaml';
 import type { Micros } from '../../../sim';
 import { second, timestamp } from '../../../sim';
 import type { HttpRequest, Process, Wait } from '../../../unix';
@@ -73,8 +73,25 @@ export class Prometheus implements Site {
     return given ?? '/etc/prometheus/prometheus.yml';
   }
 
+  /** The text of its file at the start, or at the last reload. */
+  #text: string | undefined;
+
   get #file(): string {
-    return this.process.fs.read(this.#path) ?? '';
+    this.#text ??= this.process.fs.read(this.#path) ?? '';
+    return this.#text;
+  }
+
+  /** Reads its file again. Gives the mistake of one that it doesn't take. */
+  #reload(): string | undefined {
+    const text = this.process.fs.read(this.#path) ?? '';
+    const [mistake] = parseDocument(text).errors;
+    if (!mistake) this.#text = text;
+    return mistake && `parsing YAML file ${this.#path}: ${mistake.message.split('\n')[0]}`;
+  }
+
+  hears(signal: number): boolean {
+    if (signal === 1) this.#reload();
+    return signal === 1;
   }
 
   get #settings(): Settings {
@@ -167,11 +184,12 @@ export class Prometheus implements Site {
         return plain('Prometheus Server is Healthy.\n');
       case '/-/ready':
         return plain('Prometheus Server is Ready.\n');
-      case '/-/reload':
+      case '/-/reload': {
         if (method === 'GET') return plain('Only POST or PUT requests allowed.\n', 405);
-        return this.process.argv.includes('--web.enable-lifecycle')
-          ? plain('')
-          : plain('Lifecycle API is not enabled.', 403);
+        if (!this.process.argv.includes('--web.enable-lifecycle')) return plain('Lifecycle API is not enabled.', 403);
+        const mistake = this.#reload();
+        return mistake ? plain(`failed to reload config: ${mistake}\n`, 500) : plain('');
+      }
       case '/metrics':
         return plain(
           '# HELP prometheus_ready Whether Prometheus startup was fully completed.\n# TYPE prometheus_ready gauge\nprometheus_ready 1\n',

@@ -21,6 +21,12 @@ export function pattern(text: string): RegExp | undefined {
 export const isFrom = ({ client = '127.0.0.1' }: HttpRequest, range: string): boolean =>
   range === client || overlaps(range, `${client}/32`);
 
+const parameter = ({ path }: HttpRequest, name: string) => new URLSearchParams(path.split('?')[1]).get(name);
+const fitsPattern = (text: string | null | undefined, value = ''): boolean =>
+  typeof text === 'string' && pattern(value)?.test(text) === true;
+const headerFits = ({ headers }: HttpRequest, name: string, value?: string): boolean =>
+  fitsPattern(headers[name.toLowerCase()], value);
+
 /** What the matchers of a rule look at. Those that nobody knows fit nothing. */
 const matchers: Readonly<Record<string, (request: HttpRequest, value: string, second?: string) => boolean>> = {
   host: (request, value) => askedHost(request) === value.toLowerCase(),
@@ -31,11 +37,14 @@ const matchers: Readonly<Record<string, (request: HttpRequest, value: string, se
   method: ({ method }, value) => method === value.toUpperCase(),
   header: ({ headers }, name, value) => headers[name.toLowerCase()] === value,
   headers: ({ headers }, name, value) => headers[name.toLowerCase()] === value,
-  query: ({ path }, name, value) => new URLSearchParams(path.split('?')[1]).get(name) === (value ?? ''),
+  headerregexp: headerFits,
+  headersregexp: headerFits,
+  query: (request, name, value) => parameter(request, name) === (value ?? ''),
+  queryregexp: (request, name, value) => fitsPattern(parameter(request, name), value),
   clientip: isFrom,
 };
 /** Matchers whose second word belongs to the first. */
-const pairs = new Set(['header', 'headers', 'query']);
+const pairs = /^(?:header|query)/;
 
 /** ``Host(`a.test`) && (PathPrefix(`/x`) || !Method(`GET`))``; undefined for a text that isn't a rule. Since version 3 a matcher takes one value. */
 export function readRule(text: string, takesLists = true): Rule | undefined {
@@ -78,7 +87,7 @@ export function readRule(text: string, takesLists = true): Rule | undefined {
       if (/^[`"]/.test(tokens[at]!)) values.push(tokens[at]!.slice(1, -1));
       else if (tokens[at] !== ',') throw new Error('a value needs backticks');
     at++;
-    if (pairs.has(name)) return (request) => test(request, values[0] ?? '', values[1]);
+    if (pairs.test(name)) return (request) => test(request, values[0] ?? '', values[1]);
     if (values.length !== 1 && !takesLists) throw new Error('unexpected number of parameters');
     return (request) => values.some((value) => test(request, value));
   };

@@ -7,6 +7,7 @@ import { parseUrl } from '../../../unix/programs/http-client';
 import type { HttpReply } from '../server';
 import { goError, ofGo, parsePath } from '../server';
 import type { Neighbours, Site } from './site';
+import { askedHost } from './site';
 import type { ToolReply } from './tools';
 import { toolAnswer, toolRequest } from './tools';
 import { apiPage } from './traefik-api';
@@ -136,14 +137,25 @@ export class Traefik implements Site {
     this.#way = { router: '-', url: '-' };
     const [name = 'traefik'] = [...this.#entryPoints].find(([, one]) => one === port) ?? [];
     const reply = this.#ownPage(name, request) ?? this.#route(name, port, request, hops);
-    if (this.#has('accesslog') && !request.isProbe) {
-      const { client = '127.0.0.1', method, path } = request;
-      const time = logTime(this.process.sim.now);
-      this.process.stdout(
-        `${client} - - [${time}] "${method} ${path} HTTP/1.1" ${reply.status} ${reply.body.length} "-" "-" ${++this.#requests} "${this.#way.router}" "${this.#way.url}" 0ms\n`,
-      );
-    }
+    if (this.#has('accesslog') && !request.isProbe) this.process.stdout(`${this.#logLine(name, request, reply)}\n`);
     return { ...reply, hops };
+  }
+
+  /** The line of the access log. In JSON it has the usual fields. */
+  #logLine(entryPointName: string, request: HttpRequest, { status, body }: HttpReply): string {
+    const { client = '127.0.0.1', method, path } = request;
+    const { router, url } = this.#way;
+    const { now, timestamp } = this.process.sim;
+    const count = ++this.#requests;
+    if (this.#options.get('accesslog.format') !== 'json')
+      return `${client} - - [${logTime(now)}] "${method} ${path} HTTP/1.1" ${status} ${body.length} "-" "-" ${count} "${router}" "${url}" 0ms`;
+    return JSON.stringify({
+      ...{ ClientHost: client, DownstreamContentSize: body.length, DownstreamStatus: status, RequestCount: count },
+      ...{ RequestHost: askedHost(request), RequestMethod: method, RequestPath: path, RequestProtocol: 'HTTP/1.1' },
+      ...(router !== '-' && { RouterName: router }),
+      ...(url !== '-' && { ServiceURL: url }),
+      ...{ StartUTC: timestamp, entryPointName, level: 'info', msg: '', time: `${timestamp.slice(0, 19)}Z` },
+    });
   }
 
   /** Its pages for health checks and metrics, and its API, each at the entry point of its settings. */

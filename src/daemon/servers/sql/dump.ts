@@ -199,6 +199,10 @@ export function restored(reader: Reader, session: Session): SqlResult | undefine
         table.next = isUsed ? value + 1 : value;
     return { columns: ['setval'], rows: [[value]] };
   }
+  if (reader.takeAny('drop schema public cascade', 'drop schema if exists public cascade')) {
+    session.data.databases[session.database] = {};
+    return { tag: 'DROP SCHEMA' };
+  }
   for (const action of ['create', 'alter', 'drop'])
     for (const kind of ['sequence', 'schema', ...(action === 'alter' ? ['function', 'type', 'extension'] : [])])
       if (reader.take(`${action} ${kind}`)) {

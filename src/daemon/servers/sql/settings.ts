@@ -76,6 +76,17 @@ const ofPostgres: Settings = {
   work_mem: '4MB',
 };
 
+/** A setting that PostgreSQL has from a flag, or from the file that a flag names. */
+function postgresSetting({ argv, fs }: Process, name: string): string | undefined {
+  const flag = (one: string) =>
+    argv
+      .map((word) => /^(?:--)?([\w-]+)=(.*)/s.exec(word))
+      .findLast((found) => found?.[1]?.replaceAll('-', '_') === one)?.[2];
+  const lines = (fs.read(flag('config_file') ?? '') ?? '').matchAll(/^\s*(\w+)\s*=?\s*(?:'(.*?)'|([^\s#]+))/gm);
+  const line = [...lines].findLast(([, one]) => one === name);
+  return flag(name) ?? line?.[2] ?? line?.[3];
+}
+
 /** Words of a flag or file as `SHOW VARIABLES` has them. */
 const written = (value: string): string => ({ '': 'ON', on: 'ON', off: 'OFF' })[value.toLowerCase()] ?? value;
 
@@ -143,7 +154,7 @@ export function showSettings(reader: Reader, process: Process, { known }: Sessio
   if (reader.dialect === 'postgres') {
     if (!reader.take('show')) return undefined;
     const name = reader.name();
-    const flag = process.argv.findLast((word) => word.startsWith(`${name}=`))?.slice(name.length + 1);
+    const flag = postgresSetting(process, name);
     const version = /PostgreSQL (\S+ \(.*?\))/.exec(String(known.version))?.[1];
     const value = known[`@@${name}`] ?? flag ?? (name === 'server_version' ? version : ofPostgres[name]);
     if (value === undefined) throw new SqlError(`the simulated database doesn't know the setting ${name}`);

@@ -1,4 +1,4 @@
-// `mongodump` and `mongorestore`. Their files have the real names, and JSON in place of BSON.
+// MongoDB's tools for files. Those of `mongodump` have the real names, and JSON in place of BSON.
 
 import { bytesOf, contentOf } from '../../../formats/octets';
 import { normalizePath } from '../../files/file-system';
@@ -32,11 +32,12 @@ interface Job {
 }
 
 const spec = {
-  flags: 'zDqviL',
-  values: 'hPupdcoaUrn',
+  flags: 'zDqviLA',
+  values: 'hPupdcoaUrnft',
   long: {
     ...{ host: 'h', port: 'P', username: 'u', password: 'p', uri: 'U', authenticationDatabase: 'a' },
     ...{ db: 'd', collection: 'c', out: 'o', dir: 'r', nsInclude: 'n', gzip: 'z', drop: 'D', quiet: 'q' },
+    ...{ file: 'f', type: 't', jsonArray: 'A' },
     ...{ verbose: 'v', oplog: 'L', oplogReplay: 'L', forceTableScan: 'i', noIndexRestore: 'i' },
   },
 };
@@ -173,4 +174,40 @@ export const mongorestore = tool(function* (job) {
     failed += left;
   }
   log(`${done} document(s) restored successfully. ${failed} document(s) failed to restore.`);
+});
+
+/** The documents of a text: an array, or one behind the other. */
+function documentsIn(text: string, isArray: boolean): unknown[] {
+  if (text.trimStart().startsWith('[') !== isArray)
+    throw new Error(
+      isArray
+        ? 'error reading separator after document #1: bad JSON array format'
+        : 'cannot decode array into a primitive.D',
+    );
+  return JSON.parse(isArray ? text : `[${text.replace(/\}\s*\n\s*(?=\{)/g, '},')}]`) as unknown[];
+}
+
+export const mongoimport = tool(function* ({ process, ask, options, database, log }) {
+  if ((options.value('t') ?? 'json') !== 'json') throw new Error('the simulation imports only JSON');
+  const file = options.value('f') ?? options.operands.find((word) => !word.startsWith('mongodb'));
+  const text = file === undefined ? yield* readAll(process) : process.fs.read(normalizePath(file, process.cwd));
+  if (text === undefined) throw new Error(`open ${file}: no such file or directory`);
+  const collection = options.value('c') ?? file?.replace(/^.*\/|\.\w*$/g, '');
+  if (!collection) throw new Error('invalid collection name: collection name cannot be an empty string');
+  const documents = documentsIn(text.replace(/^\ufeff/, ''), options.has('A'));
+  if (options.has('D')) yield* ask(database || 'test', { drop: collection });
+  yield* ask(database || 'test', { insert: collection, documents });
+  log(`${documents.length} document(s) imported successfully. 0 document(s) failed to import.`);
+});
+
+export const mongoexport = tool(function* (job) {
+  const { process, options, database, log } = job;
+  if ((options.value('t') ?? 'json') !== 'json') throw new Error('the simulation exports only JSON');
+  if (!options.value('c')) throw new Error('must specify a collection');
+  const documents = (yield* collectionsOf({ ...job, database: database || 'test' }))[0]?.documents ?? [];
+  const text = (options.has('A') ? [documents] : documents).map((one) => `${JSON.stringify(one)}\n`).join('');
+  const file = options.value('o');
+  if (file === undefined) process.stdout(text);
+  else if (!writeFile(process, file, text)) throw new Error(`error creating file ${file}`);
+  log(`exported ${documents.length} record${documents.length === 1 ? '' : 's'}`);
 });
