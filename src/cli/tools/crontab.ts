@@ -4,6 +4,7 @@ import type { Run } from '../../unix/run-command';
 import { derive, finish } from '../../unix/run-command';
 import { startJob } from '../../unix/shell/jobs';
 import { ownMachine } from './own-machine';
+import { markOf } from './service-manager';
 import { environment } from './units';
 
 const folder = '/var/spool/cron/crontabs';
@@ -16,6 +17,9 @@ export const crontab: Program = function* (process): Run {
   const isRunning = processes.get(Number(fs.read(pidFile)))?.argv[0] === 'cron';
   if (isRunning || !fs.isFolder(folder) || !(yield* ownMachine(process))) return status;
   const own = { argv: ['cron'], env: environment(process, 'cron') };
-  fs.write(pidFile, `${startJob(cronDaemon(folder), derive(process, { descriptors: new Map() }), own).pid}`);
+  fs.write(
+    pidFile,
+    `${startJob(cronDaemon(folder, false, markOf('cron', 'stopped')), derive(process, { descriptors: new Map() }), own).pid}`,
+  );
   return status;
 };

@@ -35,6 +35,7 @@ import {
   nginxCommand,
   serverTool,
 } from '../servers/sites';
+import { caddyReload } from '../servers/sites/caddy';
 import { traefikVersion } from '../servers/sites/traefik-version';
 import { hasCapability } from './capabilities';
 import { endsSoon, isJob } from './command-kinds';
@@ -396,6 +397,7 @@ export class ContainerProcess implements Process {
     const { container, extra } = this;
     const { Image: image = '' } = container.config;
     if (argv[1] === 'hash-password' && toolName(argv[0]!) === 'caddy') return caddyPassword;
+    if (argv[1] === 'reload' && toolName(argv[0]!) === 'caddy') return caddyReload;
     // In front of an application's own files, `tini` stands for its server.
     if (/^(?:tini|dumb-init)$/.test(toolName(argv[0] ?? ''))) {
       const next = argv.slice(1).find((word) => !word.startsWith('-')) ?? '';

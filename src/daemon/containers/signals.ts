@@ -30,7 +30,7 @@ const harmless = new Set([17, 18, 19, 20, 21, 22, 23, 28]);
 
 /** Lets a server read its files again, where a signal means that to it. One whose files have a mistake goes on as it was. */
 function reloads(container: Container, { site }: Behaviour, number: number): boolean {
-  if (site === 'prometheus') return container.site?.hears?.(number) ?? false;
+  if (site === 'prometheus' || site === 'caddy') return container.site?.hears?.(number) ?? false;
   const process = container.serverProcess();
   if (!process || !(site === 'haproxy' ? number === 1 || number === 12 : site === 'nginx' && number === 1))
     return false;

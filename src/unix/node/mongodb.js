@@ -37,6 +37,7 @@ const deep = (value, leaf) => {
 const written = (value) =>
   deep(value, (one) => {
     if (one instanceof ObjectId) return { $oid: one.id };
+    if (one instanceof RegExp) return { $regex: one.source, $options: one.flags };
     return one instanceof Date ? { $date: one.toISOString() } : undefined;
   });
 const read = (value) =>
@@ -94,7 +95,7 @@ class Collection {
   insert = (given) => this.insertMany([given].flat());
   estimatedDocumentCount = () => this.countDocuments();
   distinct = async (key, query = {}) => this.ask({ distinct: this.name, key, query }).values;
-  createIndex = async (key) => this.ask({ createIndexes: this.name, key }) && Object.entries(key).flat().join('_');
+  createIndex = async (key, options) => this.ask({ createIndexes: this.name, key, options }).name;
   drop = async () => this.ask({ drop: this.name }) && true;
 
   async update(q, u, multi, { upsert = false } = {}) {

@@ -11,6 +11,8 @@ import { addressesOf } from './dns-client';
 import type { HttpOutcome } from './http';
 import { httpRequest } from './http';
 import { answerText, parseRequest } from './http-client';
+import type { Headers } from './redis-reply';
+import { commandsOf, headersAfter, redisRequest, replyOf, wireReply } from './redis-reply';
 
 /** How long a kernel asks again for a connection that nobody answers. */
 export const kernelTimeout: Micros = 134 * second;
@@ -69,7 +71,7 @@ const ofMemcached = new Map([
   ['stats', 'STAT pid 1\r\nSTAT version 1.6.38\r\nSTAT accepting_conns 1\r\nEND'],
 ]);
 
-/** What a server writes back to text that somebody typed: HTTP to HTTP, to a key-value store's `PING` its answer. */
+/** What a server writes back to text that somebody typed: HTTP to HTTP, and the answers that health checks want. */
 function* replyTo(
   process: Process,
   address: string,
@@ -82,13 +84,6 @@ function* replyTo(
     const said = ofMemcached.get(text.trim()) ?? "SERVER_ERROR the simulated memcached doesn't know this command";
     return { text: `${said}\r\n`, closes: false };
   }
-  if (port === 6_379)
-    return {
-      text: /^\s*(\*1\r\n\$4\r\n)?ping/i.test(text)
-        ? '+PONG\r\n'
-        : `-ERR unknown command '${text.trim().split(/\s/)[0]}'\r\n`,
-      closes: false,
-    };
   const request = { ...(parseRequest(text) ?? httpRequest('/bad', { method: 'BAD' })), isSequel: true };
   if (request.method === 'BAD') {
     const heard = yield* askHttp(process, address, port, { ...request, raw: text, isProbe: true });
@@ -106,7 +101,11 @@ function* replyTo(
 
 /** How many characters of a text a whole request takes; undefined while more of it is to come. */
 function requestEnd(text: string, port: number): number | undefined {
-  if (port === 6_379) return text.includes('\n') ? text.indexOf('\n') + 1 : undefined;
+  if (port === 6_379) {
+    const count = Number(/^\*(\d+)\r?\n/.exec(text)?.[1] ?? 0);
+    const lines = text.split('\n', 2 * count + 2);
+    return lines.length > 2 * count + 1 ? lines.slice(0, -1).join('\n').length + 1 : undefined;
+  }
   const first = /^[^\n]*\n/.exec(text)?.[0];
   if (first === undefined) return undefined;
   // What is no request is answered at its first line.
@@ -118,14 +117,30 @@ function requestEnd(text: string, port: number): number | undefined {
   return text.length >= head + body ? head + body : undefined;
 }
 
+/** Gives what Redis writes back to each command of one connection. */
+function redisConnection(): typeof replyTo {
+  let headers: Headers = { user: 'default' };
+  return function* (process, address, port, text) {
+    const [words] = commandsOf(text);
+    if (!words) return { text: '', closes: false };
+    if (/^quit$/i.test(words[0]!)) return { text: '+OK\r\n', closes: true };
+    const request = { ...redisRequest(words, headers), isSequel: true };
+    const reply = replyOf(yield* askHttp(process, address, port, request), words);
+    if (reply === undefined) return { text: '', closes: true };
+    headers = headersAfter(headers, words, reply);
+    return { text: wireReply(reply), closes: false };
+  };
+}
+
 /** Passes input to a server and its answers to the output, until one of both closes. True: the server did. */
 export function* talk(process: Process, address: string, port: number): Run<boolean> {
+  const ask = port === 6_379 ? redisConnection() : replyTo;
   let pending = '';
   for (;;) {
     pending += process.stdin.take();
     const end = requestEnd(pending, port);
     if (end !== undefined) {
-      const { text, closes } = yield* replyTo(process, address, port, pending.slice(0, end));
+      const { text, closes } = yield* ask(process, address, port, pending.slice(0, end));
       pending = pending.slice(end);
       yield sleep(process.sim, 1_000);
       process.stdout(text);

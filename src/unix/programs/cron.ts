@@ -102,8 +102,8 @@ function* jobsOf(process: Process, own: string | undefined, time?: Date) {
   }
 }
 
-/** Starts the jobs that are due, each minute. `folder` has the users' jobs; with `tells`, the log names each. */
-export const cronDaemon = (folder?: string, tells = false): Program =>
+/** Starts the jobs that are due, each minute. `folder` has the users' jobs; with `tells`, the log names each. It rests while the file `stopped` is there. */
+export const cronDaemon = (folder?: string, tells = false, stopped?: string): Program =>
   function* (daemon) {
     const { sim, processes } = daemon;
     const minute = 60 * second;
@@ -111,7 +111,7 @@ export const cronDaemon = (folder?: string, tells = false): Program =>
     for (let time: Date | undefined; ; time = new Date(sim.now / 1_000 + zoneOf(daemon, sim.now).minutes * 60_000)) {
       // A machine has started before it gets its jobs.
       for (const { user, typed, cwd, env } of time || !daemon.outside ? jobsOf(daemon, folder, time) : []) {
-        if (processes.full) break;
+        if (processes.full || (stopped && daemon.fs.exists(stopped))) break;
         const argv = [env.get('SHELL') ?? '/bin/sh', '-c', typed];
         const job: Program = (child) => {
           if (tells) child.stderr(`crond: USER ${user} pid ${String(child.pid).padStart(3)} cmd ${typed}\n`);

@@ -85,6 +85,13 @@ function* dump(process: Process, all: boolean): Run {
     const has = letters.map((letter) => wishes[letter]!);
     const text = yield* askDump(process, wanted.place, { has, all, tables, without, withoutData });
     if (typeof text !== 'string') return fail(process, text.error);
+    const [, server = ''] = /^-- Dumped from database version (.*)/m.exec(text) ?? [];
+    const own = (!process.outside && process.env.get('PG_VERSION')) || server;
+    if (Number.parseInt(own, 10) < Number.parseInt(server, 10)) {
+      fail(process, 'aborting because of server version mismatch');
+      process.stderr(`pg_dump: detail: server version: ${server}; pg_dump version: ${own.replace(/-.*/, '')}\n`);
+      return 1;
+    }
     const file = options.value('f');
     const isPacked = !/^(?:0|none)$/.test(options.value('Z') ?? '0');
     if (format === 'p') return put(process, file, isPacked ? contentOf(compressed(bytesOf(text))) : text);
@@ -135,8 +142,10 @@ export const pgRestore: Program = function* (process) {
     );
   }
   const body = items.map(({ part }) => part).join('');
-  const tables = [...body.matchAll(/^CREATE TABLE (\S+)/gm)].map(([, name]) => `DROP TABLE IF EXISTS ${name};\n`);
-  const whole = `${head}${options.has('c') ? tables.join('') : ''}${body}`;
+  const drops = [...body.matchAll(/^CREATE (TABLE|VIEW) (\S+)/gm)].map(
+    ([, kind, name]) => `DROP ${kind} IF EXISTS ${name};\n`,
+  );
+  const whole = `${head}${options.has('c') ? drops.reverse().join('') : ''}${body}`;
   const made = `${options.has('c') ? `DROP DATABASE IF EXISTS "${database}";\n` : ''}CREATE DATABASE "${database}";\n`;
   if (options.value('d') === undefined)
     return put(process, options.value('f'), options.has('C') ? `${made}\\connect "${database}"\n${whole}` : whole);

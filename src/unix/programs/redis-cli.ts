@@ -5,8 +5,18 @@ import type { Process, Program } from '../process';
 import type { Run } from '../run-command';
 import { connect, failureText } from './connection';
 import { ClusterTool } from './redis-cluster-tool';
-import type { Reply } from './redis-reply';
-import { errorOf, plainReply, prettyReply, redisMajor, redisRequest, replyOf } from './redis-reply';
+import type { Headers, Reply } from './redis-reply';
+import {
+  commandsOf,
+  errorOf,
+  headersAfter,
+  plainReply,
+  prettyReply,
+  redisMajor,
+  redisRequest,
+  replyOf,
+  wordsOf,
+} from './redis-reply';
 import { writeFile } from './tee';
 import { lacks } from './without';
 
@@ -23,13 +33,13 @@ function* reach(process: Process, host: string, port: number): Run<string | unde
 export const redisCli: Program = function* (process) {
   const options = readOptions(process.argv.slice(1), {
     flags: 'cexRSWN23ITVY',
-    values: 'hpanuPDtCmr',
+    values: 'hpanuPDtCmrU',
     long: {
-      ...{ raw: 'R', 'no-raw': 'N', 'no-auth-warning': 'W', pass: 'a', scan: 'S', pattern: 'P', rdb: 'D' },
+      ...{ raw: 'R', 'no-raw': 'N', 'no-auth-warning': 'W', pass: 'a', user: 'U', scan: 'S', pattern: 'P', rdb: 'D' },
       ...{ pipe: 'I', cluster: 'C', 'cluster-replicas': 'r', 'cluster-yes': 'Y' },
       ...{ 'cluster-slave': 'V', 'cluster-master-id': 'm' },
       // These have no effect.
-      ...{ user: 't', count: 't', cacert: 't', cert: 't', key: 't', tls: 'T', insecure: 'T' },
+      ...{ count: 't', cacert: 't', cert: 't', key: 't', tls: 'T', insecure: 'T' },
     },
     inOrder: !process.argv.includes('--cluster'),
   });
@@ -37,13 +47,14 @@ export const redisCli: Program = function* (process) {
   const action = options.value('C');
   // Letters that stand for the options of clusters here mean something else to the real one.
   if (action === undefined && options.values.has('r')) return lacks(process, "the option -- 'r'");
-  const [, password, place, at, number] =
-    /^rediss?:\/\/(?:[^:@]*:([^@]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d+))?/.exec(options.value('u') ?? '') ?? [];
+  const [, named, password, place, at, number] =
+    /^rediss?:\/\/(?:([^:@]*):([^@]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d+))?/.exec(options.value('u') ?? '') ?? [];
   let host = place ?? options.value('h') ?? '127.0.0.1';
   let port = Number(at ?? options.value('p') ?? 6_379) || 0;
   const isPretty = options.has('N') || (process.tty && !options.has('R'));
-  let authorization = password ?? options.value('a') ?? process.env.get('REDISCLI_AUTH') ?? '';
-  let database = number ?? options.value('n') ?? '0';
+  const authorization = password ?? options.value('a') ?? process.env.get('REDISCLI_AUTH') ?? '';
+  const user = named || options.value('U');
+  let headers: Headers = { database: number ?? options.value('n') ?? '0', user: 'default' };
   if ((password ?? options.value('a')) !== undefined && !options.has('W'))
     process.stderr(
       "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n",
@@ -74,9 +85,11 @@ export const redisCli: Program = function* (process) {
       return replies;
     }
     if (queued?.push(words)) return { state: 'QUEUED' };
-    const request = { ...redisRequest(words, { database, authorization }), isSequel: true };
+    const request = { ...redisRequest(words, headers), isSequel: true };
     const reply = replyOf(yield* askHttp(process, address!, port, request), words);
-    return reply === undefined ? { error: 'Server closed the connection' } : reply;
+    if (reply === undefined) return { error: 'Server closed the connection' };
+    headers = headersAfter(headers, words, reply);
+    return reply;
   }
   let status = 0;
   /** False when a redirection leads to a node that doesn't answer. */
@@ -92,8 +105,6 @@ export const redisCli: Program = function* (process) {
       reply = yield* answer(words);
     }
     const { state, error } = Object(reply) as { readonly state?: string; readonly error?: string };
-    if (state === 'OK' && /^select$/i.test(words[0]!)) database = words[1]!;
-    if (state === 'OK' && /^auth$/i.test(words[0]!)) authorization = words.at(-1)!;
     if (error && (options.has('e') || (error.includes('simulated') && !process.isProbe))) {
       process.stderr(`${error}\n`);
       status = 1;
@@ -102,7 +113,7 @@ export const redisCli: Program = function* (process) {
       process.stdout(`${(isPretty ? prettyReply : plainReply)(reply)}\n`);
     return true;
   }
-  const login = authorization && plainReply(yield* answer(['auth', authorization]));
+  const login = authorization && plainReply(yield* answer(['auth', ...(user ? [user] : []), authorization]));
   if (/^(?:WRONGPASS|ERR AUTH)/.test(login)) process.stderr(`AUTH failed: ${login}`);
   const file = options.value('D');
   if (file !== undefined) {
@@ -140,20 +151,3 @@ export const redisCli: Program = function* (process) {
     text = rest.join('\n');
   }
 };
-
-/** The words of a line, which may be in quotes. */
-const wordsOf = (line: string): string[] =>
-  (line.match(/"[^"]*"|'[^']*'|\S+/g) ?? []).map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
-
-/** The commands of `--pipe`: lines of words, or the arrays of Redis's protocol. */
-function commandsOf(text: string): string[][] {
-  const lines = text.split(/\r?\n/);
-  const commands: string[][] = [];
-  for (let at = 0; at < lines.length; at++) {
-    const count = Number(/^\*(\d+)$/.exec(lines[at]!)?.[1] ?? 0);
-    const parts = lines.slice(at + 1, at + 1 + 2 * count);
-    commands.push(count > 0 ? parts.filter((_, index) => index % 2 === 1) : wordsOf(lines[at]!));
-    at += 2 * count;
-  }
-  return commands.filter((words) => words.length > 0);
-}

@@ -1,3 +1,4 @@
+import { bytesOf } from '../../formats/octets';
 import type { Process } from '../process';
 import type { HttpOutcome, HttpRequest } from './http';
 import { httpRequest } from './http';
@@ -8,7 +9,7 @@ export type Reply = number | string | null | readonly Reply[] | { readonly state
 export const errorOf = (reply: Reply | undefined): string | undefined => Object(reply).error;
 
 type Words = readonly (string | number)[];
-type Headers = { readonly database?: string; readonly authorization?: string };
+export type Headers = { readonly database?: string; readonly user?: string; readonly authorization?: string };
 
 /** Sends a command to an address; undefined where nothing answers. */
 export function askRedis(
@@ -57,3 +58,36 @@ export function prettyReply(value: Reply): string {
 
 /** The first number of the version that a container's Redis has. */
 export const redisMajor = ({ env }: Process): number => Number.parseInt(env.get('REDIS_VERSION') ?? '7', 10);
+
+/** The words of a line, which may be in quotes. */
+export const wordsOf = (line: string): string[] =>
+  (line.match(/"[^"]*"|'[^']*'|\S+/g) ?? []).map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
+
+/** The commands of a text: lines of words, or the arrays of Redis's protocol. */
+export function commandsOf(text: string): string[][] {
+  const lines = text.split(/\r?\n/);
+  const commands: string[][] = [];
+  for (let at = 0; at < lines.length; at++) {
+    const count = Number(/^\*(\d+)$/.exec(lines[at]!)?.[1] ?? 0);
+    const parts = lines.slice(at + 1, at + 1 + 2 * count);
+    commands.push(count > 0 ? parts.filter((_, index) => index % 2 === 1) : wordsOf(lines[at]!));
+    at += 2 * count;
+  }
+  return commands.filter((words) => words.length > 0);
+}
+
+/** An answer as it travels in Redis's protocol. */
+export function wireReply(value: Reply): string {
+  if (value === null) return '$-1\r\n';
+  if (typeof value === 'number') return `:${value}\r\n`;
+  if (typeof value === 'string') return `$${bytesOf(value).length}\r\n${value}\r\n`;
+  if ('length' in value) return `*${value.length}\r\n${value.map(wireReply).join('')}`;
+  return value.error === undefined ? `+${value.state}\r\n` : `-${value.error}\r\n`;
+}
+
+/** The headers for the later commands of a connection: a successful `AUTH` or `SELECT` changes them. */
+export function headersAfter(headers: Headers, [name = '', ...words]: readonly string[], reply: Reply): Headers {
+  if (Object(reply).state !== 'OK') return headers;
+  if (/^select$/i.test(name)) return { ...headers, database: words[0]! };
+  return /^auth$/i.test(name) ? { ...headers, user: words.at(-2) ?? 'default', authorization: words.at(-1)! } : headers;
+}

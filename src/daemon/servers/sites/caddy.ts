@@ -1,6 +1,7 @@
 import { hashText } from '../../../sim/hash';
-import type { HttpRequest, Process } from '../../../unix';
-import { hostAddresses } from '../../../unix';
+import type { HttpRequest, Process, Program } from '../../../unix';
+import { hostAddresses, httpRequest } from '../../../unix';
+import { normalizePath } from '../../../unix/files/file-system';
 import { optionValue } from '../../../unix/option-value';
 import { isLoggedIn } from '../../../unix/programs/passwords';
 import type { HttpReply } from '../server';
@@ -14,6 +15,7 @@ import { askedHost, askedPath, below, headersOfFile, typeOf } from './site';
 import { Turns } from './turns';
 
 const own = { server: 'Caddy' };
+const ofCaddyfile = { 'content-type': 'text/caddyfile' };
 const usualFile = '/etc/caddy/Caddyfile';
 
 /** The port at which Caddy is told what to do, on its own machine alone. */
@@ -78,19 +80,30 @@ export const hasCaddyfile = (process: Process): boolean => readsLabels(process) 
 /** Caddy with the Caddyfile that its container has, or with the labels around it. */
 export class Caddy implements Site {
   readonly #turns = new Turns();
+  /** The settings that it read last. */
+  #text: string | undefined;
 
   constructor(
     private readonly process: Process,
     private readonly neighbours: Neighbours,
-  ) {}
+  ) {
+    this.#text = settingsOf(process);
+  }
+
+  /** Since version 2.11, USR1 makes it read its file again. */
+  hears(signal: number): boolean {
+    if (signal === 10) this.#text = settingsOf(this.process);
+    return signal === 10;
+  }
 
   get #sites(): readonly CaddySite[] {
     const { process, neighbours } = this;
+    if (process.argv.some((word) => /^(?:--watch|-w)$/.test(word))) this.#text = settingsOf(process);
     // It reaches a manager's engine through another service, or gets its settings from a controller that does.
     const isRemote = process.env.has('DOCKER_HOST') || process.env.get('CADDY_DOCKER_MODE') === 'server';
     const text = readsLabels(process)
       ? `:80 {\n}\n${caddyfileOf([...neighbours.services(isRemote ? 'a manager' : 'here'), ...neighbours.containers()])}`
-      : settingsOf(process);
+      : this.#text;
     return readCaddyfile(text ?? '', process.env);
   }
 
@@ -101,6 +114,12 @@ export class Caddy implements Site {
   }
 
   answer(port: number, request: HttpRequest): HttpReply {
+    if (port === adminPort && request.path === '/load') {
+      const isJson = request.headers['content-type'] !== ofCaddyfile['content-type'];
+      if (isJson) return { status: 501, body: "# The simulated Caddy doesn't read JSON: send text/caddyfile\n" };
+      this.#text = request.body;
+      return { status: 200, body: '' };
+    }
     if (port === adminPort) return { status: 200, headers: { 'content-type': 'application/json' }, body: '{}\n' };
     const host = askedHost(request);
     const places = this.#sites
@@ -224,3 +243,18 @@ export class Caddy implements Site {
     return reply(200, { ...headersOfFile(this.process, file, tag), 'content-type': typeOf(file) }, body);
   }
 }
+
+/** `caddy reload` beside the server: sends it the file of `--config`, or the Caddyfile of the current folder. */
+export const caddyReload: Program = (process) => {
+  const { argv, cwd, fs, stderr } = process;
+  const file = optionValue(argv, '--config', '-c');
+  const body = fs.read(normalizePath(file ?? 'Caddyfile', cwd));
+  if (body === undefined) {
+    const why = `reading config from file: open ${file}: no such file or directory`;
+    stderr(`Error: ${file === undefined ? 'no config file to load' : why}\n`);
+    return 1;
+  }
+  if (file?.endsWith('.json')) stderr("# The simulated Caddy doesn't read JSON, and keeps its settings\n");
+  else process.http('127.0.0.1', adminPort, httpRequest('/load', { method: 'POST', headers: ofCaddyfile, body }));
+  return 0;
+};

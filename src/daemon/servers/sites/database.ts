@@ -20,6 +20,7 @@ import { backendPid } from '../sql/server-tables';
 import { setVariables, showSettings, systemVariables } from '../sql/settings';
 import { runStatement } from '../sql/statements';
 import type { Data } from '../sql/tables';
+import { attributesOf } from '../sql/tables';
 import { begin, rollBack, transact } from '../sql/transaction';
 import { dataFolder, firstOwner, givenTo } from './database-files';
 import type { Site } from './site';
@@ -132,13 +133,8 @@ export class Database implements Site {
   }
 
   /** Why somebody may not come in; undefined for those who may. */
-  #refusal(
-    { users, databases }: Data,
-    user: string,
-    database: string,
-    password: string,
-    client: string,
-  ): string | undefined {
+  #refusal(data: Data, user: string, database: string, password: string, client: string): string | undefined {
+    const { users, databases } = data;
     const isLocal = client.startsWith('127.');
     if (this.dialect === 'mysql') {
       if (users[user] !== password)
@@ -149,6 +145,7 @@ export class Database implements Site {
     if (!trusts && password === '') return 'fe_sendauth: no password supplied';
     if (!trusts && users[user] !== password) return `FATAL:  password authentication failed for user "${user}"`;
     if (users[user] === undefined) return `FATAL:  role "${user}" does not exist`;
+    if (!attributesOf(data, user).includes('login')) return `FATAL:  role "${user}" is not permitted to log in`;
     return databases[database] || database === 'template1'
       ? undefined
       : `FATAL:  database "${database}" does not exist`;

@@ -103,7 +103,7 @@ export function hasUnknownSettings({ mounts }: Pick<Container, 'mounts'>): boole
   );
 }
 
-/** Why a web server can't start with what its container's files say; undefined when it can. With `keeps`, nginx keeps what it has read. */
+/** Why a web server can't start with what its container's files say; undefined when it can. Caddy keeps the settings that it has read, and with `keeps` nginx does. */
 export function troubleOfSite(
   name: SiteName,
   container: Container,
@@ -117,6 +117,7 @@ export function troubleOfSite(
   if (name === 'mongodb') return new Mongodb(process).trouble;
   const isUnknown = hasUnknownSettings(container);
   if (name === 'haproxy') return isUnknown ? undefined : new Haproxy(process, container.config.Image).trouble;
+  if (name === 'caddy' && container.home) container.site = openSite(name, process, container.home.neighbours);
   if (name !== 'nginx') return undefined;
   try {
     const site = new Nginx(process, container.shellServer?.argv);

@@ -1,5 +1,17 @@
 export type Document = Record<string, unknown>;
 
+export class Refusal extends Error {
+  constructor(
+    message: string,
+    readonly code: number,
+    readonly codeName: string,
+  ) {
+    super(message);
+  }
+}
+
+const unsimulated = (operator: string) => new Refusal(`the simulated MongoDB doesn't know ${operator}`, 2, 'BadValue');
+
 const isDocument = (value: unknown): value is Document =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
@@ -14,8 +26,18 @@ function valueAt(document: unknown, path: string): unknown {
 
 const plainOf = (value: unknown): unknown => (isDocument(value) ? (value.$date ?? value.$oid ?? value) : value);
 
+/** The regular expression of `$regex`, which is a text or a literal. */
+function expressionOf(pattern: unknown, flags: string): RegExp {
+  if (isDocument(pattern)) return expressionOf(pattern.$regex, String(pattern.$options || flags));
+  try {
+    return new RegExp(String(pattern), flags);
+  } catch {
+    throw unsimulated(`the expression /${pattern}/${flags}`);
+  }
+}
+
 /** Whether a value is as an operator such as `$gt` wants it. */
-function passes(value: unknown, operator: string, wanted: unknown): boolean {
+function passes(value: unknown, operator: string, wanted: unknown, flags = ''): boolean {
   const [a, b] = [plainOf(value) as number, plainOf(wanted) as number];
   const any = (test: (one: unknown) => boolean): boolean => test(value) || (Array.isArray(value) && value.some(test));
   switch (operator) {
@@ -38,13 +60,17 @@ function passes(value: unknown, operator: string, wanted: unknown): boolean {
     case '$exists':
       return (value !== undefined) === Boolean(wanted);
     case '$regex':
-      return typeof value === 'string' && new RegExp(String(wanted)).test(value);
+      return any((one) => typeof one === 'string' && expressionOf(wanted, flags).test(one));
+    case '$options':
+      return true;
     case '$not':
       return !fits({ value }, { value: wanted });
     case '$size':
       return Array.isArray(value) && value.length === wanted;
+    case '$all':
+      return [wanted].flat().every((item) => any((one) => same(one, item)));
     default:
-      return true;
+      throw unsimulated(operator);
   }
 }
 
@@ -53,11 +79,12 @@ export function fits(document: Document, filter: Document = {}): boolean {
   return Object.entries(filter).every(([name, wanted]) => {
     if (name === '$and') return (wanted as Document[]).every((one) => fits(document, one));
     if (name === '$or') return (wanted as Document[]).some((one) => fits(document, one));
-    if (name.startsWith('$')) return true;
+    if (name === '$nor') return !fits(document, { $or: wanted });
+    if (name.startsWith('$')) throw unsimulated(name);
     const value = valueAt(document, name);
     const operators = isDocument(wanted) ? Object.entries(wanted).filter(([key]) => /^\$(?!oid|date)/.test(key)) : [];
     return operators.length > 0
-      ? operators.every(([operator, one]) => passes(value, operator, one))
+      ? operators.every(([operator, one]) => passes(value, operator, one, (wanted as { $options?: string }).$options))
       : passes(value, '$eq', wanted);
   });
 }
@@ -75,15 +102,15 @@ function setAt(document: Document, path: string, value: unknown): void {
 }
 
 /** A document after an update: other fields, or `$set`, `$inc` and their like. */
-export function updated(document: Document, update: Document): Document {
+export function updated(document: Document, update: Document, isNew = false): Document {
   if (!Object.keys(update).some((key) => key.startsWith('$'))) return { _id: document._id, ...update };
   const result = JSON.parse(JSON.stringify(document)) as Document;
   for (const [operator, fields] of Object.entries(update))
-    for (const [path, given] of Object.entries(fields as Document)) {
+    for (const [path, given] of Object.entries(operator === '$setOnInsert' && !isNew ? {} : (fields as Document))) {
       const before = valueAt(result, path);
       const list = Array.isArray(before) ? before : [];
       const items = isDocument(given) && Array.isArray(given.$each) ? given.$each : [given];
-      if (operator === '$set') setAt(result, path, given);
+      if (operator === '$set' || operator === '$setOnInsert') setAt(result, path, given);
       else if (operator === '$unset') setAt(result, path, undefined);
       else if (operator === '$inc') setAt(result, path, Number(before ?? 0) + Number(given));
       else if (operator === '$push') setAt(result, path, [...list, ...items]);
@@ -95,6 +122,7 @@ export function updated(document: Document, update: Document): Document {
           path,
           list.filter((one) => !same(one, given)),
         );
+      else throw unsimulated(operator);
     }
   return result;
 }
@@ -134,4 +162,34 @@ export function found(documents: readonly Document[], query: Document): Document
       }),
     ),
   );
+}
+
+export interface Index {
+  readonly key: Document;
+  readonly name: string;
+  readonly unique?: boolean;
+  readonly sparse?: boolean;
+  readonly partialFilterExpression?: Document;
+}
+
+/** Each collection has this index. */
+export const idIndex: Index = { key: { _id: 1 }, name: '_id_' };
+
+/** Throws where two documents have the same `_id`, or the same key of a unique index. */
+export function checkUnique(namespace: string, documents: readonly Document[], indexes: readonly Index[]): void {
+  for (const { key, name, sparse, partialFilterExpression } of [idIndex, ...indexes.filter(({ unique }) => unique)]) {
+    const [fields, seen] = [Object.keys(key), new Set<string>()];
+    for (const document of documents) {
+      if (sparse && fields.every((field) => valueAt(document, field) === undefined)) continue;
+      if (!fits(document, partialFilterExpression)) continue;
+      const shown = fields.map((field) => `${field}: ${JSON.stringify(valueAt(document, field) ?? null)}`).join(', ');
+      if (seen.has(shown))
+        throw new Refusal(
+          `E11000 duplicate key error collection: ${namespace} index: ${name} dup key: { ${shown} }`,
+          11_000,
+          'DuplicateKey',
+        );
+      seen.add(shown);
+    }
+  }
 }

@@ -3,8 +3,8 @@ import type { HttpRequest, Process } from '../../../unix';
 import { hostAddresses } from '../../../unix';
 import type { HttpReply } from '../server';
 import { givenTo } from './database-files';
-import type { Document } from './mongodb-documents';
-import { fits, found, updated } from './mongodb-documents';
+import type { Document, Index } from './mongodb-documents';
+import { checkUnique, fits, found, idIndex, Refusal, updated } from './mongodb-documents';
 import type { Copy, SetConfig, SetMember } from './mongodb-set';
 import { askMember, electionEnd, identityOf, isSelf, membersSeen, ownPort, primaryOf, setting } from './mongodb-set';
 import type { Site } from './site';
@@ -12,19 +12,11 @@ import type { Site } from './site';
 interface State extends Copy {
   readonly databases: Record<string, Record<string, Document[]>>;
   readonly users: Record<string, { password: string; db: string; roles: unknown }>;
+  /** The indexes that people made, by `DATABASE.COLLECTION`. */
+  indexes?: Record<string, readonly Index[]>;
 }
 
 type Change = (state: State) => Document;
-
-class Refusal extends Error {
-  constructor(
-    message: string,
-    readonly code: number,
-    readonly codeName: string,
-  ) {
-    super(message);
-  }
-}
 
 const open = new Set([
   'ping',
@@ -154,8 +146,10 @@ export class Mongodb implements Site {
       }
       case 'listCollections':
         return { names: Object.keys(state.databases[database] ?? {}).sort() };
-      case 'listIndexes':
-        return { cursor: { firstBatch: [{ v: 2, key: { _id: 1 }, name: '_id_' }] } };
+      case 'listIndexes': {
+        const indexes = [idIndex, ...(state.indexes?.[`${database}.${command[name]}`] ?? [])];
+        return { cursor: { firstBatch: indexes.map((one) => ({ v: 2, ...one })) } };
+      }
       case 'dbStats': {
         const collections = Object.values(state.databases[database] ?? {});
         return { db: database, collections: collections.length, objects: collections.flat().length };
@@ -230,7 +224,10 @@ export class Mongodb implements Site {
     return (state) => {
       const own = { ...state.databases[database] };
       const documents = own[collection] ?? [];
+      const namespace = `${database}.${collection}`;
       const put = (list: Document[] | undefined): void => {
+        if (list) checkUnique(namespace, list, state.indexes?.[namespace] ?? []);
+        else delete state.indexes?.[namespace];
         if (list) own[collection] = list;
         else delete own[collection];
         state.databases[database] = own;
@@ -241,13 +238,6 @@ export class Mongodb implements Site {
             _id: { $oid: this.#id(state.writes, at) },
             ...one,
           }));
-          for (const { _id } of fresh)
-            if (documents.some((old) => JSON.stringify(old._id) === JSON.stringify(_id)))
-              throw new Refusal(
-                `E11000 duplicate key error collection: ${database}.${collection} index: _id_ dup key: { _id: ${JSON.stringify(_id)} }`,
-                11_000,
-                'DuplicateKey',
-              );
           put([...documents, ...fresh]);
           return { n: fresh.length, ids: fresh.map(({ _id }) => _id) };
         }
@@ -259,6 +249,7 @@ export class Mongodb implements Site {
             const one = updated(
               { _id: { $oid: this.#id(state.writes, 0) }, ...Object.fromEntries(plain) },
               u as Document,
+              true,
             );
             put([...documents, one]);
             return { n: 0, nModified: 0, upserted: [one._id] };
@@ -280,18 +271,20 @@ export class Mongodb implements Site {
           put(undefined);
           return {};
         case 'dropDatabase':
+          for (const one of Object.keys(own)) delete state.indexes?.[`${database}.${one}`];
           delete state.databases[database];
           return { dropped: database };
         case 'create':
           put(documents);
           return {};
-        case 'createIndexes':
+        case 'createIndexes': {
+          const key = command.key as Document;
+          const index: Index = { key, name: Object.entries(key).flat().join('_'), ...(command.options as Document) };
+          const others = state.indexes?.[namespace]?.filter((one) => one.name !== index.name) ?? [];
+          state.indexes = { ...state.indexes, [namespace]: [...others, index] };
           put(documents);
-          return {
-            name: Object.entries(command.key as Document)
-              .flat()
-              .join('_'),
-          };
+          return { name: index.name };
+        }
         case 'dropUser':
           delete state.users[collection];
           return {};

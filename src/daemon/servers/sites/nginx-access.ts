@@ -7,14 +7,10 @@ import { delayAnswer } from '../../../unix/answer-time';
 import { isLoggedIn } from '../../../unix/programs/passwords';
 import type { HttpReply } from '../server';
 import { page } from './nginx-answer';
-import { all } from './nginx-conf';
+import { all, valueIn } from './nginx-conf';
 import { logError } from './nginx-log';
 import type { Question, Scope } from './nginx-question';
 import { expanded, inherited, setting } from './nginx-question';
-
-/** The value of an argument `NAME=VALUE`. */
-const valueIn = (args: readonly string[], name: string): string =>
-  args.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1) ?? '';
 
 /** Refuses requests that are too large or too many, and clients that may not ask. */
 export class Access {

@@ -176,3 +176,7 @@ function included(files: Readable, pattern: string): readonly string[] {
     .filter((name) => test.test(name))
     .map((name) => `${folder}/${name}`);
 }
+
+/** The value of an argument `NAME=VALUE`. */
+export const valueIn = (args: readonly string[], name: string): string =>
+  args.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1) ?? '';

@@ -64,7 +64,17 @@ function shareOf({ block = [] }: Directive, text: string): string {
   return '';
 }
 
-/** A text with the values of its variables, also of those that `map` and `split_clients` make; unknown ones are empty. */
+/** The value of `geo` for an address: that of the smallest network that has it. */
+function placeOf({ block = [] }: Directive, address: string): string {
+  const networks = block
+    .filter(({ name }) => /^[\d.]+(?:\/\d+)?$/.test(name) && /^[\d.]+$/.test(address))
+    .map(({ name, args }) => ({ network: name.includes('/') ? name : `${name}/32`, args }))
+    .filter(({ network }) => overlaps(network, `${address}/32`))
+    .sort((a, b) => Number(b.network.split('/')[1]) - Number(a.network.split('/')[1]));
+  return (networks[0] ?? all(block, 'default')[0])?.args[0] ?? '';
+}
+
+/** A text with the values of its variables, also of those that `map`, `geo` and `split_clients` make; unknown ones are empty. */
 export function expanded(
   text: string,
   question: Question,
@@ -74,12 +84,13 @@ export function expanded(
   return text.replace(/\$(?:\{(\w+)\}|(\d|\w+))/g, (_, braced?: string, plain?: string) => {
     const name = (braced ?? plain)!;
     const known = more[name] ?? question.variables.get(name);
-    const map = all(question.http, 'map').find(({ args }) => args[1] === `$${name}`);
-    const split = all(question.http, 'split_clients').find(({ args }) => args[1] === `$${name}`);
-    if (known !== undefined || !(map || split)) return known ?? variable(name, question, process);
+    const map = question.http.find(
+      (one) => /^(?:geo|map|split_clients)$/.test(one.name) && one.args.at(-1) === `$${name}`,
+    );
+    if (known !== undefined || !map) return known ?? variable(name, question, process);
     const inner = { ...more, [name]: '' };
-    if (!map) return shareOf(split!, expanded(split!.args[0]!, question, process, inner));
-    const value = expanded(map.args[0]!, question, process, inner);
+    const value = expanded(map.args.at(-2) ?? '$remote_addr', question, process, inner);
+    if (map.name !== 'map') return (map.name === 'geo' ? placeOf : shareOf)(map, value);
     const fits = ({ name: key }: Directive) => {
       const match = key.startsWith('~') && expression(key.replace(/^~\*?/, ''), key[1] === '*')?.exec(value);
       if (match) remember(match, question);

@@ -5,7 +5,8 @@ import type { HttpReply } from '../server';
 import { Access } from './nginx-access';
 import { fixedPages, page, withHeaders } from './nginx-answer';
 import type { Directive } from './nginx-conf';
-import { all, ConfigurationError, readConfiguration } from './nginx-conf';
+import { all, ConfigurationError, readConfiguration, valueIn } from './nginx-conf';
+import { Failures } from './nginx-failures';
 import { checkFolders } from './nginx-folders';
 import { logAnswer, logError } from './nginx-log';
 import { checkHttp } from './nginx-mistakes';
@@ -50,6 +51,7 @@ export class Nginx implements Site {
   readonly #isExtended: boolean;
   readonly #access: Access;
   readonly #turns = new Turns();
+  readonly #failures = new Failures();
   readonly #told = new Set<string>();
   /** The server that has the latest connection of each stream. */
   readonly #connected = new Map<string, { readonly address: string; readonly port: number }>();
@@ -517,7 +519,9 @@ export class Nginx implements Site {
     const fill = (key: string) => expanded(key, question, this.process);
     const note = (name: string, value: string) =>
       variables.set(name, [variables.get(name) ?? [], value].flat().join(', '));
-    for (const { host, address, port } of this.#backends(authority, usualPorts[scheme] ?? 80, fill, isVariable)) {
+    const servers = this.#backends(authority, usualPorts[scheme] ?? 80, fill, isVariable);
+    if (servers.length === 0) logError(this.process, question, 'no live upstreams while connecting to upstream');
+    for (const { host, address, port } of servers) {
       if (address === undefined) {
         logError(this.process, question, `${host} could not be resolved (3: Host not found)`);
         hops.push(`${me}: ${host} does not resolve`);
@@ -526,6 +530,7 @@ export class Nginx implements Site {
       hops.push(`${me}: passes it on to ${host} at ${address}, port ${port}`);
       const outcome = this.process.http(address, port, { ...sent, isConfigured: true });
       hops.push(...outcome.hops);
+      this.#failures.note(authority, { address, port }, outcome.kind !== 'answer', this.process.sim.now);
       note('upstream_addr', `${address}:${port}`);
       note('upstream_status', String(outcome.kind === 'answer' ? outcome.status : 502));
       if (outcome.kind === 'answer') {
@@ -544,7 +549,7 @@ export class Nginx implements Site {
   #backends(authority: string, usual: number, fill: (key: string) => string, isVariable = false) {
     const upstream = this.#upstream(authority);
     const lines = upstream ? all(upstream.block, 'server').map(({ args }) => args) : [[authority]];
-    const servers = lines.flatMap((args) => {
+    const listed = lines.flatMap((args) => {
       const [host = '', port] = (args[0] ?? '').split(':');
       // Names from variables are looked up for each request.
       const isKept = upstream ? !args.includes('resolve') : !isVariable || /^[\d.]+$/.test(host);
@@ -552,15 +557,16 @@ export class Nginx implements Site {
       const addresses = args.includes('down') ? [] : found.length > 0 ? found : [undefined];
       return addresses.map((address) => ({ host, address, port: Number(port) || usual, args }));
     });
+    // A server that has no other beside it, or that a variable names, is asked each time.
+    const isCounted = listed.length > 1 && (upstream !== undefined || !isVariable);
+    const servers = listed.filter((one) => !isCounted || !this.#failures.isOut(authority, one, this.process.sim.now));
     const usuals = servers.filter(({ args }) => !args.includes('backup'));
-    const weights = usuals.map(({ args }) =>
-      Math.max(1, Math.floor(Number(args.find((word) => word.startsWith('weight='))?.slice(7))) || 1),
-    );
+    const weights = usuals.map(({ args }) => Math.max(1, Math.floor(Number(valueIn(args, 'weight'))) || 1));
     const key = all(upstream?.block, 'ip_hash').length > 0 ? '$remote_addr' : all(upstream?.block, 'hash')[0]?.args[0];
     const shares = key ? usuals.flatMap((one, at) => Array<typeof one>(Math.min(100, weights[at]!)).fill(one)) : [];
     const first = key
       ? shares[(hashText(fill(key)) >>> 0) % shares.length]
       : usuals[this.#turns.next(authority, weights)];
-    return [...(first ? [first] : []), ...servers.filter((one) => one !== first)];
+    return [...new Set([...(first ? [first] : []), ...usuals, ...servers])];
   }
 }

@@ -8,6 +8,7 @@ import type { Reply } from '../../../unix/programs/redis-reply';
 import { askRedis } from '../../../unix/programs/redis-reply';
 import type { HttpReply } from '../server';
 import { givenTo } from './database-files';
+import { RedisAccounts } from './redis-accounts';
 import { RedisCluster } from './redis-cluster';
 import type { Entry } from './redis-data';
 import { evaluate, globOf, keysOf, lacks, least, ok, parsed, read, reads } from './redis-data';
@@ -55,6 +56,7 @@ export class Redis implements Site {
   readonly #isUnknown: boolean;
 
   readonly files: RedisFiles;
+  readonly #accounts = new RedisAccounts();
 
   /** The words behind each `sentinel` of its file. */
   readonly #watched: string[][] = [];
@@ -81,6 +83,7 @@ export class Redis implements Site {
       const words = values.trim().replaceAll('"', '').split(/\s+/);
       if (name.toLowerCase() === 'sentinel') this.#watched.push(words);
       else this.#options.set(name.toLowerCase(), [...before, ...words]);
+      if (name === 'user') this.#accounts.set(words);
     }
     const script = argv.find((word) => word.startsWith('/opt/bitnami/'));
     if (script) this.#readVariables(script.includes('sentinel'));
@@ -89,7 +92,12 @@ export class Redis implements Site {
       const end = words.findIndex((one, at) => at > index && one.startsWith('--'));
       if (word.startsWith('--'))
         this.#options.set(word.slice(2).toLowerCase(), words.slice(index + 1, end < 0 ? undefined : end));
+      if (word === '--user') this.#accounts.set(this.#setting('user').split(' '));
     }
+    const users = this.#options.has('aclfile') ? fs.read(normalizePath(this.#setting('aclfile'), cwd)) : undefined;
+    // A file of users takes the place of `requirepass`.
+    if (users !== undefined && users.trim() !== assumedText) this.#options.delete('requirepass');
+    for (const line of users?.match(/(?<=^user\s+)\S.*/gm) ?? []) this.#accounts.set(line.trim().split(/\s+/));
     const isSentinel = this.#options.has('sentinel') || argv.some((word) => /(?:^|\/)redis-sentinel$/.test(word));
     if (isSentinel && !this.#options.has('port')) this.#options.set('port', ['26379']);
     this.#mode = isSentinel ? 'sentinel' : this.#setting('cluster-enabled') === 'yes' ? 'cluster' : 'standalone';
@@ -150,10 +158,14 @@ export class Redis implements Site {
       .replace('standalone, port=6379', () => `${this.#mode}, port=${this.#setting('port')}`);
   }
 
-  /** Scripts of images, lists of users and further files may set passwords that the simulation doesn't read. */
-  get #knowsAccounts(): boolean {
-    const isPlain = this.process.argv.some((word) => /^(?:redis|valkey)-server$/.test(word));
-    return isPlain && !this.#isUnknown && !['aclfile', 'include', 'user'].some((name) => this.#options.has(name));
+  /** Scripts of images and further files may set passwords that the simulation doesn't read. */
+  get #hasUnreadUsers(): boolean {
+    const { argv, cwd, fs } = this.process;
+    const isPlain = argv.some((word) => /^(?:redis|valkey)-server$/.test(word));
+    const users = this.#options.has('aclfile') ? fs.read(normalizePath(this.#setting('aclfile'), cwd)) : '';
+    return (
+      !isPlain || this.#isUnknown || this.#options.has('include') || (users?.trim() ?? assumedText) === assumedText
+    );
   }
 
   /** Host and port of the server that it is a replica of. */
@@ -308,21 +320,31 @@ export class Redis implements Site {
     )
       return { error: `ERR wrong number of arguments for '${command}' command` };
     const wanted = this.#options.get('requirepass')?.[0] || undefined;
-    if (command === 'auth' && words.length === 1 && wanted === undefined && this.#knowsAccounts)
+    if (
+      command === 'auth' &&
+      words.length === 1 &&
+      !this.#hasUnreadUsers &&
+      this.#accounts.admits('default', '', wanted)
+    )
       return {
         error:
           'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?',
       };
+    const admits = (user: string | undefined, password = '') =>
+      this.#accounts.admits(user, password, wanted) ||
+      // Settings that the simulation doesn't read may have further users.
+      (this.#hasUnreadUsers && this.#accounts.admits('default', password, wanted));
     if (command === 'auth')
-      return wanted === undefined || words.at(-1) === wanted
+      return admits(words.length > 1 ? words[0] : headers.user, words.at(-1))
         ? ok
         : { error: 'WRONGPASS invalid username-password pair or user is disabled.' };
     // A real replica keeps a connection to its master, on which it asks for no password.
     if (command === 'replconf' && words[0] === 'copy') return Number(this.#copy());
-    if (wanted !== undefined && headers.authorization !== wanted) return { error: 'NOAUTH Authentication required.' };
+    if (!admits(headers.user, headers.authorization)) return { error: 'NOAUTH Authentication required.' };
     const { sim } = this.process;
     // Health checks need no data.
     if (command === 'ping') return words[0] ?? { state: 'PONG' };
+    if (command === 'acl' && /^whoami$/i.test(`${words}`)) return headers.user ?? 'default';
     if (command === 'shutdown') return this.#shutDown(words[0]?.toLowerCase());
     if (this.#isUnknown && /^(?:cluster|sentinel)$/.test(command)) return lacks([name, ...words]);
     const sentinel = this.#sentinel;

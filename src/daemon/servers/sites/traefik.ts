@@ -306,7 +306,10 @@ export class Traefik implements Site {
     const held = urls.find((url) => cookie && request.headers.cookie?.includes(`${cookie}=${hashOf(url, 16)}`));
     const turn = this.#turns.get(name) ?? 0;
     if (!held) this.#turns.set(name, turn + 1);
-    const url = held ?? urls[turn % urls.length] ?? '';
+    const weightOf = (url: string) => options.get(`loadbalancer.servers.${service.urls.indexOf(url)}.weight`) ?? 1;
+    const weights = urls.map((url) => Number(weightOf(url)));
+    const next = () => (weights.every((one) => one === 1) ? turn % urls.length : this.#shares.next(name, weights));
+    const url = held ?? urls[next()] ?? '';
     const server = parseUrl(url);
     const way = `traefik on ${this.process.hostname}: router ${router.name.replace(/@.*/, '')}, service ${name.replace(/@.*/, '')}`;
     if (!server) {

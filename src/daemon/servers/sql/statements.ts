@@ -271,6 +271,19 @@ function remove(reader: Reader, session: Session): SqlResult {
   return { ...answer([...gone]), tag: `DELETE ${gone.size}` };
 }
 
+/** `CASCADE` also empties the tables whose foreign keys lead to these. */
+function truncate(reader: Reader, session: Session): SqlResult {
+  reader.take('table');
+  const tables = new Map(reader.list(() => tableAt(reader, session)).map(({ name, table }) => [name, table]));
+  const restarts = reader.take('restart identity') || session.dialect === 'mysql';
+  for (const parent of session.dialect === 'postgres' && reader.take('cascade') ? tables.keys() : [])
+    for (const [name, table] of Object.entries(tablesOf(session)))
+      if (table.constraints?.some((rule) => rule.parent === parent)) tables.set(name, table);
+  reader.needEnd();
+  for (const table of tables.values()) Object.assign(table, { rows: [] }, restarts && { next: 1 });
+  return { tag: 'TRUNCATE TABLE' };
+}
+
 function drop(reader: Reader, session: Session): SqlResult {
   const { databases, users } = session.data;
   const isView = reader.take('view');
@@ -394,14 +407,7 @@ export function runStatement(reader: Reader, session: Session): SqlResult {
     return { ...createUser(reader, session, false), tag: 'ALTER ROLE' };
   if (reader.take('grant')) return grant(reader, session);
   if (reader.take('alter database')) return alterDatabase(reader, session);
-  if (reader.take('truncate')) {
-    reader.take('table');
-    const tables = reader.list(() => tableAt(reader, session));
-    const restarts = reader.take('restart identity') || dialect === 'mysql';
-    reader.needEnd();
-    for (const { table } of tables) Object.assign(table, { rows: [] }, restarts && { next: 1 });
-    return { tag: 'TRUNCATE TABLE' };
-  }
+  if (reader.take('truncate')) return truncate(reader, session);
   if (dialect === 'mysql') {
     if (reader.takeAny('set password for', 'set password')) return createUser(reader, session, false);
     if (reader.take('show')) return show(reader, session);

@@ -186,7 +186,7 @@ class Collection extends Host {
       case 'createIndex':
       case 'ensureIndex':
         return writes(
-          (key) => ({ createIndexes: collection, key }),
+          (key, options) => ({ createIndexes: collection, key, options }),
           ({ name: index }) => index,
         );
       case 'getIndexes':

@@ -1,0 +1,85 @@
+// Servers as tutorials run them over time: with users, backups, reloads and servers that fail.
+import { expect, it } from 'vitest';
+import { scriptFolder } from './testing/run';
+
+const { run } = scriptFolder();
+
+let folders = 0;
+/** Runs a script in a folder of its own. `start OPTIONS IMAGE` runs the container `app`. */
+async function printed(script: string): Promise<string> {
+  const start = 'start() { docker run -d --name app "$@"; sleep 30; } &> /dev/null';
+  return (await run(`#!/bin/bash\nmkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;
+}
+
+const colours = `{ docker network create -d overlay n
+  for c in blue green; do docker service create -q --name $c --network n hashicorp/http-echo -text=$c; done; } > /dev/null`;
+
+it('Redis checks the passwords of its users, also for clients that type its protocol', async () => {
+  expect(
+    await printed(`printf 'user default off\\nuser app on >pw ~* &* +@all\\n' > acl
+    start -p 6379:6379 -v $PWD/acl:/acl redis:7 --aclfile /acl
+    for login in '' '-a pw' '--user app --pass bad' '--user app --pass pw'; do docker exec app redis-cli $login acl whoami 2> /dev/null | head -1; done
+    (printf 'LLEN q\\r\\nAUTH app pw\\r\\n*2\\r\\n$4\\r\\nINCR\\r\\n$1\\r\\nn\\r\\nGET n\\r\\n'; sleep 1) | nc -q1 127.0.0.1 6379`),
+  ).toBe(
+    `${'NOAUTH Authentication required.\n'.repeat(3)}app\n-NOAUTH Authentication required.\r\n+OK\r\n:1\r\n$1\r\n1\r\n`,
+  );
+});
+
+it("MongoDB keeps unique indexes, and refuses operators that it doesn't know", async () => {
+  expect(
+    await printed(`start mongo:7; m() { docker exec app mongosh --quiet a --eval "$1" 2>&1; }
+    m 'db.t.createIndex({n: 1}, {unique: true}); db.t.insertMany([{n: "Ann"}, {n: "Bob"}, {n: "Cy"}]); db.t.getIndexes().length'
+    m 'db.t.updateOne({n: "Bob"}, {$set: {n: "Ann"}})' | grep -o 'E11000.*'
+    m 'db.t.countDocuments({n: {$regex: /^a/i}}) + db.t.countDocuments({$nor: [{n: "Ann"}]})'
+    m 'db.t.countDocuments({n: {$mod: [2, 0]}})' | grep -o 'the simulated.*'`),
+  ).toBe(
+    `2\nE11000 duplicate key error collection: a.t index: n_1 dup key: { n: "Ann" }\n3\nthe simulated MongoDB doesn't know $mod\n`,
+  );
+});
+
+it('PostgreSQL restores over views, empties dependent tables, and refuses old clients and roles without a login', async () => {
+  expect(
+    await printed(`start -e POSTGRES_PASSWORD=p -p 5432:5432 postgres:17; p() { docker exec app psql -qAt -U postgres "$@"; }
+    p -c 'create table t(i int primary key); create table u(i int references t); create view v as select * from t; insert into t values(1); insert into u values(1)'
+    docker exec app pg_dump -U postgres -Fc > f; docker exec -i app pg_restore -U postgres --clean -d postgres < f; echo $?
+    p -c 'truncate t cascade' -c 'select count(*) from u' -c 'create role old nologin'; p -U old postgres 2>&1 | grep -o 'FATAL.*'
+    docker run --rm --net host -e PGPASSWORD=p postgres:15 pg_dump -h 127.0.0.1 -U postgres 2>&1 | grep 'pg_dump: error'`),
+  ).toBe(
+    '0\n0\nFATAL:  role "old" is not permitted to log in\npg_dump: error: aborting because of server version mismatch\n',
+  );
+});
+
+it('nginx leaves a failed server out for a time, and tells networks apart', async () => {
+  expect(
+    await printed(`${colours}
+    echo 'upstream u { server blue:5678 fail_timeout=60s; server green:5678 backup; } geo $far { default yes; 10.0.0.0/8 no; }
+    server { location / { proxy_pass http://u; } location /geo { return 200 $far; } }' > c; docker config create c c > /dev/null
+    docker service create -q --name lb --network n --config src=c,target=/etc/nginx/conf.d/default.conf -p 80:80 nginx > /dev/null
+    scale() { docker service scale blue=$1 > /dev/null; sleep 10; curl -s localhost; }
+    scale 0; scale 1; sleep 60; curl -s localhost localhost/geo`),
+  ).toBe('green\ngreen\nblue\nno');
+});
+
+it('Traefik follows the weights of servers', async () => {
+  expect(
+    await printed(`${colours}
+    echo 'http: {routers: {a: {rule: "PathPrefix(\`/\`)", service: a}}, services: {a: {loadBalancer: {servers: [{url: "http://blue:5678", weight: 3}, {url: "http://green:5678"}]}}}}' | docker config create t - > /dev/null
+    docker service create -q --network n -p 80:80 --config src=t,target=/t.yml traefik:v3.3 --providers.file.filename=/t.yml --entrypoints.web.address=:80 > /dev/null
+    for i in $(seq 8); do curl -s localhost; done | grep -c blue`),
+  ).toBe('6\n');
+});
+
+it('Caddy keeps its settings until a reload', async () => {
+  expect(
+    await printed(`mkdir c; say() { printf ":80 {\\n respond $1\\n}\\n" > c/Caddyfile; curl -s localhost; }
+    say 1; start -p 80:80 -v $PWD/c:/etc/caddy caddy:2; say 2
+    docker exec -w /etc/caddy app caddy reload; say 3; docker kill -s USR1 app > /dev/null; say 4`),
+  ).toBe('123');
+});
+
+it("a machine's cron runs no jobs while it is stopped", async () => {
+  expect(
+    await printed(`echo '* * * * * echo x >> /var/log/b.log' | crontab -; systemctl stop cron; sleep 130; echo stopped; cat /var/log/b.log
+    systemctl start cron; sleep 60; cat /var/log/b.log`),
+  ).toBe('stopped\nx\n');
+});
