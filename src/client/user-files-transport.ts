@@ -24,7 +24,8 @@ export class UserFilesTransport implements Transport {
   }
 
   async open(request: TransportRequest): Promise<StreamedAnswer> {
-    if (request.path.endsWith('/wait')) await this.files.before(request.method, request.path, request.body);
+    if (/\/wait$|\/images\/create\?/.test(request.path))
+      await this.files.before(request.method, request.path, request.body);
     return this.inner.open(request);
   }
 

@@ -20,17 +20,26 @@ const operandsOf = (words: readonly string[]): string[] =>
 const instances = async (process: HostProcess): Promise<readonly LabNode[]> =>
   (await listed(process)).filter(({ Hostname }) => (madeBy(process).get(Hostname) ?? 'multipass') === 'multipass');
 
+const deletedMachines = new WeakMap<object, Set<string>>();
+
+/** Names the machines that are deleted. They stay, switched off, until `purge`. */
+function deletedOf(process: HostProcess): Set<string> {
+  const { transport } = process.engine();
+  const names = deletedMachines.get(transport) ?? new Set<string>();
+  deletedMachines.set(transport, names);
+  return names;
+}
+
 /** A machine as multipass tells of it to other programs. */
-const described = (node: LabNode) => ({
+const described = (node: LabNode, deleted: ReadonlySet<string>) => ({
   name: node.Hostname,
-  state: stateOf(node),
+  state: deleted.has(node.Hostname) ? 'Deleted' : stateOf(node),
   ipv4: isOn(node) ? [node.Address] : [],
   release,
 });
 
 /** `multipass info` and `list`, as a table or for other programs. */
-function shown(nodes: readonly LabNode[], format: string | undefined, isList: boolean): string {
-  const all = nodes.map(described);
+function shown(all: readonly ReturnType<typeof described>[], format: string | undefined, isList: boolean): string {
   const lines = (rows: readonly string[]): string => rows.map((row) => `${row}\n`).join('');
   if (format === 'json') {
     const known = isList
@@ -69,7 +78,9 @@ const powers: Readonly<Record<string, readonly ('on' | 'off' | 'remove')[]>> = {
   stop: ['off'],
   suspend: ['off'],
   restart: ['off', 'on'],
-  delete: ['remove'],
+  delete: ['off'],
+  purge: ['remove'],
+  recover: [],
 };
 
 /** `multipass`, with which tutorials make their machines: here they are those of docker-machine. `exec` is the shell's. */
@@ -97,6 +108,7 @@ async function run(process: HostProcess, command: string, words: readonly string
       return found;
     });
   };
+  const deleted = deletedOf(process);
   switch (command) {
     case 'launch': {
       const name = optionValue(words, '-n', '--name') ?? 'primary';
@@ -109,12 +121,13 @@ async function run(process: HostProcess, command: string, words: readonly string
       return 0;
     }
     case 'info':
-      stdout.write(shown(await chosen(names.length === 0), optionValue(words, '--format'), false));
-      return 0;
     case 'list':
-    case 'ls':
-      stdout.write(shown(await instances(process), optionValue(words, '--format'), true));
+    case 'ls': {
+      const isList = command !== 'info';
+      const all = (await chosen(isList || names.length === 0)).map((node) => described(node, deleted));
+      stdout.write(shown(all, optionValue(words, '--format'), isList));
       return 0;
+    }
     case 'find':
       stdout.write(
         'Image                       Aliases           Version          Description\n' +
@@ -127,7 +140,6 @@ async function run(process: HostProcess, command: string, words: readonly string
       stdout.write('multipass   1.15.1\nmultipassd  1.15.1\n');
       return 0;
     // These change nothing on simulated machines.
-    case 'purge':
     case 'set':
     case 'umount':
     case 'unmount':
@@ -139,8 +151,17 @@ async function run(process: HostProcess, command: string, words: readonly string
     process.stderr.write(`multipass: ${command} isn't simulated\n`);
     return 1;
   }
-  for (const { Hostname } of await chosen(words.includes('--all')))
-    for (const to of power) await switchInOrder(lab, Hostname, to);
+  const isAll = words.includes('--all');
+  const purges = command === 'purge' || (command === 'delete' && words.some((word) => /^(?:-p|--purge)$/.test(word)));
+  for (const name of command === 'purge' ? [...deleted] : (await chosen(isAll)).map(({ Hostname }) => Hostname)) {
+    if (deleted.has(name) && power.includes('on')) {
+      if (isAll) continue;
+      throw new MachineError(`instance "${name}" is deleted`);
+    }
+    for (const to of purges ? powers.purge! : power) await switchInOrder(lab, name, to);
+    if (purges || command === 'recover') deleted.delete(name);
+    else if (command === 'delete') deleted.add(name);
+  }
   if (power.includes('on')) await boot(process);
   return 0;
 }

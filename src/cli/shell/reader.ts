@@ -66,8 +66,10 @@ export function atReadersPace(
     const isBusy = async (host: string | undefined): Promise<boolean> => {
       const { nodes, tasks } = machine.engine(host);
       // A new leader doesn't know yet which nodes are there.
-      const isUnsure = (await nodes.list()).some(({ Status }) => Status.State === 'unknown');
-      return isUnsure || (await tasks.list()).some(isUnderWay);
+      const states = new Map((await nodes.list()).map(({ ID, Status }) => [ID, Status.State]));
+      if ([...states.values()].includes('unknown')) return true;
+      // The tasks of a node that is down stay as it reported them last.
+      return (await tasks.list()).some((task) => isUnderWay(task) && states.get(task.NodeID ?? '') !== 'down');
     };
     // Workers don't know the tasks, and a machine may be off.
     const askManager = async (): Promise<boolean> => {

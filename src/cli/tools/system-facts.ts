@@ -3,6 +3,11 @@ import type { Program } from '../../unix';
 import { usualMachine } from '../../unix/machine';
 import { readOptions } from '../../unix/options';
 import { clockStays, formattedTime } from '../../unix/programs/date';
+import { free } from '../../unix/programs/free';
+import type { Run } from '../../unix/run-command';
+import { derive, finish } from '../../unix/run-command';
+import { waitFor } from '../shell/wait-for';
+import { outsideOf, ownMachine } from './own-machine';
 import { dpkg, dpkgQuery } from './package-manager';
 
 /** Prints the properties that `show -p NAME --value` of systemd's programs asks for. */
@@ -45,6 +50,16 @@ const lscpu: Program = ({ machine = usualMachine, stdout }) => {
   return 0;
 };
 
+/** Gives a program the processors and memory of its simulated machine, which its engine knows while it runs. */
+const withHardware = (program: Program): Program =>
+  function* (process): Run {
+    const node = yield* ownMachine(process);
+    if (node?.power !== 'on') return yield* finish(program, process);
+    const env = new Map([['DOCKER_HOST', `tcp://${node.Hostname}:2375`]]);
+    const { NCPU, MemTotal } = yield* waitFor(outsideOf(process).client(derive(process, { env })).system.info());
+    return yield* finish(program, derive(process, { machine: { ...usualMachine, cpus: NCPU, memory: MemTotal } }));
+  };
+
 /** A program that prints one line. */
 const says =
   (line: string): Program =>
@@ -70,9 +85,11 @@ export const systemFacts: Readonly<Record<string, Program>> = {
   'cloud-init': says('status: done'),
   dpkg,
   'dpkg-query': dpkgQuery,
+  free: withHardware(free),
   getenforce: says('Disabled'),
   logname: (process) => says(process.env.get('SUDO_USER') ?? process.user)(process),
-  lscpu,
+  lscpu: withHardware(lscpu),
+  nproc: withHardware((process) => says(`${(process.machine ?? usualMachine).cpus}`)(process)),
   sestatus: says('SELinux status:                 disabled'),
   'systemd-detect-virt': says('kvm'),
   timedatectl,

@@ -156,15 +156,23 @@ EOF
   expect(err).toContain('bad file: none.yml');
 });
 
+it('a machine shows the processors and memory that it was given', async () => {
+  const { out } = await run(`multipass launch -n big -c 4 -m 2G > /dev/null
+    multipass exec big -- sh -c 'nproc; free -m | grep Mem' | awk '{print $NF == $1 ? $1 : $2}'`);
+  expect(out).toBe('4\n2048\n');
+});
+
 it('multipass makes machines, and runs commands on them', async () => {
   const { out } = await run(`
     for name in boss hand; do multipass launch 24.04 --name $name --cpus 2; done
     multipass exec boss -- docker swarm init --advertise-addr $(multipass info boss | grep IPv4 | awk '{print $2}') > /dev/null
     multipass exec hand -- bash -c "$(multipass exec boss -- docker swarm join-token worker | grep token)"
     echo 'services: {web: {image: nginx}}' > s.yml; multipass transfer s.yml boss:; multipass exec boss -- docker stack deploy -c s.yml shop
-    multipass delete hand; multipass list --format json | jq -r '.list[3:][].name'; multipass exec hand -- ls 2>&1`);
+    state() { multipass info hand | grep State; }; multipass delete hand; state; multipass start hand 2>&1; multipass recover hand; state
+    multipass delete hand; multipass purge; multipass list --format json | jq -r '.list[3:][].name'; multipass exec hand -- ls 2>&1`);
   expect(out).toBe(
-    'Launched: boss\nLaunched: hand\nThis node joined a swarm as a worker.\nCreating network shop_default\nCreating service shop_web\nboss\n' +
+    'Launched: boss\nLaunched: hand\nThis node joined a swarm as a worker.\nCreating network shop_default\nCreating service shop_web\n' +
+      'State:          Deleted\nstart failed: instance "hand" is deleted\nState:          Stopped\nboss\n' +
       'exec failed: instance "hand" does not exist\n',
   );
 });

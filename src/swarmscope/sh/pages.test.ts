@@ -19,6 +19,12 @@ it('commands that are copied from a page wait for the swarm, and those of a scri
   expect(await runFile(`#!/bin/bash\n${text}`)).toBe('0\n');
 });
 
+it("a reader doesn't wait for the tasks of a machine that is off", async () => {
+  const text = `docker service create -q --name web --replicas 3 nginx > /dev/null; ssh swarm-3 sudo poweroff; docker service ls > /dev/null
+    docker service scale -d web=4 > /dev/null; SECONDS=0; docker service ls > /dev/null; echo $((SECONDS < 20))`;
+  expect(await runFile(text)).toBe('1\n');
+});
+
 it('the shell says once that it waits as a reader does', async () => {
   const notes = async (text: string) => {
     fs.writeFileSync(path.join(cwd, 'page.sh'), text);

@@ -25,8 +25,17 @@ const repositoryOf = (image: string): string => image.replace(/[:@].*/, '');
 /** Whether no registry has an image of this name. */
 const isPrivate = (image: string): boolean => !image.includes('/') && !official.has(repositoryOf(image));
 
+/** The image that a request pulls, or that it asks the registry about, as the docker command does before it makes a service. */
+function wantedImage(path: string): string | undefined {
+  const route = routeOf(path);
+  if (route !== '/images/create') return /^\/distribution\/(.+)\/json$/.exec(route)?.[1];
+  const query = new URLSearchParams(path.replace(/^[^?]*/, ''));
+  const name = query.get('fromImage')?.replace(/^docker\.io\/(?:library\/)?/, '');
+  return name && [name, query.get('tag')].filter(Boolean).join(':');
+}
+
 /**
- * Lets the pulls of a service's image fail where a script has built its own images, but none of this name. Other scripts count on
+ * Lets the pulls of an image fail where a script has built its own images, but none of this name. Other scripts count on
  * images that their machines have already, so the simulation assumes those, and says so. `described`: the text of the user's descriptions.
  */
 export function unbuiltImages(described: string, say: (text: string) => void) {
@@ -38,8 +47,7 @@ export function unbuiltImages(described: string, say: (text: string) => void) {
     const spec = faults.size > 0 && bringsService(route) ? JSON.stringify(body) : '';
     for (const [image, id] of spec.includes(descriptionLabel) ? faults : [])
       if (spec.includes(`"${image}`) && faults.delete(image)) await lab.removeFault(id);
-    // The docker command asks the registry before it makes a service.
-    const image = /^\/distribution\/(.+)\/json$/.exec(route)?.[1];
+    const image = wantedImage(path);
     if (!image || !isPrivate(image) || faults.has(image) || described.includes(repositoryOf(image))) return;
     const own = (await images.list())
       .flatMap(({ RepoTags, RepoDigests }) => (RepoDigests?.some(isPrivate) ? [] : (RepoTags ?? [])))
