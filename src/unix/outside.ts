@@ -130,8 +130,8 @@ export interface Outside {
    * Otherwise the connection is open, and a request goes on as its sequel.
    */
   handshake(process: Process, address: string, place: Place, authorities?: string): Run<Handshake | undefined>;
-  /** Answers what comes to a port of the machine from itself, until the returned function is called. */
-  listen(port: number, answer: (request: HttpRequest) => HttpAnswer): () => void;
+  /** Answers what comes to a port of a process's machine from the shell's commands, until the returned function is called. */
+  listen(process: Process, port: number, answer: (request: HttpRequest) => HttpAnswer): () => void;
   /** Asks the server of a socket file. */
   socket(process: Process, path: string, request: HttpRequest): Run<HttpOutcome>;
   /** The simulated machine of a name or address. A script's machines are made when it first names them, unless `isAsking`. */

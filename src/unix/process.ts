@@ -110,7 +110,7 @@ export interface Process {
   /** Installs programs, as `apk add` does. */
   addTools(names: readonly string[]): void;
   /** Answers what comes to a TCP port of the container, until the returned function is called. */
-  listen?(port: number, answer: (request: HttpRequest) => HttpAnswer): () => void;
+  listen?(this: Process, port: number, answer: (request: HttpRequest) => HttpAnswer): () => void;
   /** Asks an HTTP server: `host` is an address or `localhost`; `request` is a whole request, or the path of a GET. */
   http(host: string, port: number, request: HttpRequest | string): HttpOutcome;
   /** What comes of a packet to an address: the TTL of the answer, nothing, or that there is no way to send it. */

@@ -139,11 +139,14 @@ const ofMachine = /^((?:[a-z]+[-_])*(?:node|worker|manager|master|vm|machine)[-_
 /** The simulated machine that a name or address means. */
 async function machineAt({ lab }: EngineClient, host: string, here: string): Promise<Neighbour | undefined> {
   const isOwn = /^(?:localhost|127\.0\.0\.1|::1)$/.test(host);
-  const found = (await lab.nodes()).find((node) =>
+  const nodes = await lab.nodes();
+  const named = nodes.find((node) =>
     isOwn
       ? isCalled(node, here)
       : hasAddress(node, host) || [host, host.replace(/\..*/, '')].some((name) => isCalled(node, name)),
   );
+  // A search domain lets a short name stand for a long one.
+  const found = named ?? nodes.find(({ Hostname, renamed = Hostname }) => renamed.startsWith(`${host}.`));
   if (!found) return undefined;
   const { Hostname: name, renamed: hostname = name, Address: address } = found;
   return { name, hostname, address, isOn: isOn(found) };
@@ -169,8 +172,8 @@ export function outside(
   const hinted = new WeakSet<Process['signals']>();
   /** Names that were asked for in vain. */
   const told = new Set<string>();
-  /** Servers that the shell's commands are, by their ports. */
-  const servers = new Map<number, Parameters<Outside['listen']>[1]>();
+  /** Servers that the shell's commands are, each on the machine of its command. */
+  const servers = new Set<{ hostname: string; port: number; answer: Parameters<Outside['listen']>[2] }>();
   /** Addresses in a script that its author's nodes have. */
   const foreign = new Set<string>();
   /** The host that answers for a node of the author: this machine, or a manager where this one is in no swarm. It says so once. */
@@ -263,8 +266,10 @@ export function outside(
       // Another address may be a container's. Only the container's own machine reaches it.
       const from = own?.power === 'off' || machines.some((node) => hasAddress(node, host)) ? undefined : own?.Hostname;
       const ask = async (): Promise<HttpOutcome> => {
-        const server = isHere(address) || address === own?.Address ? servers.get(port) : undefined;
-        if (server) return { kind: 'answer', hops: [], ...server(request) };
+        const isAsked = (name: string) =>
+          target ? isCalled(target, name) : isHere(address) && name === process.hostname;
+        const server = [...servers].findLast((one) => one.port === port && isAsked(one.hostname));
+        if (server) return { kind: 'answer', hops: [], ...server.answer(request) };
         return outcomeOf(
           await client.lab.http({
             url,
@@ -292,9 +297,10 @@ export function outside(
       const outcome = yield* this.http(process, address, port, hello);
       return outcome.kind === 'answer' ? checked(process, outcome.body, host, authorities) : undefined;
     },
-    listen(port, answer) {
-      servers.set(port, answer);
-      return () => servers.delete(port);
+    listen({ hostname }, port, answer) {
+      const server = { hostname, port, answer };
+      servers.add(server);
+      return () => servers.delete(server);
     },
     *socket(process, socket, request) {
       if (!/\/docker\.sock$/.test(socket)) return { kind: 'refused', hops: [] };

@@ -116,9 +116,9 @@ export function withCtrlC(program: Program, machine: ShellMachine, shell: () => 
       running.typed(2);
       (await after(forStubborn))?.typed(2);
     };
-    const listen: Process['listen'] = (port, answer) => {
+    const listen: Process['listen'] = function (this: Process, port, answer) {
       void press();
-      return process.listen!(port, answer);
+      return process.listen!.call(this, port, answer);
     };
     if (Number.isFinite(patience)) void press();
     // An engine that is off is told of by the command itself.

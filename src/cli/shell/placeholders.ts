@@ -72,6 +72,8 @@ function* ownAddress(process: Process, name: string): Run<string | undefined> {
   const named =
     process.argv[0] === 'docker' ? undefined : yield* process.outside!.machine(process, loginName(name), true);
   if (named) return named.address;
+  // An engine in a container takes the name of its interface for its address.
+  if (process.argv[0] === 'docker' && process.argv.includes('exec')) return 'eth0';
   const engine = process.argv[0] === 'docker' ? process.env.get('DOCKER_HOST') : undefined;
   const host = /^\w+:\/\/(?:.*@)?([^:/]+)/.exec(engine ?? '')?.[1] ?? process.hostname;
   return (yield* process.outside!.machine(process, host, true))?.address;

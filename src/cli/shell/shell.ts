@@ -259,7 +259,9 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
     stderr: options.stderr,
     sandbox: undefined,
     outside: way,
-    listen: way.listen,
+    listen(port, answer) {
+      return way.listen(this, port, answer);
+    },
     sim,
     entropy: () => crypto.getRandomValues(new Uint32Array(1))[0]! >>> 1,
     hostname: machine.hostname,

@@ -158,6 +158,10 @@ export const snap: Program = ({ argv, hasTool, stderr }) => {
     stderr(`snap: ${verb} isn't simulated\n`);
     return 1;
   }
+  if (argv.includes('-y')) {
+    stderr("error: unknown flag `y'\n");
+    return 1;
+  }
   for (const name of verb === 'install' ? names : [])
     if (hasTool(name)) stderr(`snap "${name}" is already installed, see 'snap help refresh'\n`);
     else stderr(`snap: ${name}: this shell runs its own commands, and can't install others\n`);

@@ -1,6 +1,7 @@
 import { closest } from '../../formats/spelling';
 import type { Process } from '../../unix';
 import type { ImageDefinition, Refusal } from '../images/definition';
+import { serverLines } from '../servers/sql/settings';
 
 /** The settings among a program's arguments: `--name=value`, `--name value`, and `-c name=value`. */
 function settingsOf(argv: readonly string[]): readonly string[] {
@@ -63,7 +64,8 @@ export function refusedSetting(
 ): Pick<Refusal, 'log' | 'exitCode'> | undefined {
   const { refuses = [] } = definition;
   if (refuses.length === 0) return undefined;
-  const settings = settingsOf(process.argv);
+  const inFiles = definition.behaviour.site === 'mysql' ? serverLines(process) : [];
+  const settings = [...settingsOf(process.argv), ...inFiles.map((line) => line.replace(/ *= */, '='))];
   for (const refusal of refuses) {
     const { variables, files, oneDash = [] } = refusal;
     const old = process.argv.find((word) => /^-\w/.test(word) && isAmong(nameOf(word.slice(1)), oneDash))?.slice(1);

@@ -356,3 +356,9 @@ docker service update -d --image me/w:bad w
 curl -sS 127.0.0.1:8000`);
   expect(err).toContain('curl: (7)');
 });
+
+it("a placeholder for an address means the container's own, where an engine runs in one", async () => {
+  const { out } = await page(`docker run -qd --privileged --name boss docker:dind > /dev/null
+docker exec boss docker swarm init --advertise-addr <MANAGER_IP> | grep -o '[0-9.]*:2377'`);
+  expect(out).toBe('172.17.0.2:2377\n');
+});

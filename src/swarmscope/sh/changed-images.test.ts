@@ -182,3 +182,27 @@ it('whoami takes its port from a variable, and a version without its points has 
     docker pull -q redis:306 || echo none`),
   ).toBe('1\nnone\n');
 });
+
+it("MySQL ends at a setting of its file that it doesn't know, unless that is for a client", async () => {
+  expect(
+    await printed(`for section in mysqld client; do
+      printf "[$section]\\nquery_cache_size = 0\\n" > a.cnf; start 'FROM mysql:8\\nCOPY a.cnf /etc/mysql/conf.d' -e MYSQL_ROOT_PASSWORD=p
+      docker logs app 2>&1 | grep -o 'unknown variable.*'; docker inspect -f {{.State.Status}} app
+    done`),
+  ).toBe("unknown variable 'query_cache_size=0'.\nexited\nrunning\n");
+});
+
+it('a build changes an account that an unknown package may have made, and no other', async () => {
+  expect(
+    await printed(`for step in true 'apt-get update && apt-get install -y proftpd-core'; do
+      printf "FROM debian\\nRUN $step\\nRUN usermod -aG ftp proftpd" | docker build -q - &> /dev/null; echo $?
+    done`),
+  ).toBe('1\n0\n');
+});
+
+it("webdevops's PHP serves /app", async () => {
+  expect(
+    await printed(`echo '<?php echo 1 + 1;' > index.php
+    start 'FROM webdevops/php-apache:alpine-php7\\nCOPY index.php /app/' -p 80:80; curl -s localhost`),
+  ).toBe('2');
+});

@@ -147,3 +147,21 @@ it("the journal shows why the engine didn't start, until it does", async () => {
     echo "$settings" > /etc/docker/daemon.json; systemctl restart docker; journalctl -u docker | grep -c live-restore; done`);
   expect(out).toBe('1\n0\n');
 });
+
+it("a server that a script starts is on its own machine, where the others' commands reach it", async () => {
+  const { out } =
+    await run(`ssh swarm-2 'mkdir w; cd w; echo token > t; nohup python3 -m http.server 8000 &> /dev/null &'; sleep 2
+    ssh swarm-3 curl -s swarm-2:8000/t; ssh swarm-2 curl -s localhost:8000/t; curl -s localhost:8000/t; echo $?`);
+  expect(out).toBe('token\ntoken\n7\n');
+});
+
+it('a machine shows the processors and memory that it was given', async () => {
+  const { out } = await run(`multipass launch -n big -c 4 -m 2G > /dev/null
+    multipass exec big -- sh -c 'nproc; free -m | grep Mem' | awk '{print $NF == $1 ? $1 : $2}'`);
+  expect(out).toBe('4\n2048\n');
+});
+
+it('ssh finds a machine by the first part of its name', async () => {
+  const { out } = await run('ssh web1 hostname; docker node ls -q | wc -l', '--nodes', 'boss,web1.example.com');
+  expect(out).toBe('web1.example.com\n2\n');
+});

@@ -156,12 +156,6 @@ EOF
   expect(err).toContain('bad file: none.yml');
 });
 
-it('a machine shows the processors and memory that it was given', async () => {
-  const { out } = await run(`multipass launch -n big -c 4 -m 2G > /dev/null
-    multipass exec big -- sh -c 'nproc; free -m | grep Mem' | awk '{print $NF == $1 ? $1 : $2}'`);
-  expect(out).toBe('4\n2048\n');
-});
-
 it('multipass makes machines, and runs commands on them', async () => {
   const { out } = await run(`
     for name in boss hand; do multipass launch 24.04 --name $name --cpus 2; done

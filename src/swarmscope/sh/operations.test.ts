@@ -83,3 +83,12 @@ it("a machine's cron runs no jobs while it is stopped", async () => {
     systemctl start cron; sleep 60; cat /var/log/b.log`),
   ).toBe('stopped\nx\n');
 });
+
+it("a proxy's health checks take no turns from the requests that it sends into the routing mesh", async () => {
+  expect(
+    await printed(`docker service create -q --replicas 2 -p 8080:80 traefik/whoami > /dev/null
+    printf "defaults\\n mode http\\nlisten f\\n bind :80\\n option httpchk GET /\\n server a $(hostname -i):8080 check\\n" > h.cfg
+    start -p 80:80 -v $PWD/h.cfg:/usr/local/etc/haproxy/haproxy.cfg haproxy
+    for i in 1 2 3 4; do curl -s localhost | grep Hostname; done | sort | uniq -c | awk '{print $1}'`),
+  ).toBe('2\n2\n');
+});

@@ -336,3 +336,16 @@ it('takes keys as sets, and needs no rights for a folder that is there', async (
     'import os; os.makedirs("/usr", exist_ok=True); d = {"a": 1}; print({"a"} <= d.keys(), d.keys() - {"b"})';
   expect((await runScript(cwd, `docker run -u 1000 python:3.12 python -c '${program}'`)).out).toBe("True {'a'}\n");
 });
+
+it('f-strings give what they give in Python', async () => {
+  const program = String.raw`import datetime
+n, x = datetime.datetime(2024, 3, 5, 7, 8, 9), -1234.5
+print(f"{n.strftime('%H:%M')} {n:%M:%S} {'a:b'!r} {x = } {x:,.2f} {x:10,.1f} {x == 1} {{a:b}} {0.5:%}")
+print(f"a {x} "  # more
+      "b {x}", "{x}", rf"\d{1}", F"""{'h:80'.split(':')[1]}""")
+a = f"{1}"
+"{}".format(print(a))`;
+  expect((await runScript(cwd, `python3 - <<'E'\n${program}\nE`)).out).toBe(
+    "07:08 08:09 'a:b' x = -1234.5 -1,234.50   -1,234.5 False {a:b} 50.000000%\na -1234.5 b {x} {x} \\d1 80\n1\n",
+  );
+});

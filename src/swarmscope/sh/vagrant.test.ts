@@ -161,14 +161,18 @@ it.each([
   expect([status, err]).toEqual([1, expect.stringMatching(message)]);
 });
 
-it("a provisioner doesn't find Docker before it has installed it", async () => {
-  const folder = project({
-    Vagrantfile: configured('config.vm.provision "shell", path: "setup.sh"'),
-    'setup.sh': 'if ! which docker > /dev/null; then apt-get -qq install docker.io; echo fresh; fi; command -v docker',
-  });
-  const { out } = await runScript(folder, 'vagrant up; vagrant provision');
-  expect(out.match(/fresh|\/usr\/bin\/docker/g)).toEqual(['fresh', '/usr/bin/docker', '/usr/bin/docker']);
-});
+it.each(['path: "setup.sh"', 'inline: "bash /vagrant/setup.sh"'])(
+  "%s doesn't find Docker before it has installed it",
+  async (script) => {
+    const folder = project({
+      Vagrantfile: configured(`config.vm.provision "shell", ${script}`),
+      'setup.sh':
+        'if ! which docker > /dev/null; then apt-get -qq install docker.io; echo fresh; fi; command -v docker',
+    });
+    const { out } = await runScript(folder, 'vagrant up; vagrant provision');
+    expect(out.match(/fresh|\/usr\/bin\/docker/g)).toEqual(['fresh', '/usr/bin/docker', '/usr/bin/docker']);
+  },
+);
 
 it('triggers run on the host and on their machines, before and after their commands', async () => {
   const Vagrantfile = configured(`%w[a b].each { |name| config.vm.define name }

@@ -1,4 +1,4 @@
-import { tokens } from './python-text';
+import { tokens } from './python-tokens';
 
 /** Built-in names and methods that Python 3 has under another name. */
 const renamed = /(?<![\w.])(?:x(?=range\()|raw_(?=input\())|(?<=\.)iter(?=(?:items|keys|values)\(\))/g;

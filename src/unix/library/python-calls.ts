@@ -1,4 +1,4 @@
-import { tokens } from './python-text';
+import { tokens } from './python-tokens';
 
 /** A function, a class or the program itself; its code may wait where the interpreter can leave it and come back. */
 interface Frame {

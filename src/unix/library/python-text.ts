@@ -1,5 +1,5 @@
-/** Strings, comments, names, brackets and all else, in this order. */
-export const tokens = /("""|''')[\s\S]*?\1|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|#[^\n]*|[\w.]+|\s+|./gs;
+import { withPlainFields } from './python-f-strings';
+import { tokens } from './python-tokens';
 
 /** The parts of a text between its outer commas, up to the bracket that closes it. */
 function partsOf(text: string): readonly string[] {
@@ -130,13 +130,6 @@ function withoutMatch(text: string): string {
   });
 }
 
-/** Dates in f-strings, which the interpreter can't write in a form: `{now:%H:%M}`. */
-const withDates = (text: string): string =>
-  text.replace(/\b[fF]("(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*')/g, (whole, quoted: string) => {
-    const quote = quoted.startsWith('"') ? "'" : '"';
-    return whole.replace(/\{([^{}:!]+):(%[^{}]+)\}/g, `{($1).strftime(${quote}$2${quote})}`);
-  });
-
 /** Loops that count their turns, so that one that never ends can be ended. */
 const counting = (text: string): string =>
   text
@@ -159,6 +152,6 @@ export function preparedPython(given: string): string {
     // The interpreter takes no type with its items as a value, and looks for a method in the first base of a class.
     .replace(/(?<=\bresponse_model ?= ?)list\[/g, '__import__("typing").List[')
     .replace(/(?<=^[ \t]*class \w+\()(str|int), *((?:enum\.)?Enum)(?=\))/gm, '$2, $1');
-  const text = withDates(withoutSpreading(withoutStars(plain)));
+  const text = withPlainFields(withoutSpreading(withoutStars(plain)));
   return counting(withoutMatch(/\b(?:fastapi|pydantic|dataclasses)\b/.test(text) ? telling(text) : text));
 }

@@ -276,7 +276,7 @@ export const programs: Readonly<Record<string, Installed>> = {
   nice: everywhere(wrappers.nice, '/bin'),
   nl: everywhere(library),
   nmap: added(nmap),
-  nsenter: added(without('namespaces')),
+  nsenter: everywhere(without('namespaces')),
   nohup: everywhere(nohup),
   nproc: everywhere(says(({ machine = usualMachine }) => `${machine.cpus}\n`)),
   nslookup: busybox(nslookup),

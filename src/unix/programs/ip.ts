@@ -323,7 +323,7 @@ export const ip: Program = (process) => {
   if (is('route') && family !== 'inet6') return showRoutes(process, rest, json);
   if (json) return refuse(process, `-j with ${object}`);
   if (is('route')) return showRoutes6(process);
-  if (is('neighbour')) return showNeighbours(process);
+  if (is('neighbour') || is('neighbor')) return showNeighbours(process);
   if (is('rule')) {
     process.stdout('0:\tfrom all lookup local \n32766:\tfrom all lookup main \n32767:\tfrom all lookup default \n');
     return 0;

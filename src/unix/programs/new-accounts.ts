@@ -98,6 +98,9 @@ function refuse({ argv, stderr }: Process, why: string, code = 1): number {
   return code;
 }
 
+/** Refuses an account that isn't there, unless a package that the simulation doesn't know may have made it. */
+const lacking = (process: Process, why: string, code = 1): number => (process.anyFile ? 0 : refuse(process, why, code));
+
 /** A name is there already, in the words of `useradd` or of BusyBox. */
 const taken = ({ argv }: Process): string => (/add$/.test(argv[0]!) ? 'already exists' : 'in use');
 
@@ -109,7 +112,7 @@ export const addGroup: Program = (process) => {
     names: [name, group],
   } = read(argv);
   if (name === undefined) return refuse(process, 'a name of a group is missing');
-  if (group !== undefined) return addMember(fs, name, group) ? 0 : refuse(process, `unknown group ${group}`);
+  if (group !== undefined) return addMember(fs, name, group) ? 0 : lacking(process, `unknown group ${group}`);
   // Debian's `addgroup --system` is content with a group that is there.
   const mayExist = options.has('f') || (argv.includes('--system') && argv[0]!.endsWith('addgroup') && isGnu(process));
   if (groupLine(fs, name)) return mayExist ? 0 : refuse(process, `group '${name}' ${taken(process)}`, 9);
@@ -125,15 +128,15 @@ export const addUser: Program = (process) => {
   const { options, names } = read(argv);
   const [name, other] = names;
   if (name === undefined) return refuse(process, 'a name of a user is missing');
-  if (other !== undefined) return addMember(fs, name, other) ? 0 : refuse(process, `unknown group ${other}`);
+  if (other !== undefined) return addMember(fs, name, other) ? 0 : lacking(process, `unknown group ${other}`);
   const users = linesOf(fs, passwd);
   if (users.some((line) => line.startsWith(`${name}:`))) return refuse(process, `user '${name}' ${taken(process)}`, 9);
   const isNew = argv[0]!.endsWith('useradd');
   const system = options.has('S');
   const number = options.get('u') || String(freeNumber(fs, passwd, system));
   const primary = isNew ? options.get('g') : (options.get('G') ?? options.get('g'));
-  if (primary && !groupLine(fs, primary)) return refuse(process, `unknown group ${primary}`);
-  let gid = primary && groupLine(fs, primary)![2];
+  let gid = primary && groupLine(fs, primary)?.[2];
+  if (primary && !gid && !process.anyFile) return refuse(process, `unknown group ${primary}`);
   if (!gid) {
     gid = groupLine(fs, name)?.[2] ?? (groupLine(fs, number) ? String(freeNumber(fs, groupFile, system)) : number);
     if (!groupLine(fs, name)) fs.write(groupFile, `${linesOf(fs, groupFile).join('\n')}\n${name}:x:${gid}:\n`);
@@ -160,9 +163,10 @@ export const changeUser: Program = (process) => {
     names: [name = ''],
   } = read(argv);
   const users = linesOf(fs, passwd);
-  if (!users.some((line) => line.startsWith(`${name}:`))) return refuse(process, `user '${name}' does not exist`, 6);
+  if (!users.some((line) => line.startsWith(`${name}:`))) return lacking(process, `user '${name}' does not exist`, 6);
   for (const group of (options.get('G') ?? '').split(',')) {
-    if (group && !addMember(fs, name, group)) return refuse(process, `group '${group}' does not exist`, 6);
+    if (group && !addMember(fs, name, group) && !process.anyFile)
+      return refuse(process, `group '${group}' does not exist`, 6);
   }
   const gid = options.get('g');
   const own = [
@@ -186,7 +190,7 @@ export const changeGroup: Program = (process) => {
     names: [name = ''],
   } = read(argv);
   const before = groupLine(fs, name)?.[2];
-  if (before === undefined) return refuse(process, `group '${name}' does not exist`, 6);
+  if (before === undefined) return lacking(process, `group '${name}' does not exist`, 6);
   const number = options.get('g') || before;
   const other = groupLine(fs, number)?.[0] ?? name;
   if (other !== name && !options.has('o')) return refuse(process, `GID '${number}' already exists`, 4);
@@ -205,7 +209,7 @@ export const removeAccount: Program = (process) => {
   const file = argv[0]!.includes('group') ? groupFile : passwd;
   const lines = linesOf(fs, file);
   const rest = lines.filter((line) => !line.startsWith(`${name}:`));
-  if (rest.length === lines.length) return refuse(process, `'${name}' does not exist`, 6);
+  if (rest.length === lines.length) return lacking(process, `'${name}' does not exist`, 6);
   fs.write(file, `${rest.join('\n')}\n`);
   return 0;
 };

@@ -294,6 +294,11 @@ def _walk(top):
         yield from _walk(top + "/" + one)
 
 
+def _grouped(number, digits):
+    whole, point, rest = ("%.*f" % (digits, abs(number))).partition(".")
+    return "-" * (number < 0) + "{:,}".format(int(whole)) + point + rest
+
+
 def prepare(given):
     """Gives the program the simulation's machine in place of the interpreter's own."""
     global sys
@@ -307,6 +312,7 @@ def prepare(given):
     builtins.input = _input
     builtins.quit = builtins.exit = sys.exit
     builtins._text = _text
+    builtins._grouped = _grouped
     os._exit = lambda code: ask("exit", code)
     os.environ = Environ(given["env"])
     os.getenv = os.environ.get
@@ -331,6 +337,7 @@ def prepare(given):
     os.remove = os.unlink = os.rmdir = _remove
     os.walk = _walk
     os.linesep = "\n"
+    os.name = "posix"
     os.path.getsize = lambda path: _stat(path)[6]
     os.path.getmtime = lambda path: _stat(path)[8]
     os.path.splitext = _splitext

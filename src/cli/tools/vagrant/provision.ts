@@ -55,6 +55,16 @@ function asOnNewMachine(files: Files, script: string): string {
   return before + script.slice(install);
 }
 
+/** The same for the scripts of synced folders that a provisioner calls. Their files stay as they are. */
+function withCalledScripts(files: Files, script: string): string {
+  const call = /(^[ \t]*(?:sudo )?|[;&] )(?:(?:\/bin\/)?(?:ba)?sh )?(\/[\w./-]+\.sh)(?!\S)/gm;
+  return asOnNewMachine(files, script).replace(call, (all, before: string, path: string) => {
+    const text = files.read(path) ?? '';
+    const changed = asOnNewMachine(files, text);
+    return changed === text || text.includes('BASH_SOURCE') ? all : `${before}bash -c ${shellQuoted(changed)} ${path}`;
+  });
+}
+
 export function* shell({ guest, folder }: Place, settings: Settings): Run<void> {
   const { values } = settings;
   const [path, name] = [settings.text('path'), settings.text('name')];
@@ -73,7 +83,7 @@ export function* shell({ guest, folder }: Place, settings: Settings): Run<void> 
     const env = listOf(values.get('env'))
       .map(listOf)
       .map(([key, value]) => `${textOf(key)}=${inQuotes(value)} `);
-    yield* guest.change((files) => files.write(script, asOnNewMachine(files, text.replaceAll('\r\n', '\n'))));
+    yield* guest.change((files) => files.write(script, withCalledScripts(files, text.replaceAll('\r\n', '\n'))));
     guest.detail(`Running: ${name === undefined ? (path ?? 'inline script') : `script: ${name}`}`);
     yield* execute(
       guest,

@@ -1,7 +1,7 @@
 import { timestamp } from '../../../sim';
 import { hashText } from '../../../sim/hash';
 import type { HttpRequest, Process, Program } from '../../../unix';
-import { hostAddresses, httpRequest } from '../../../unix';
+import { hostAddresses } from '../../../unix';
 import { clientPort } from '../../../unix/capture';
 import { normalizePath } from '../../../unix/files/file-system';
 import { logTime } from '../../../unix/log-time';
@@ -13,7 +13,7 @@ import type { Row } from './haproxy-statistics';
 import { statistics } from './haproxy-statistics';
 import { passOn } from './pass-on';
 import type { Site } from './site';
-import { askedPath } from './site';
+import { askedPath, checkRequest } from './site';
 import { Turns } from './turns';
 
 interface Server {
@@ -294,8 +294,7 @@ export class Haproxy implements Site {
     if (!check && !isShown) return 'UP';
     const sent = this.#setting(backend, 'http-check', 'send') ?? [];
     const path = wordAfter(sent, 'uri') ?? check?.find((word) => word.startsWith('/')) ?? '/';
-    const request = httpRequest(path, { headers: { host: address }, isProbe: true, isConfigured: true });
-    const outcome = this.process.http(address, port, request);
+    const outcome = this.process.http(address, port, checkRequest(path, address));
     if (outcome.kind !== 'answer') return 'DOWN';
     const [kind, wanted = ''] = this.#setting(backend, 'http-check', 'expect') ?? [];
     // A server passes where the simulation doesn't know its pages or the expectation.

@@ -3,6 +3,7 @@ import type { Micros } from '../../../sim';
 import { millisecond } from '../../../sim';
 import type { Store } from '../../../swarm/store';
 import type { HttpRequest, Process, Wait } from '../../../unix';
+import { httpRequest } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
 import { httpDate } from '../../../unix/programs/http-client';
 import type { HttpReply } from '../server';
@@ -125,3 +126,7 @@ export function addToLog(fs: Pick<Process['fs'], 'read' | 'write'>, path: string
   const all = (fs.read(path) ?? '') + lines;
   fs.write(path, all.length > longestLog ? all.slice(all.indexOf('\n', longestLog / 2) + 1) : all);
 }
+
+/** A proxy's health check. It comes with each request here, so it takes no turn of a balancer: that would skip tasks. */
+export const checkRequest = (path: string, host: string): HttpRequest =>
+  httpRequest(path, { headers: { host }, isProbe: true, isSequel: true, isConfigured: true });

@@ -1,13 +1,13 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { HttpRequest, Process } from '../../../unix';
-import { hostAddresses, httpRequest } from '../../../unix';
+import { hostAddresses } from '../../../unix';
 import { logTime } from '../../../unix/log-time';
 import { parseUrl } from '../../../unix/programs/http-client';
 import type { HttpReply } from '../server';
 import { goError, ofGo, parsePath } from '../server';
 import type { Neighbours, Site } from './site';
-import { askedHost } from './site';
+import { askedHost, checkRequest } from './site';
 import type { ToolReply } from './tools';
 import { toolAnswer, toolRequest } from './tools';
 import { apiPage } from './traefik-api';
@@ -266,11 +266,7 @@ export class Traefik implements Site {
     const server = parseUrl(url);
     if (path === undefined || !server) return true;
     const port = Number(options.get('loadbalancer.healthcheck.port') ?? server.port);
-    const outcome = this.process.http(
-      server.host,
-      port,
-      httpRequest(path, { headers: { host: server.authority }, isProbe: true, isConfigured: true }),
-    );
+    const outcome = this.process.http(server.host, port, checkRequest(path, server.authority));
     return outcome.kind === 'answer' && outcome.status < 400;
   }
 

@@ -6,17 +6,26 @@ import { remember, scopeOf } from './places';
 import type { Value } from './reader';
 import { Reader, SqlError } from './reader';
 
-/** A setting of MySQL or MariaDB, from its flags or its files. */
-export function settingOf({ argv, fs }: Process, name: string): string | undefined {
-  const pattern = new RegExp(`^(?:--)?${name.replace(/[-_]/g, '[-_]')}(?:\\s*=\\s*(.*))?$`);
+/** The lines of MySQL's or MariaDB's files of settings, without the sections for other programs. */
+export function serverLines({ fs }: Pick<Process, 'fs'>): readonly string[] {
   const folders = ['/etc/mysql/conf.d', '/etc/mysql/mariadb.conf.d', '/etc/my.cnf.d'].filter((one) => fs.isFolder(one));
   const files = [
     '/etc/my.cnf',
     '/etc/mysql/my.cnf',
     ...folders.flatMap((one) => fs.list(one).map((file) => `${one}/${file}`)),
   ];
-  const lines = files.flatMap((file) => (fs.read(file) ?? '').split('\n'));
-  const found = [...argv, ...lines].map((line) => pattern.exec(line.trim())).find((match) => match !== null);
+  return files
+    .flatMap((file) => (file.endsWith('.cnf') ? (fs.read(file) ?? '') : '').split(/^(?=[ \t]*\[)/m))
+    .filter((section) => /^\s*\[(?:galera|mariadbd?|mysqld|server)\]/.test(section))
+    .flatMap((section) => section.split('\n').map((line) => line.trim()));
+}
+
+/** A setting of MySQL or MariaDB, from its flags or its files. */
+export function settingOf(process: Process, name: string): string | undefined {
+  const pattern = new RegExp(`^(?:--)?${name.replace(/[-_]/g, '[-_]')}(?:\\s*=\\s*(.*))?$`);
+  const found = [...process.argv, ...serverLines(process)]
+    .map((line) => pattern.exec(line))
+    .find((match) => match !== null);
   return found ? (found[1] ?? '') : undefined;
 }
 
