@@ -159,7 +159,10 @@ export function findProgram(process: Process, asked: string): Program | 'missing
     const content = process.fs.read(command);
     // A program may have the name of its data, as /etc/passwd does.
     const isTool = process.hasTool(name) && !command.startsWith('/etc/');
-    const isOwnScript = process.isBuiltIn?.(command) && /^#!.*\b(?:ba|da|a)?sh\b/.test(content ?? '');
+    const isScript = content?.startsWith('#!')
+      ? /^#!.*\b(?:ba|da|a)?sh\b/.test(content)
+      : name.endsWith('.sh') && content?.trim() !== assumedText;
+    const isOwnScript = process.isBuiltIn?.(command) && isScript;
     if (content !== undefined && (process.fs.isWritten(command) || !isTool || isOwnScript)) {
       const script = programs.get('sh');
       if (script && ((process.fs.stat(command)?.mode ?? 0) & 0o111) !== 0 && !isOnNoExec(process, command)) {

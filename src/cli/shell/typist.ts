@@ -16,7 +16,9 @@ const glance = 100 * millisecond;
 
 /** Whether a command asks for the terminal that a page's reader sits at. */
 const wantsTerminal = (argv: readonly string[]): boolean =>
-  /^docker (?:container )?(?:exec|run) (?:.* )?(?:-q?(?:it|ti)|-t|--tty) /.test(argv.join(' '));
+  /^docker (?:(?:-[Hc]|--host|--context)[ =]\S+ )?(?:container )?(?:exec|run) (?:.* )?(?:-q?(?:it|ti)|-t|--tty) /.test(
+    argv.join(' '),
+  );
 
 /** The password that a container of MySQL or MariaDB was given, where `docker exec` or a typed line opens a client that asks for it. */
 function* givenPassword(program: Program, process: Process, lines: readonly string[]): Run<string> {

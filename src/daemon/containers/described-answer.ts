@@ -21,16 +21,16 @@ function unknownPage({ config }: Container, path: string): string {
 /** Answers of an image's server, from the texts of its description. */
 export function describedAnswer(
   container: Container,
-  { http, headers = {}, anyPort }: Behaviour,
+  { http, headers = {} }: Behaviour,
   request: HttpRequest,
 ): HttpReply & { readonly headers: Readonly<Record<string, string>>; readonly assumed?: true } {
   const path = request.path.split('?')[0]!;
   const ofApi = path.startsWith('/api/') ? http?.['/api/*'] : undefined;
-  const text = http ? (http[path] ?? ofApi ?? http['*']) : anyPort ? unknownPage(container, path) : undefined;
+  const text = http ? (http[path] ?? ofApi ?? http['*']) : unknownPage(container, path);
   // Headers from the description stand behind the date, and the kind of the page comes last.
   const isNamed = Object.keys(headers).length > 0;
   const own = isNamed ? { date: '', ...headers } : {};
-  if (text === undefined && http) return { status: 404, headers: own, body: '404 page not found\n' };
+  if (text === undefined) return { status: 404, headers: own, body: '404 page not found\n' };
   const filled = serverLog(container, text, container.startedAt);
   const location = /^-> (\S+)$/.exec(filled)?.[1]?.replaceAll('{{host}}', request.headers.host ?? 'localhost');
   if (location !== undefined)

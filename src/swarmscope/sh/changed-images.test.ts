@@ -206,3 +206,25 @@ it("webdevops's PHP serves /app", async () => {
     start 'FROM webdevops/php-apache:alpine-php7\\nCOPY index.php /app/' -p 80:80; curl -s localhost`),
   ).toBe('2');
 });
+
+it('Traefik 3 refuses swarmMode in a file, and MySQL 8.4 the old plugin for passwords', async () => {
+  expect(
+    await printed(`echo 'providers: {docker: {swarmMode: true}}' > traefik.yml
+    for tag in v2.11 v3.3; do start "FROM traefik:$tag\\nCOPY traefik.yml /"; docker logs app 2>&1 | grep -c 'has been removed in v3'; done
+    try() { start "FROM mysql:$1" -e MYSQL_ROOT_PASSWORD=p -e MYSQL_PWD=p; docker exec app mysql -e "create user a identified with mysql_native_password by 'x'" 2>&1; }
+    try 8.0; try '8.4\\nCMD ["--mysql-native-password=ON"]'; try 8.4`),
+  ).toBe("0\n1\nERROR 1524 (HY000) at line 1: Plugin 'mysql_native_password' is not loaded\n");
+});
+
+it('a script without #! runs, also beside a package that may have brought any program', async () => {
+  expect(
+    await printed(`echo 'echo ran' > a.sh; chmod +x a.sh
+    start 'FROM alpine\\nRUN apk add sshpass\\nCOPY a.sh /\\nCMD /a.sh; echo next'; docker logs app`),
+  ).toBe('ran\nnext\n');
+});
+
+it("a described server says that the simulation doesn't know its pages", async () => {
+  expect(await printed(`start 'FROM netdata/netdata' -p 80:19999; curl -s localhost`)).toContain(
+    "doesn't know the pages",
+  );
+});

@@ -127,7 +127,7 @@ func main() {
     await run(`printf 'FROM golang:1.22\\nWORKDIR /app\\nCOPY . .\\nRUN go mod tidy && go build -o main .\\nEXPOSE 8080\\nCMD ["/app/main"]\\n' > Dockerfile
     docker build -q -t gin . > /dev/null; docker network create net > /dev/null; docker run -d --network net --name redis redis > /dev/null 2>&1
     docker run -d --network net -p 8000:8080 gin > /dev/null; sleep 1; curl -s localhost:8000/hits/a; curl -s localhost:8000/hits/a
-    sed -i 's/"context"/"context"; "example.org\\/other"/' main.go
+    sed -i 's/"context"/"context"; "example.org\\/other"/; s/r.Run()/other.Begin(); &/' main.go
     docker build -q -t other . > /dev/null; docker run -d -p 8001:8080 other > /dev/null; sleep 1; curl -s localhost:8001/hits/a | grep -o 'pages of other'`);
   expect(out).toBe('{"hits":1}{"hits":2}pages of other\n');
 });

@@ -1,6 +1,7 @@
-import { parser } from '@lezer/go';
-import { Part, TranslationError } from '../library/syntax';
+import type { Part } from '../library/syntax';
+import { TranslationError } from '../library/syntax';
 import { baseOf, binary, fraction, inOrder, isFraction, wordsOf } from './operators';
+import { parsed } from './parse';
 
 const numbers = /^(?:u?int(?:8|16|32|64)?|uintptr|float(?:32|64)|byte|rune)$/;
 const types = /Type$|^TypeName$/;
@@ -63,7 +64,7 @@ class Translator {
   }
 
   package(sources: readonly string[]): string {
-    const files = sources.map((source) => new Part(parser.parse(source).topNode, source));
+    const files = sources.map(parsed);
     const declared = files.flatMap((file) => file.parts);
     const of = (name: string) => declared.filter((one) => one.name === name);
     const specs = (kind: string) => of(kind).flatMap((one) => this.#specs(one));
@@ -100,7 +101,7 @@ class Translator {
       path
         .replace(/\/v\d+$/, '')
         .replace(/^.*\//, '')
-        .replace(/^go-|\.v\d+$/g, '');
+        .replace(/^go-|[-.]go$|\.v\d+$/g, '');
     return [name === '_' ? `_${++this.#count}` : this.#declare(name), path];
   }
 

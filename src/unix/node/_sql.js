@@ -21,8 +21,10 @@ function spread(value) {
 /** Settings that have a value: variables of the environment may be missing. */
 const known = (given) => Object.fromEntries(Object.entries(given).filter(([, value]) => (value ?? '') !== ''));
 
-/** Rows as objects, with the answer's words. Throws what the server refuses. */
-function rowsOf(place, text, values = []) {
+const dateOf = (text) => new Date(`${text.slice(0, 10)}T${text.slice(11, 23).split('+')[0] || '00:00:00'}Z`);
+
+/** Rows as objects, with the answer's words. Throws what the server refuses. `withDates`: timestamps don't stay texts. */
+function rowsOf(place, text, values = [], withDates = false) {
   let at = 0;
   const whole = text.replace(/'[^']*'|\?\??|\$(\d+)/g, (mark, number) => {
     if (mark[0] === "'") return mark;
@@ -37,9 +39,11 @@ function rowsOf(place, text, values = []) {
   }
   if (answer.error?.message.includes('simulated')) ask('lacks', 'sql');
   if (answer.error) throw Object.assign(new Error(answer.error.message), { code: answer.error.code });
-  const { columns = [], rows = [], tag, id = 0 } = answer.results.at(-1) ?? {};
+  place.database = answer.database;
+  const { columns = [], rows = [], times = [], tag, id = 0 } = answer.results.at(-1) ?? {};
+  const cell = (row, column) => (withDates && times[column] && row[column] ? dateOf(row[column]) : row[column]);
   return {
-    rows: rows.map((row) => Object.fromEntries(columns.map((name, column) => [name, row[column]]))),
+    rows: rows.map((row) => Object.fromEntries(columns.map((name, column) => [name, cell(row, column)]))),
     columns,
     tag,
     id,

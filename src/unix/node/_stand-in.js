@@ -2,6 +2,8 @@
 
 /** Calls that only tell of the program's work. */
 const tells = /\.(?:child|debug|dec|error|fatal|http|inc|info|labels|log|observe|trace|verbose|warn|write)(?:\(\))?$/;
+/** Packages of Go that have no other calls, but those that end the program or answer a request. */
+const watchers = /\/(?:client_golang|logrus)\b(?!.*\.(?:Fatal|Handler|Instrument|Panic))/;
 /** Middleware that answers some requests itself. */
 const guards = /auth|jwt|login|passport|proxy/i;
 
@@ -13,7 +15,7 @@ function standIn(name, isSettled = false) {
       if (guards.test(name)) doubted();
       return next();
     }
-    if (!tells.test(name)) doubted();
+    if (!tells.test(name) && !watchers.test(name)) doubted();
     return standIn(`${name}()`);
   };
   const own = {
@@ -37,6 +39,8 @@ function standIn(name, isSettled = false) {
 }
 
 module.exports = (name) => ask('lacks', name) && standIn(name);
+
+module.exports.watchers = watchers;
 
 /** A module of the simulation, with stand-ins for the parts that it lacks. */
 module.exports.completed = (own, name) =>

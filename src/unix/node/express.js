@@ -85,7 +85,8 @@ const answers = {
     return this.type(extname(path)).send(text);
   },
   cookie(name, value) {
-    return this.set('Set-Cookie', `${name}=${encodeURIComponent(value)}; Path=/`);
+    const cookies = [this.getHeader('set-cookie') ?? [], `${name}=${encodeURIComponent(value)}; Path=/`];
+    return this.set('Set-Cookie', cookies.flat().join(', '));
   },
 };
 answers.header = answers.set;

@@ -13,7 +13,8 @@ const make = (given) => {
   const place = placeOf(given);
   const ask = (text, values) => {
     const given = values ?? text.values;
-    const { rows, columns, tag, id, count } = sql(place, text.sql ?? text, Array.isArray(given) ? given : [given]);
+    const list = Array.isArray(given) ? given : [given];
+    const { rows, columns, tag, id, count } = sql(place, text.sql ?? text, list, !place.dateStrings);
     if (tag === undefined || columns.length > 0) return [rows, columns];
     const changedRows = tag.startsWith('UPDATE') ? count : 0;
     return [

@@ -23,7 +23,7 @@ class Client {
 
   query(...words) {
     return sql.eitherWay((text, values) => {
-      const { rows, tag, count } = sql(this.place, text.text ?? text, values ?? text.values);
+      const { rows, tag, count } = sql(this.place, text.text ?? text, values ?? text.values, true);
       return { rows, rowCount: count, command: tag?.split(' ')[0] ?? 'SELECT' };
     })(...words);
   }

@@ -13,6 +13,7 @@ class Client extends EventEmitter {
   constructor(place, options) {
     super();
     this.place = place;
+    this.hasAnswered = false;
     this.givesUp = options?.socket?.reconnectStrategy !== undefined;
   }
 
@@ -37,6 +38,8 @@ class Client extends EventEmitter {
     try {
       const headers = { authorization: this.place.password };
       let value = shown(server('redis', this.place, headers, JSON.stringify(words.map(String))));
+      if (!this.hasAnswered) setTimeout(() => ['connect', 'ready'].map((name) => this.emit(name)));
+      this.hasAnswered = true;
       if (words[0] === 'HGETALL')
         value = Object.fromEntries(value.flatMap((key, at) => (at % 2 ? [] : [[key, value[at + 1]]])));
       done?.(null, value);
@@ -74,7 +77,10 @@ function place(given) {
 function Redis(...given) {
   const client = withCommands(new Client(place(given), given[0]));
   // A connection takes a moment: the program's own server listens by then.
-  setTimeout(() => ['connect', 'ready'].map((name) => client.emit(name)), 20);
+  setTimeout(
+    () => client.listenerCount('connect') + client.listenerCount('ready') && client.send(['PING', () => {}]),
+    20,
+  );
   return client;
 }
 

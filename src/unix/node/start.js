@@ -191,6 +191,7 @@
         },
         { bigint: () => BigInt(Date.now()) * 1000000n },
       ),
+      cpuUsage: () => ({ user: 120000, system: 30000 }),
       memoryUsage: () => ({ rss: 45000000, heapTotal: 6000000, heapUsed: 5000000, external: 1000000 }),
       nextTick(work, ...values) {
         ticks.push(() => work(...values));

@@ -356,12 +356,10 @@ class Translator {
       case 'ConditionalExpression': {
         const [condition, ...rest] = one.parts.filter(({ name }) => !name.endsWith('Comment'));
         const first = this.#expression(condition!);
-        const at = rest.findIndex(({ text: sign }) => sign === ':');
-        const last = this.#expression(rest[at + 1]!);
-        if (at === 1) return `(_php.bool(${first}) ? ${this.#expression(rest[1]!)} : ${last})`;
-        return at === 0 || rest[0]!.text === '?:'
+        const last = this.#expression(rest.at(-1)!);
+        return rest[1]!.text === ':'
           ? `((_one) => _php.bool(_one) ? _one : ${last})(${first})`
-          : `(_php.bool(${first}) ? ${this.#expression(rest[at - 1]!)} : ${last})`;
+          : `(_php.bool(${first}) ? ${this.#expression(rest[1]!)} : ${last})`;
       }
       case 'CastExpression':
         return `_php.cast(${text(one.get('NamedType')?.text ?? values[0]!.text)}, ${this.#expression(one.parts.at(-1)!)})`;

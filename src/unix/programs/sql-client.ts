@@ -14,6 +14,8 @@ export interface SqlResult {
   readonly rows?: readonly (readonly SqlValue[])[];
   /** Columns of numbers; decimal ones come as texts, with all their digits. */
   readonly numbers?: readonly boolean[];
+  /** Columns of dates and timestamps, which come as texts. */
+  readonly times?: readonly boolean[];
   readonly tag?: string;
   /** The first number that `INSERT` counted for its rows. */
   readonly id?: number;

@@ -40,6 +40,10 @@ class Headers(dict):
         return self.get(name)
 
 
+def add_cookie(headers, cookie):
+    headers["set-cookie"] = headers["set-cookie"] + ", " + cookie if "set-cookie" in headers else cookie
+
+
 def ask(kind, value=None):
     """Asks the simulation, which answers with JSON."""
     return json.loads(_host.ask(kind, json.dumps(value, ensure_ascii=False)))

@@ -1,4 +1,6 @@
 """Clients of the databases in the simulation, as Python's packages have them."""
+import datetime
+
 from _site import Failure, Unknown, ask_server
 
 
@@ -24,6 +26,15 @@ def _literal(value):
     return "'" + str(value).replace("'", "''") + "'"
 
 
+def _time(text):
+    """A date or a timestamp, from the text that the server has."""
+    moment, plus, _ = text.partition("+")
+    numbers = [int(moment[at : at + 2] or 0) for at in (5, 8, 11, 14, 17)] + [int((moment[20:] + "000000")[:6])]
+    if len(moment) == 10:
+        return datetime.date(int(text[:4]), *numbers[:2])
+    return datetime.datetime(int(text[:4]), *numbers, tzinfo=datetime.timezone.utc if plus else None)
+
+
 class Cursor:
     def __init__(self, connection, is_dictionary):
         self.connection = connection
@@ -43,7 +54,8 @@ class Cursor:
         result = answer["results"][-1] if answer["results"] else {}
         columns = result.get("columns") or []
         self.description = [(name,) for name in columns] or None
-        self.rows = [tuple(row) for row in result.get("rows") or []]
+        times = result.get("times") or [False] * len(columns)
+        self.rows = [tuple(_time(one) if one and is_time else one for one, is_time in zip(row, times)) for row in result.get("rows") or []]
         if self.is_dictionary:
             self.rows = [dict(zip(columns, row)) for row in self.rows]
         count = (result.get("tag") or "").split(" ")[-1]
@@ -97,9 +109,10 @@ class Connection:
             if "simulated" in message:
                 raise Unknown()
             raise ProgrammingError(message)
+        self.headers["database"] = answer["database"]
         return answer
 
-    def cursor(self, dictionary=False, cursor_factory=None, **options):
+    def cursor(self, cursor_factory=None, dictionary=False, **options):
         kind = cursor_factory or self.cursor_factory
         if kind is not None and kind is not dict:
             raise Unknown()
@@ -127,6 +140,8 @@ def connect_to(port, user, unreached):
     def connect(host="localhost", port=port, user=user, password="", database=None, db=None, dbname=None, **options):
         # PostgreSQL takes the user's own.
         database = database or db or dbname or (user if usual == "postgres" else "")
-        return Connection(port, user, password or options.get("passwd"), database, host, unreached)
+        connection = Connection(port, user, password or options.get("passwd"), database, host, unreached)
+        connection.cursor_factory = options.get("cursorclass")
+        return connection
 
     return connect

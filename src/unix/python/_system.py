@@ -281,6 +281,13 @@ def _zone(text):
     return datetime.timezone(datetime.timedelta(minutes=-minutes if text[0] == "-" else minutes))
 
 
+def _join(first, *parts):
+    path = str(first)
+    for part in map(str, parts):
+        path = part if part.startswith("/") or not path else path + "/" * (not path.endswith("/")) + part
+    return path
+
+
 def _splitext(path):
     at = path.rfind(".")
     return (path[:at], path[at:]) if at > path.rfind("/") + 1 else (path, "")
@@ -340,6 +347,7 @@ def prepare(given):
     os.name = "posix"
     os.path.getsize = lambda path: _stat(path)[6]
     os.path.getmtime = lambda path: _stat(path)[8]
+    os.path.join = _join
     os.path.splitext = _splitext
     os.path.isabs = lambda path: path.startswith("/")
     os.path.realpath = os.path.abspath

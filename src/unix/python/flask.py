@@ -1,4 +1,5 @@
 """As much of Flask as small applications use."""
+import hashlib
 import html
 import json
 import os
@@ -7,7 +8,7 @@ from collections import OrderedDict
 
 import _site
 from _program import serving, waits
-from _site import Headers, Unknown, ask, is_of_application, module_named
+from _site import Headers, Unknown, add_cookie, ask, is_of_application, module_named
 from _stand_in import StandIn
 from _templates import Markup, Page, escape
 
@@ -34,7 +35,7 @@ def _sorted(value):
         return OrderedDict((key, _sorted(value[key])) for key in sorted(value))
     if isinstance(value, (list, tuple)):
         return [_sorted(one) for one in value]
-    return value
+    return value.strftime("%a, %d %b %Y %H:%M:%S GMT") if hasattr(type(value), "strftime") else value
 
 
 def _unquoted(text):
@@ -93,8 +94,13 @@ class g:
 
 
 class HTTPException(Exception):
-    def __init__(self, code):
+    def __init__(self, code, description=None):
         self.code = code
+        self.name, usual = _titles.get(code) or (str(code), "")
+        self.description = description or usual
+
+    def __str__(self):
+        return "%d %s: %s" % (self.code, self.name, self.description)
 
 
 class Response:
@@ -107,7 +113,7 @@ class Response:
             self.headers[name.lower()] = str(value)
 
     def set_cookie(self, name, value="", **options):
-        self.headers["set-cookie"] = name + "=" + str(value) + "; Path=/"
+        add_cookie(self.headers, name + "=" + str(value) + "; Path=/")
 
 
 def make_response(*given):
@@ -147,8 +153,8 @@ def redirect(location, code=302):
     return Response(page + '<a href="' + name + '">' + name + "</a>. If not, click the link.\n", code, {"location": location})
 
 
-def abort(code):
-    raise HTTPException(code)
+def abort(code, description=None):
+    raise HTTPException(code, description)
 
 
 def _template(name):
@@ -169,9 +175,18 @@ def render_template_string(source, **names):
 
 
 def url_for(endpoint, filename=None, **values):
-    if endpoint != "static":
-        raise Unknown()
-    return "/static/" + filename
+    from urllib.parse import quote, urlencode
+
+    if endpoint == "static":
+        return "/static/" + filename
+    values.update({"filename": filename} if filename else {})
+    start = request.host_url[:-1] if values.pop("_external", False) else ""
+    for rule in Flask.serving.rules:
+        names = re.findall("<(?:[a-z]+:)?([^>]+)>", rule.path)
+        if rule.endpoint == endpoint and all(name in values for name in names):
+            path = re.sub("<(?:[a-z]+:)?([^>]+)>", lambda one: quote(str(values.pop(one.group(1)))), rule.path)
+            return start + path + ("?" + urlencode(values) if values else "")
+    raise Unknown()
 
 
 def render_template(template_name_or_list, **names):
@@ -186,11 +201,16 @@ def send_from_directory(folder, name, **options):
         abort(404)
 
 
-def _page(code):
-    title, text = _titles.get(code) or (str(code), "")
+def _page(error):
+    code, title, text = error.code, error.name, html.escape(str(error.description), False)
     return Response(
         "<!doctype html>\n<html lang=en>\n<title>%d %s</title>\n<h1>%s</h1>\n<p>%s</p>\n" % (code, title, title, text), code
     )
+
+
+def _sealed(data, key):
+    """The cookie of a session: its data, and a checksum that needs the application's key. It isn't in Flask's own form."""
+    return data + "." + hashlib.sha1(repr((key, data)).encode()).hexdigest()
 
 
 class Rule:
@@ -235,6 +255,7 @@ class Config(dict):
 
 class Flask:
     gives_names = False
+    serving = None
 
     def __init__(self, import_name="", *_, url_prefix="", **options):
         self.name = import_name
@@ -259,7 +280,8 @@ class Flask:
     def register_blueprint(self, part, url_prefix=None, **options):
         prefix = (part.prefix if url_prefix is None else url_prefix).rstrip("/")
         for rule in part.rules:
-            self.route(prefix + rule.path, rule.methods)(part.guarded(rule.view))
+            options = {"endpoint": part.name + "." + rule.endpoint, "defaults": rule.defaults, "strict_slashes": rule.is_strict}
+            self.route(prefix + rule.path, rule.methods, **options)(part.guarded(rule.view))
 
     def guarded(self, view):
         def whole(**values):
@@ -270,30 +292,33 @@ class Flask:
 
         return whole
 
-    def route(self, path, methods=None, **options):
+    def route(self, path, methods=None, endpoint=None, defaults=None, strict_slashes=True, **options):
         def add(view):
-            self.rules.append(Rule(path, [one.upper() for one in methods or ["GET"]], view))
+            rule = Rule(path, [one.upper() for one in methods or ["GET"]], view)
+            rule.endpoint = endpoint or str(getattr(view, "__name__", ""))
+            rule.defaults, rule.is_strict = defaults or {}, strict_slashes
+            self.rules.append(rule)
             return view
 
         return add
 
     def add_url_rule(self, path, endpoint=None, view_func=None, methods=None, **options):
-        self.route(path, methods)(view_func)
+        self.route(path, methods, endpoint, **options)(view_func)
 
     def get(self, path, **options):
-        return self.route(path, ["GET"])
+        return self.route(path, ["GET"], **options)
 
     def post(self, path, **options):
-        return self.route(path, ["POST"])
+        return self.route(path, ["POST"], **options)
 
     def put(self, path, **options):
-        return self.route(path, ["PUT"])
+        return self.route(path, ["PUT"], **options)
 
     def patch(self, path, **options):
-        return self.route(path, ["PATCH"])
+        return self.route(path, ["PATCH"], **options)
 
     def delete(self, path, **options):
-        return self.route(path, ["DELETE"])
+        return self.route(path, ["DELETE"], **options)
 
     def before_request(self, work):
         self.before.append(work)
@@ -338,16 +363,29 @@ class Flask:
             return send_from_directory("static", request.path[8:])
         found = [(rule, rule.match(request.path)) for rule in self.rules]
         found = [(rule, values) for rule, values in found if values is not None]
+        other = request.path[:-1] if request.path.endswith("/") else request.path + "/"
+        for rule in [] if found else self.rules:
+            if rule.match(other) is not None and not rule.is_strict:
+                found.append((rule, rule.match(other)))
+            elif rule.match(other) is not None and other.endswith("/"):
+                return redirect(request.base_url + "/" + request.url[len(request.base_url) :], 308)
         if not found:
             abort(404)
         method = "GET" if request.method == "HEAD" else request.method
         for rule, values in found:
             if method in rule.methods:
-                return rule.view(**values)
+                return rule.view(**dict(rule.defaults, **values))
         abort(405)
 
     def answer(self, given):
+        Flask.serving = self
         request.take(given)
+        key = self.secret_key or self.config.get("SECRET_KEY")
+        cookie = request.cookies.get("session", "")
+        data = cookie.partition(".")[0]
+        before = bytes.fromhex(data).decode() if cookie and cookie == _sealed(data, key) else "{}"
+        session.clear()
+        session.update(json.loads(before))
         try:
             value = None
             for work in self.before:
@@ -355,14 +393,16 @@ class Flask:
             result = make_response(self.view() if value is None else value)
         except HTTPException as error:
             handler = self.handlers.get(error.code)
-            result = make_response(handler(error)) if handler else _page(error.code)
+            result = make_response(handler(error)) if handler else _page(error)
             if handler and result.status_code == 200:
                 result.status_code = error.code
         except Exception as error:
             if not is_of_application(error):
                 raise Unknown()
             handlers = [self.handlers[key] for key in (type(error), Exception, 500) if key in self.handlers]
-            result = make_response(handlers[0](error)) if handlers else _page(500)
+            result = make_response(handlers[0](error)) if handlers else _page(HTTPException(500))
+        if session != json.loads(before):
+            result.set_cookie("session", _sealed(json.dumps(session).encode().hex(), key))
         for work in self.after:
             result = work(result)
         result.headers["server"] = given["server"]

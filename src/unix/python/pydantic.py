@@ -89,6 +89,11 @@ def plain(value):
     return value.value if isinstance(value, getattr(sys.modules.get("enum"), "Enum", ())) else value
 
 
+def json_of(value):
+    written = lambda one: one.isoformat() if hasattr(type(one), "isoformat") else one
+    return json.dumps(value, separators=(",", ":"), default=written, ensure_ascii=False)
+
+
 class Field:
     def __init__(self, default=..., default_factory=None, **rules):
         # Rules such as `gt` and `max_length` would refuse values.
@@ -122,7 +127,7 @@ class BaseModel:
     dict = model_dump
 
     def model_dump_json(self, **options):
-        return json.dumps(plain(self), separators=(",", ":"), ensure_ascii=False)
+        return json_of(plain(self))
 
     json = model_dump_json
 

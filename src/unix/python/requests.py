@@ -13,7 +13,17 @@ class ConnectionError(RequestException):
     pass
 
 
+class HTTPError(RequestException):
+    pass
+
+
+class Timeout(RequestException):
+    pass
+
+
 class exceptions:
+    HTTPError = HTTPError
+    Timeout = ConnectTimeout = ReadTimeout = Timeout
     RequestException = RequestException
     ConnectionError = ConnectionError
 
@@ -31,7 +41,7 @@ class Response:
 
     def raise_for_status(self):
         if not self.ok:
-            raise RequestException("%d Error" % self.status_code)
+            raise HTTPError("%d Error" % self.status_code)
 
 
 def _request(method, url, data="", json=None, headers=None, params=None, auth=None, session=None, **options):

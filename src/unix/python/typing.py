@@ -1,8 +1,9 @@
-"""Names for types, which nothing reads."""
+"""Names for types. FastAPI alone reads one: the item of `List[Item]`."""
 
 
 class _Any:
-    def __getitem__(self, _):
+    def __getitem__(self, item):
+        self.item = item
         return self
 
 

@@ -110,7 +110,12 @@ export function troubleOfSite(
   process: Process,
   keeps = false,
 ): string | undefined {
-  if (name === 'traefik') return container.home && new Traefik(process, container.home.neighbours).trouble;
+  if (name === 'traefik' && container.home) {
+    const { hasSwarmMode, trouble } = new Traefik(process, container.home.neighbours);
+    // The versions that refuse the flag refuse it in a file, too.
+    const refusal = container.definition.refuses?.find(({ any }) => any?.includes('providers.docker.swarmmode'));
+    return hasSwarmMode && refusal ? refusal.log.replace('FLAG', 'FILE') : trouble;
+  }
   if (name === 'nginx-proxy') return container.home && new NginxProxy(process, container.home.neighbours).trouble;
   if (name === 'redis' && process.argv.some((word) => /sentinel$|^--requirepass$/.test(word)))
     return new Redis(process).trouble;

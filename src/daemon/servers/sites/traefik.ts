@@ -107,6 +107,10 @@ export class Traefik implements Site {
     return undefined;
   }
 
+  get hasSwarmMode(): boolean {
+    return this.#options.has('providers.docker.swarmmode');
+  }
+
   listens(port: number): boolean {
     // Its settings may stand in a file that only its makers can read: then its usual ports count.
     return (

@@ -541,7 +541,7 @@ require('amqplib').connect('amqp://queue').then(() => app.listen(80));`,
 });
 
 it('lets a program with stand-ins fail only for want of its database', () => {
-  const program = `${flask}import flask_cors, redis\n`;
+  const program = `${flask}import flask_login, redis\n`;
   expect(start(`${program}raise SystemExit(1)`).app.status).toBe('running');
   expect(start(`${program}redis.Redis(host='nowhere').ping()`).app.status).toBe('exited');
 });

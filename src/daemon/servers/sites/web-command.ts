@@ -140,7 +140,7 @@ export function applicationOf(
   if (name === 'gunicorn') words.push(...gunicornWords(words, env, read));
   const value = (...options: readonly string[]) => optionValue(words, ...options);
   const bound = value('--bind', '-b') ?? '';
-  const port = Number(value('--port', '-p') ?? (/\d+$/.exec(bound)?.[0] || usualPorts[name]));
+  const port = Number(value('--port', '-p') ?? (/(?<=:)\d+$/.exec(bound)?.[0] || usualPorts[name]));
   if (name === 'flask' && words.includes('run')) {
     const title = value('--app', '-A') ?? env.get('FLASK_APP') ?? 'app.py';
     const [module = '', app] = title.split(':');
@@ -179,7 +179,7 @@ export function applicationOf(
     words.find((word, at) => /^[A-Za-z_][\w.]*$/.test(word) && !words[at - 1]?.startsWith('-'));
   if (target === undefined) return undefined;
   const [module = '', app = 'application'] = target.split(':');
-  const host = value('--host') ?? (bound.includes(':') ? bound.replace(/:\d*$/, '') : '127.0.0.1');
+  const host = value('--host') ?? (bound === '' ? '127.0.0.1' : bound.replace(/:\d*$/, ''));
   const workers = Number(value('--workers', '-w') ?? env.get('WEB_CONCURRENCY')) || 1;
   const options = name === 'gunicorn' ? { workers, worker: value('--worker-class', '-k') ?? 'sync' } : undefined;
   const folder = value('--chdir', '--app-dir', '--pythonpath');

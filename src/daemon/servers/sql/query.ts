@@ -58,9 +58,13 @@ function columnsOf(reader: Reader, sources: readonly Source[]): readonly Shown[]
 }
 
 function listOf(columns: readonly Shown[], scopes: readonly Scope[]) {
+  const rows = scopes.map((scope) => columns.map((one) => shownValue(one, scope)));
   return {
     columns: columns.map(({ name }) => name),
-    rows: scopes.map((scope) => columns.map((one) => shownValue(one, scope))),
+    rows,
+    times: columns.map(({ type }, at) =>
+      type ? /^(?:date|timestamp)/.test(type) : /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d[.\d+]*$/.test(`${rows[0]?.[at]}`),
+    ),
     numbers: columns.map((one) => scopes.some((scope) => typeof one.of(scope) === 'number')),
   };
 }

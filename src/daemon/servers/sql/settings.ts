@@ -102,6 +102,7 @@ const written = (value: string): string => ({ '': 'ON', on: 'ON', off: 'OFF' })[
 function variables(process: Process, version: string): Settings {
   const isMaria = /MariaDB/.test(version);
   const usual = Object.entries({ ...ofMysql, ...(isMaria && ofMariadb) });
+  if (/^(?:8\.4|9)\./.test(process.env.get('MYSQL_VERSION') ?? '')) usual.push(['mysql_native_password', 'OFF']);
   return {
     ...Object.fromEntries(
       usual.map(([name, value]) => {

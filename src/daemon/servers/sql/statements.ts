@@ -105,6 +105,8 @@ function createUser(reader: Reader, session: Session, isNew = true, first = ['lo
     while (!reader.atEnd && !reader.sees(';') && !(dialect === 'mysql' && reader.sees(',')))
       if (reader.takeAny('password (', 'password', 'by', '= password (', '=')) password = reader.text() ?? password;
       else if (reader.sees('rename')) throw reader.unknown();
+      else if (reader.sees('with mysql_native_password') && session.known['@@mysql_native_password'] === 0)
+        throw new SqlError("Plugin 'mysql_native_password' is not loaded", '1524 (HY000)');
       else if (
         dialect === 'postgres' &&
         reader.seesName(/^(?:no)?(?:superuser|createrole|createdb|login|replication|bypassrls)$/)

@@ -4,7 +4,7 @@ import json
 from _site import Unknown, ask, is_of_application, types_of
 from _stand_in import StandIn
 from flask import Rule, _fields, _unquoted
-from pydantic import ValidationError, below, converted, fault, model_named, plain
+from pydantic import BaseModel, ValidationError, below, converted, fault, model_named, plain
 
 from fastapi.responses import HTMLResponse, JSONResponse, PlainTextResponse, Response
 
@@ -62,6 +62,13 @@ class Form(_Given):
 class Depends:
     def __init__(self, work=None):
         self.work = work
+
+
+class BackgroundTasks:
+    """Their effects come at once."""
+
+    def add_task(self, work, *values, **named):
+        _first(work(*values, **named))
 
 
 class _Address:
@@ -126,6 +133,8 @@ def _value(name, type, default, given):
     request = given["request"]
     if type == "Request":
         return request
+    if type == "BackgroundTasks":
+        return BackgroundTasks()
     if isinstance(default, Depends):
         return default.work if isinstance(default.work, StandIn) else _called(default.work, given)
     place = getattr(default, "place", None) or ("path" if name in given["path"] else "body" if model_named(type) else "query")
@@ -235,8 +244,9 @@ class FastAPI(APIRouter):
         if isinstance(value, Response):
             return value
         model = rule.options.get("response_model")
-        if model:
-            value = model(**plain(value))
+        model = getattr(model, "item", model)
+        if isinstance(model, type) and issubclass(model, BaseModel):
+            value = [model(**one) for one in plain(value)] if isinstance(value, list) else model(**plain(value))
         return rule.options.get("response_class", JSONResponse)(plain(value), rule.options.get("status_code", 200))
 
     def answer(self, given):

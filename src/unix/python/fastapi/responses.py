@@ -1,5 +1,6 @@
 """The answers of FastAPI's applications."""
-import json
+from _site import add_cookie
+from pydantic import json_of
 
 
 class Response:
@@ -17,7 +18,7 @@ class Response:
         return content.decode() if isinstance(content, bytes) else content or ""
 
     def set_cookie(self, key, value="", **options):
-        self.headers["set-cookie"] = key + "=" + value + "; Path=/; SameSite=lax"
+        add_cookie(self.headers, key + "=" + value + "; Path=/; SameSite=lax")
 
 
 class HTMLResponse(Response):
@@ -35,7 +36,7 @@ class JSONResponse(Response):
     media_type = "application/json"
 
     def render(self, content):
-        return json.dumps(content, separators=(",", ":"), ensure_ascii=False)
+        return json_of(content)
 
 
 class RedirectResponse(Response):

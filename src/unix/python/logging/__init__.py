@@ -111,6 +111,10 @@ root = Logger("root")
 root.level = WARNING
 
 
+def getLevelName(level):
+    return _number(level) if isinstance(level, str) else _names.get(level, "Level %s" % level)
+
+
 def getLogger(name=None):
     if not name or name == "root":
         return root

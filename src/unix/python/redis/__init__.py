@@ -22,7 +22,12 @@ class ResponseError(RedisError):
     pass
 
 
+class WatchError(RedisError):
+    pass
+
+
 class exceptions:
+    WatchError = WatchError
     RedisError = RedisError
     ConnectionError = ConnectionError
     TimeoutError = TimeoutError
@@ -125,6 +130,7 @@ class Pipeline:
     def __init__(self, client):
         self.client = client
         self.calls = []
+        self.is_watching = False
 
     def __enter__(self):
         return self
@@ -132,14 +138,22 @@ class Pipeline:
     def __exit__(self, *error):
         self.calls = []
 
+    def watch(self, *names):
+        self.is_watching = True
+
     def multi(self):
-        pass
+        self.is_watching = False
+
+    unwatch = multi
 
     def execute(self):
+        self.is_watching = False
         calls, self.calls = self.calls, []
         return [getattr(self.client, name)(*words, **options) for name, words, options in calls]
 
     def __getattr__(self, name):
+        if self.is_watching:
+            return getattr(self.client, name)
         return lambda *words, **options: self.calls.append((name, words, options)) or self
 
 

@@ -1,0 +1,125 @@
+// The forms in which people write the small applications of tutorials.
+import { expect, it } from 'vitest';
+import { scriptFolder } from './testing/run';
+
+const { run } = scriptFolder();
+
+let folders = 0;
+/** Builds an image with one file, which listens on 8000 beside a database `db`. Gives what the commands print. */
+async function served(file: string, text: string, steps: string, commands: string, db = 'redis'): Promise<string> {
+  const script = `mkdir ${++folders}; cd ${folders}; cat > ${file} <<'END'\n${text}\nEND
+    { docker network create n; docker run -d --network n --name db -e POSTGRES_PASSWORD=p -e MYSQL_ROOT_PASSWORD=p ${db}; sleep 30
+      printf '${steps.replace('\\n', String.raw`\nWORKDIR /app\nCOPY . .\n`)}' > Dockerfile; docker build -qt app .
+      docker run -d --network n --name app -p 80:8000 app; sleep 5; } &> /dev/null
+    get() { curl -s "\${@:2}" "localhost$1"; echo; }\n${commands}`;
+  return (await run(script, '--nodes', '1')).out;
+}
+
+const python = (command: string) =>
+  String.raw`FROM python:3.12\nRUN pip install flask flask-cors gunicorn fastapi uvicorn redis psycopg2 pymysql\nCMD ${command}`;
+const flask = (text: string, commands: string, db?: string) =>
+  served(
+    'app.py',
+    `from flask import *\napp = Flask(__name__)\n${text}`,
+    python('gunicorn -b 0.0.0.0 app:app'),
+    commands,
+    db,
+  );
+
+it('Flask keeps a session for each client, and takes none with another key', async () => {
+  const text = `app.secret_key = "a"
+@app.get("/")
+def count():
+    session["n"] = session.get("n", 0) + 1
+    page = make_response(str(session["n"])); page.set_cookie("seen", "yes")
+    return page
+@app.get("/key")
+def key():
+    app.secret_key = "b"
+    return request.cookies["seen"]`;
+  expect(await flask(text, 'jar="-b j -c j"; get / $jar; get / $jar; get /; get /key $jar; get / $jar')).toBe(
+    '1\n2\n1\nyes\n1\n',
+  );
+});
+
+it('Flask follows defaults, slashes and the names of views', async () => {
+  const text = `import flask_cors, os
+flask_cors.CORS(app)
+@app.route("/a/", defaults={"n": 1})
+@app.route("/a/<int:n>")
+def a(n): return url_for("b", name="x y", n=n)
+@app.get("/b/<name>")
+def b(name): abort(404, os.path.join("a", "/b", name))`;
+  expect(await flask(text, `get /a -L; get /a/2; get /b/c | grep '<p>'; get /none -i | grep -io '^access.*\\*'`)).toBe(
+    '/b/x%20y?n=1\n/b/x%20y?n=2\n<p>/b/c</p>\nAccess-Control-Allow-Origin: *\n',
+  );
+});
+
+it("Python's clients give dates, keep their database, and read while they watch", async () => {
+  const ofSql = `import pymysql
+@app.get("/")
+def page():
+    c = pymysql.connect(host="db", password="p", cursorclass=pymysql.cursors.DictCursor).cursor()
+    for text in "create database d;use d;create table t(a datetime, b text);insert into t values('2026-01-02 03:04:05', '2026-01-02 03:04:05');select * from t".split(";"): c.execute(text)
+    return c.fetchone()`;
+  expect(await flask(ofSql, 'get /', 'mysql')).toBe(
+    '{"a":"Fri, 02 Jan 2026 03:04:05 GMT","b":"2026-01-02 03:04:05"}\n\n',
+  );
+  const ofRedis = `import redis
+@app.get("/")
+def page():
+    p = redis.Redis("db").pipeline(); p.watch("n"); n = p.incr("n"); p.multi(); p.incr("n")
+    return str([n, p.execute()])`;
+  expect(await flask(ofRedis, 'get /')).toBe('[1, [2]]\n');
+});
+
+it('FastAPI writes dates and lists of models, and does the work behind a request', async () => {
+  const text = `from fastapi import BackgroundTasks, FastAPI
+from pydantic import BaseModel
+from datetime import datetime
+app, done = FastAPI(), []
+class Visit(BaseModel):
+    at: datetime
+@app.get("/", response_model=list[Visit])
+def page(later: BackgroundTasks):
+    before = done[:]
+    later.add_task(done.append, {"at": datetime(2026, 1, 2), "secret": 1})
+    return before`;
+  expect(await served('app.py', text, python('uvicorn app:app --host 0.0.0.0'), 'get /; get /')).toBe(
+    '[]\n[{"at":"2026-01-02T00:00:00"}]\n',
+  );
+});
+
+it("Node gets dates from PostgreSQL, and hears of no connection to a Redis that isn't there", async () => {
+  const text = `const app = require('express')(), db = new (require('pg').Pool)({ host: 'db', password: 'p' });
+    require('prom-client').collectDefaultMetrics();
+    let said = 'no'; require('redis').createClient(6379, 'db').on('error', () => {}).on('connect', () => (said = 'yes'));
+    app.get('/', async (_, page) => page.cookie('a', 1).cookie('b', 2).json([said, (await db.query('select now()')).rows[0].now.getFullYear()]));
+    app.listen(8000);`;
+  const steps = String.raw`FROM node:22\nRUN npm install express pg redis@3 prom-client\nCMD ["node", "app.js"]`;
+  expect(await served('app.js', text, steps, 'get / -c j; grep -c localhost j', 'postgres:16')).toBe(
+    '["no",2026]\n2\n',
+  );
+});
+
+it('Go runs with true at the end of a line, a range without a variable, and metrics', async () => {
+  const text = `package main
+import ("fmt"; "net/http"; "example.org/unused-go"; "github.com/prometheus/client_golang/prometheus")
+var visits = prometheus.NewCounter(prometheus.CounterOpts{Name: "visits"})
+func never() { unused.Call() }
+func main() {
+	isUp := true // from the start
+	n := 0
+	for range []int{1, 2} { n++ }
+	http.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { visits.Inc(); fmt.Fprintf(w, \`%v %d true
+\`, isUp, n) })
+	http.ListenAndServe(":8000", nil)
+}`;
+  const steps = String.raw`FROM golang:1.22\nRUN go mod init a && go mod tidy && go build -o /a .\nCMD ["/a"]`;
+  expect(await served('main.go', text, steps, 'get /')).toBe('true 2 true\n\n');
+});
+
+it('PHP takes the second value of ?: where the first is empty', async () => {
+  const text = `<?php echo getenv('NONE') ?: 'a', 'b' ?: 'c', 0 ? 'd' : 'e';`;
+  expect(await served('index.php', text, String.raw`FROM php:8\nCMD php -S 0.0.0.0:8000`, 'get /')).toBe('abe\n');
+});
