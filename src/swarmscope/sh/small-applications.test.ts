@@ -111,15 +111,34 @@ func main() {
 	isUp := true // from the start
 	n := 0
 	for range []int{1, 2} { n++ }
-	http.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { visits.Inc(); fmt.Fprintf(w, \`%v %d true
+	http.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { visits.Inc(); fmt.Fprintf(w, \`%v %b true
 \`, isUp, n) })
 	http.ListenAndServe(":8000", nil)
 }`;
   const steps = String.raw`FROM golang:1.22\nRUN go mod init a && go mod tidy && go build -o /a .\nCMD ["/a"]`;
-  expect(await served('main.go', text, steps, 'get /')).toBe('true 2 true\n\n');
+  expect(await served('main.go', text, steps, 'get /')).toBe('true 10 true\n\n');
 });
 
-it('PHP takes the second value of ?: where the first is empty', async () => {
-  const text = `<?php echo getenv('NONE') ?: 'a', 'b' ?: 'c', 0 ? 'd' : 'e';`;
-  expect(await served('index.php', text, String.raw`FROM php:8\nCMD php -S 0.0.0.0:8000`, 'get /')).toBe('abe\n');
+it('PHP knows ?:, gaps in lists, and its own class in a static method', async () => {
+  const text = `<?php echo getenv('NONE') ?: 'a', 'b' ?: 'c', 0 ? 'd' : 'e';
+    [$a, , $c] = [1, 2, 3]; class A { const B = 4; static function b() { return self::B; } }
+    echo $a, $c, A::b(), implode(scandir('/app'));`;
+  expect(await served('index.php', text, String.raw`FROM php:8\nCMD php -S 0.0.0.0:8000`, 'get /')).toBe(
+    'abe134...Dockerfileindex.php\n',
+  );
+});
+
+it('Go reads a timestamp as a moment or as a text', async () => {
+  const text = `package main
+import ("database/sql"; "fmt"; "time"; _ "github.com/lib/pq")
+func main() {
+	db, _ := sql.Open("postgres", "host=db user=postgres password=p")
+	db.Exec("create table t(a timestamp); insert into t values('2026-01-02 03:04:05')")
+	var moment time.Time
+	var text string
+	db.QueryRow("select a, a as b from t").Scan(&moment, &text)
+	fmt.Println(moment.Year(), text)
+}`;
+  const steps = String.raw`FROM golang:1.22\nRUN go mod init a && go mod tidy && go build -o /a .\nCMD ["/a"]`;
+  expect(await served('main.go', text, steps, 'docker logs app', 'postgres:16')).toBe('2026 2026-01-02T03:04:05Z\n');
 });

@@ -232,6 +232,10 @@ class Translator {
     return this.#expression(one);
   }
 
+  #classOf(one: Part): string {
+    return one.name === 'VariableName' ? `${this.#expression(one)}.constructor` : `_php.class(${text(one.text)}, $)`;
+  }
+
   #member(one: Part): string {
     const name = one.parts.at(-1)!;
     return name.name === 'Name' ? text(name.text) : this.#expression(name);
@@ -251,10 +255,11 @@ class Translator {
         return `(${this.#expression(target)} = ${value})`;
       case 'ArrayExpression':
       case 'ListExpression': {
-        const items = (target.get('ValueList') ?? target).values.filter(
-          ({ name }) => name !== 'list' && name !== 'array',
-        );
-        const puts = items.map((item, at) => {
+        // `[$a, , $c]` leaves an item out, so the commas count.
+        let at = 0;
+        const puts = (target.get('ValueList') ?? target).parts.flatMap((item) => {
+          if (item.name === ',') at++;
+          if (/^(?:\W+|list|array|\w+Comment)$/.test(item.name)) return [];
           const [key, own] =
             item.name === 'Pair' ? [this.#expression(item.values[0]!), item.values[1]!] : [String(at), item];
           return this.#put(own, `_php.at(_list, ${key})`);
@@ -334,9 +339,7 @@ class Translator {
       case 'ScopedExpression': {
         const member = one.get('ClassMemberName')!.text;
         const [of] = values;
-        const known =
-          of!.name === 'VariableName' ? `${this.#expression(of!)}.constructor` : `_php.class(${text(of!.text)}, $)`;
-        return member === 'class' ? text(of!.text) : `${known}[${text(member)}]`;
+        return member === 'class' ? text(of!.text) : `${this.#classOf(of!)}[${text(member)}]`;
       }
       case 'AssignmentExpression': {
         const [target, given] = one.parts.filter(({ name }) => name !== 'AssignOp' && !name.endsWith('Comment'));
@@ -424,7 +427,8 @@ class Translator {
       const target = this.#expression(work!.values[0]!);
       return `_php.method(${target}, ${this.#member(work!)}, ${this.#given(one)}, ${work!.has('?->')})`;
     }
-    return `_php.run(${this.#expression(work!)}, ${this.#given(one)})`;
+    const bound = work!.name === 'ScopedExpression' ? `?.bind(${this.#classOf(work!.values[0]!)})` : '';
+    return `_php.run(${this.#expression(work!)}${bound}, ${this.#given(one)})`;
   }
 
   #update(one: Part): string {

@@ -2,12 +2,13 @@
 const Redis = require('./redis');
 const { Pool } = require('./pg');
 const { createConnection } = require('./mysql');
+const { Time } = require('./_go/time');
 
 /** `user:password@tcp(host:port)/name`, as MySQL's driver wants it. */
 function mysqlPlace(text) {
   const [, user, password = '', host, port = 3306, database] =
     /^([^:@]*):?([^@]*)@(?:tcp)?\(?([^:)]+):?(\d*)\)?\/(\w*)/.exec(text) ?? [];
-  return { user, password, host, port: Number(port || 3306), database };
+  return { user, password, host, port: Number(port || 3306), database, dateStrings: !/parseTime=true/i.test(text) };
 }
 
 /** `host=db user=…`, or a URL. */
@@ -20,6 +21,12 @@ const postgresPlace = (text) =>
           value.replace(/'/g, ''),
         ]),
       );
+
+/** Puts a value of a row into a variable. A moment comes into a text as it does into JSON. */
+function put(target, value) {
+  if (target instanceof Time) target.date.setTime(value);
+  else target.set(value instanceof Date ? new Time(value).toJSON() : value);
+}
 
 function Open(driver, place) {
   const isPostgres = /^(?:postgres|pgx)$/.test(driver);
@@ -36,7 +43,7 @@ function Open(driver, place) {
     }
   };
   const scan = (row, targets) => {
-    for (const [at, value] of Object.values(row).entries()) targets[at].set(value);
+    for (const [at, value] of Object.values(row).entries()) put(targets[at], value);
     return null;
   };
   const own = {

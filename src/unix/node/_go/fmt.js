@@ -45,6 +45,7 @@ async function Sprintf(form, ...values) {
       else if (verb === 'T') own = typeName(value);
       else if (verb === 'x' && typeof value === 'string') own = Buffer.from(value).toString('hex');
       else if (verb === 'x' || verb === 'X') own = Number(value).toString(16);
+      else if (verb === 'b' || verb === 'o') own = Number(value).toString(verb === 'b' ? 2 : 8);
       else if (verb === 'c') own = String.fromCodePoint(value);
       else own = await shown(value, verb === 'v' && /[+#]/.test(flags) ? `${flags}v` : 'v');
       text += flags.includes('-') ? own.padEnd(width) : own.padStart(width, flags.includes('0') ? '0' : ' ');

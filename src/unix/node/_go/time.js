@@ -47,7 +47,7 @@ class Time {
   }
 
   String = () => this.Format('2006-01-02 15:04:05.999999999 -0700 MST');
-  toJSON = () => this.date.toISOString();
+  toJSON = () => this.Format(module.exports.RFC3339Nano);
   Unix = () => Math.floor(this.date / 1000);
   UnixNano = () => this.date * 1e6;
   UTC = () => this;

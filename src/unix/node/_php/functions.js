@@ -65,6 +65,7 @@ function sprintf(form, ...values) {
         d: () => String(Math.trunc(number(value))),
         f: () => number(value).toFixed(digits ?? 6),
         x: () => number(value).toString(16),
+        X: () => forms.x().toUpperCase(),
         b: () => number(value).toString(2),
       };
       const own = forms[kind]?.() ?? text(value).slice(0, digits ?? undefined);
@@ -272,6 +273,9 @@ module.exports = {
     return text(value).length;
   },
   file_exists: (path) => fs.existsSync(path),
+  is_file: (path) => fs.existsSync(path) && !fs.statSync(path).isDirectory(),
+  is_dir: (path) => fs.existsSync(path) && fs.statSync(path).isDirectory(),
+  scandir: (path) => fs.existsSync(path) && list(['.', '..', ...fs.readdirSync(path)]),
   basename: (path) => path.replace(/\/+$/, '').replace(/^.*\//, ''),
   dirname: (path) => path.replace(/\/[^/]*$/, '') || '/',
   json_encode: (value, flags = 0) => {

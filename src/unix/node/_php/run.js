@@ -191,7 +191,7 @@ function start(server, given) {
       return one;
     },
     class(name, $) {
-      if (/^(?:self|static)$/i.test(name)) return $.this?.constructor;
+      if (/^(?:self|static)$/i.test(name)) return typeof $.this === 'function' ? $.this : $.this?.constructor;
       const own = php.classes.get(name.replace(/^.*\\/, '').toLowerCase());
       if (!own) {
         ask('lacks', name);
