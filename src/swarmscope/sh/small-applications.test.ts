@@ -142,3 +142,31 @@ func main() {
   const steps = String.raw`FROM golang:1.22\nRUN go mod init a && go mod tidy && go build -o /a .\nCMD ["/a"]`;
   expect(await served('main.go', text, steps, 'docker logs app', 'postgres:16')).toBe('2026 2026-01-02T03:04:05Z\n');
 });
+
+it("Flask shows a request's headers and address, and a handler of errors chooses the status", async () => {
+  const text = `@app.get("/")
+def page():
+    shown = [sorted(dict(request.headers)), request.environ["HTTP_X_REAL_IP"], request.args.getlist("a"), request.args.to_dict()]
+    return shown, "202 ACCEPTED"
+@app.errorhandler(404)
+def lost(error): return str(error)[:13]`;
+  expect(await flask(text, `get '/?a=1&a=2' -H 'x-real-ip: me' -w %{http_code}; get /none -w ' %{http_code}'`)).toBe(
+    '[["Accept","Host","User-Agent","X-Real-Ip"],"me",["1","2"],{"a":"1"}]\n202\n404 Not Found 200\n',
+  );
+});
+
+it('Express follows routers, optional parts and whole paths, and refuses wrong JSON', async () => {
+  const text = `const express = require('express'), app = express().use(express.json());
+    app.all('/', (_, page) => page.redirect(301, '/r'));
+    app.use('/r', express.Router().get(['/a/:n?', '/b/*'], (q, page) => page.json([q.baseUrl, q.path, q.params, q.query, q.header('host')])));
+    app.listen(8000);`;
+  const steps = String.raw`FROM node:22\nRUN npm install express@4\nCMD ["node", "app.js"]`;
+  const commands = `get /; get '/r/a?x=1&x=2'; get /r/b/c/d; get / --json { -o /dev/null -w %{http_code}`;
+  expect((await served('app.js', text, steps, commands)).split('\n')).toEqual([
+    'Moved Permanently. Redirecting to /r',
+    '["/r","/a",{},{"x":["1","2"]},"localhost"]',
+    '["/r","/b/c/d",{"0":"c/d"},{},"localhost"]',
+    '400',
+    '',
+  ]);
+});

@@ -14,13 +14,14 @@ const types = {
   svg: 'image/svg+xml',
 };
 const decoded = (text) => decodeURIComponent(text.replaceAll('+', ' '));
-const fields = (text) =>
-  Object.fromEntries(
-    text
-      .split('&')
-      .filter(Boolean)
-      .map((pair) => [0, 1].map((at) => decoded(pair.split(/=(.*)/s)[at] ?? ''))),
-  );
+
+/** The fields of a query or form. A name that comes again gives a list. */
+function fields(text) {
+  const all = new Map();
+  for (const [name, value] of new URLSearchParams(text))
+    all.set(name, all.has(name) ? [all.get(name), value].flat() : value);
+  return Object.fromEntries(all);
+}
 
 const answers = {
   status(code) {
@@ -39,9 +40,10 @@ const answers = {
     return this.set('Content-Type', types[name.replace(/^\./, '')] ?? name);
   },
   send(body = '') {
-    if (typeof body === 'object' && body !== null) return this.json(body);
-    const text = String(body);
-    if (!this.getHeader('content-type')) this.type('html');
+    const isBytes = Buffer.isBuffer(body);
+    if (typeof body === 'object' && body !== null && !isBytes) return this.json(body);
+    const text = String(body ?? '');
+    if (!this.getHeader('content-type')) this.type(isBytes ? 'application/octet-stream' : 'html');
     const size = Buffer.byteLength(text).toString(16);
     const sum = createHash('sha1').update(text).digest('base64');
     this.set('Content-Length', Buffer.byteLength(text));
@@ -62,7 +64,7 @@ const answers = {
     this.status(given[0] ?? 302)
       .set('Location', url)
       .type('txt');
-    return this.end(`Found. Redirecting to ${url}`);
+    return this.end(`${STATUS_CODES[this.statusCode]}. Redirecting to ${url}`);
   },
   /** Fills in a view with the engine that its name or the application tells. */
   render(name, values, done) {
@@ -84,31 +86,34 @@ const answers = {
       throw Object.assign(new Error(`ENOENT: no such file or directory, stat '${path}'`), { status: 404 });
     return this.type(extname(path)).send(text);
   },
+  append(name, value) {
+    return this.set(name, [this.getHeader(name) ?? [], value].flat().join(', '));
+  },
   cookie(name, value) {
-    const cookies = [this.getHeader('set-cookie') ?? [], `${name}=${encodeURIComponent(value)}; Path=/`];
-    return this.set('Set-Cookie', cookies.flat().join(', '));
+    return this.append('Set-Cookie', `${name}=${encodeURIComponent(value)}; Path=/`);
   },
 };
 answers.header = answers.set;
+answers.contentType = answers.type;
 
 /** The values of the names in a path such as `/users/:id`; undefined where the path doesn't match. */
 function matcher(path, isWhole) {
-  if (path instanceof RegExp) return (url) => path.exec(url) && { values: {}, rest: '' };
+  if (path instanceof RegExp) return (url) => path.exec(url) && { values: {}, start: '', rest: url };
   const names = [];
   const form = path
     .replace(/\/$/, '')
     .replace(/[.+^${}()|[\]\\]/g, '\\$&')
-    .replace(/\*\w*|:(\w+)(\\\?|\?)?/g, (whole, name, mayLack) => {
-      if (whole.startsWith('*')) return '.*';
-      names.push(name);
-      return mayLack ? '([^/]*)' : '([^/]+)';
+    .replace(/\*\w*|(\/?):(\w+)(\?)?/g, (whole, slash, name, mayLack) => {
+      names.push(name ?? (whole.slice(1) || 0));
+      return name === undefined ? '(.*)' : `(?:${slash}([^/]+))${mayLack ?? ''}`;
     });
-  const pattern = new RegExp(`^${form}${isWhole ? '/?$' : '(?=/|$)'}`);
+  const pattern = new RegExp(`^${form}${isWhole ? '/?$' : '(?=/|$)'}`, 'i');
   return (url) => {
     const found = pattern.exec(url);
     return (
       found && {
-        values: Object.fromEntries(names.map((name, at) => [name, decoded(found[at + 1])])),
+        values: Object.fromEntries(names.map((name, at) => [name, found[at + 1] && decoded(found[at + 1])])),
+        start: found[0],
         rest: url.slice(found[0].length) || '/',
       }
     );
@@ -125,16 +130,20 @@ function router() {
       const layer = layers[at++];
       if (!layer) return out(error);
       const found =
-        (!layer.method || layer.method === request.method || (layer.method === 'GET' && request.method === 'HEAD')) &&
+        [undefined, 'ALL', request.method, request.method.replace('HEAD', 'GET')].includes(layer.method) &&
         layer.match(path);
       if (!found || (layer.work.length === 4) !== Boolean(error)) return next(error);
-      const before = request.url;
-      const params = request.params;
+      const { url, params, baseUrl } = request;
       request.params = { ...params, ...found.values };
-      if (!layer.method) request.url = found.rest + before.slice(path.length);
+      if (layer.method) request.route = { path: layer.path };
+      else
+        Object.assign(request, {
+          url: found.rest + url.slice(path.length),
+          path: found.rest,
+          baseUrl: baseUrl + found.start,
+        });
       const done = (fault) => {
-        request.url = before;
-        request.params = params;
+        Object.assign(request, { url, path, params, baseUrl });
         next(fault);
       };
       try {
@@ -147,14 +156,15 @@ function router() {
     next();
   };
   const add = (method, given) => {
-    const path = typeof given[0] === 'string' || given[0] instanceof RegExp ? given.shift() : '';
-    for (const work of given.flat(2)) layers.push({ method, match: matcher(path, Boolean(method)), work });
+    const [first] = given.flat(2);
+    const paths = typeof first === 'string' || first instanceof RegExp ? [given.shift()].flat() : [''];
+    for (const path of paths)
+      for (const work of given.flat(2)) layers.push({ method, path, match: matcher(path, Boolean(method)), work });
     return self.app ?? self;
   };
-  for (const method of ['get', 'post', 'put', 'patch', 'delete'])
+  for (const method of ['all', 'delete', 'get', 'head', 'options', 'patch', 'post', 'put'])
     self[method] = (...given) => add(method.toUpperCase(), given);
   self.use = (...given) => add(undefined, given);
-  self.all = (path, ...works) => add(undefined, [path, ...works]);
   self.route = (path) =>
     new Proxy(
       {},
@@ -193,7 +203,10 @@ function express() {
         ip: request.socket.remoteAddress,
         protocol: 'http',
         app,
+        baseUrl: '',
+        secure: false,
         get: (name) => request.headers[name.toLowerCase()],
+        header: (name) => request.get(name),
       });
       if (settings['x-powered-by'] !== false) response.set('X-Powered-By', 'Express');
       own(request, response, (error) => {
@@ -234,8 +247,12 @@ function express() {
 }
 
 const reads = (form, work) => (request, _response, next) => {
-  if (form.test(request.headers['content-type'] ?? '')) request.body = request.text ? work(request.text) : {};
-  next();
+  try {
+    if (form.test(request.headers['content-type'] ?? '')) request.body = request.text ? work(request.text) : {};
+  } catch (error) {
+    return next(Object.assign(error, { status: 400 }));
+  }
+  return next();
 };
 
 module.exports = Object.assign(express, {

@@ -30,11 +30,24 @@ def is_of_application(error):
     return isinstance(error, Failure) or type(error) in (Exception, ZeroDivisionError)
 
 
+def _titled(name):
+    return "-".join(part[:1].upper() + part[1:].lower() for part in name.split("-"))
+
+
 class Headers(dict):
-    """Headers of a request, whose names have small letters."""
+    """Headers of a request, whose names are written as `User-Agent` and found in any case."""
+
+    def __init__(self, given):
+        super().__init__((_titled(name), value) for name, value in given.items())
 
     def get(self, name, default=None):
-        return super().get(name.lower(), default)
+        return super().get(_titled(name), default)
+
+    def __contains__(self, name):
+        return self.get(name) is not None
+
+    def __str__(self):
+        return "".join("%s: %s\r\n" % pair for pair in self.items()) + "\r\n"
 
     def __getitem__(self, name):
         return self.get(name)

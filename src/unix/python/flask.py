@@ -48,27 +48,58 @@ def _unquoted(text):
 
 def _fields(text):
     pairs = [pair.split("=", 1) for pair in text.split("&") if pair]
-    return Fields((_unquoted(pair[0]), _unquoted(pair[1]) if len(pair) > 1 else "") for pair in reversed(pairs))
+    return Fields([(_unquoted(pair[0]), _unquoted(pair[1]) if len(pair) > 1 else "") for pair in pairs])
 
 
 class Fields(dict):
+    def __init__(self, pairs=()):
+        super().__init__(reversed(pairs))
+        self.pairs = pairs
+
+    def getlist(self, name):
+        return [value for one, value in self.pairs if one == name]
+
+    def to_dict(self):
+        return dict(self.items())
+
     def get(self, name, default=None, type=None):
         value = super().get(name, default)
         return type(value) if type and name in self else value
 
 
+class RequestHeaders(Headers):
+    def __iter__(self):
+        return iter(self.items())
+
+
+class ResponseHeaders(dict):
+    def __setitem__(self, name, value):
+        self.update({name.lower(): str(value)})
+
+    add = set = __setitem__
+
+
 class Request:
+    scheme = "http"
+
     def take(self, given):
         path, _, query = given["path"].partition("?")
         self.method = given["method"]
         self.path = _unquoted(path)
         self.full_path = given["path"]
-        self.headers = Headers(given["headers"])
+        self.headers = RequestHeaders(given["headers"])
         self.host = self.headers.get("host", "localhost")
         self.host_url = self.url_root = "http://" + self.host + "/"
         self.base_url = "http://" + self.host + path
         self.url = "http://" + self.host + given["path"]
         self.remote_addr = given["client"]
+        self.environ = {"HTTP_" + name.upper().replace("-", "_"): value for name, value in given["headers"].items()}
+        self.environ.update({"REMOTE_ADDR": self.remote_addr, "REQUEST_METHOD": self.method, "PATH_INFO": self.path})
+        self.access_route = [one.strip() for one in self.headers.get("x-forwarded-for", self.remote_addr).split(",")]
+        self.user_agent = self.headers.get("user-agent", "")
+        self.content_type = self.headers.get("content-type")
+        self.is_json = "json" in (self.content_type or "")
+        self.query_string = query.encode()
         self.args = _fields(query)
         self.data = given["body"].encode()
         is_form = "x-www-form-urlencoded" in self.headers.get("content-type", "")
@@ -76,7 +107,7 @@ class Request:
         self.values = self.form or self.args
         cookies = [one.strip().split("=", 1) for one in self.headers.get("cookie", "").split(";") if "=" in one]
         self.cookies = Fields(cookies)
-        self.json = json.loads(given["body"]) if "json" in self.headers.get("content-type", "") else None
+        self.json = json.loads(given["body"]) if self.is_json else None
 
     def get_json(self, force=False, silent=False):
         return json.loads(self.data.decode()) if force else self.json
@@ -103,12 +134,17 @@ class HTTPException(Exception):
         return "%d %s: %s" % (self.code, self.name, self.description)
 
 
+def _with_charset(kind):
+    return kind + "; charset=utf-8" * kind.startswith("text/")
+
+
 class Response:
     def __init__(self, response="", status=200, headers=None, mimetype=None, content_type=None):
         self.data = response.decode() if isinstance(response, bytes) else response
         self.status_code = int(str(status).split()[0])
-        kind = content_type or (mimetype and mimetype + ("; charset=utf-8" if mimetype.startswith("text/") else ""))
-        self.headers = OrderedDict([("content-type", kind or _text)])
+        self.mimetype = None
+        kind = content_type or (mimetype and _with_charset(mimetype))
+        self.headers = ResponseHeaders({"content-type": kind or _text})
         for name, value in (headers.items() if isinstance(headers, dict) else headers or []):
             self.headers[name.lower()] = str(value)
 
@@ -121,8 +157,8 @@ def make_response(*given):
     status, headers = None, None
     if isinstance(value, tuple):
         for more in value[1:]:
-            if isinstance(more, int):
-                status = more
+            if isinstance(more, (int, str)):
+                status = int(str(more).split()[0])
             else:
                 headers = more
         value = value[0]
@@ -256,6 +292,7 @@ class Config(dict):
 class Flask:
     gives_names = False
     serving = None
+    response_class = Response
 
     def __init__(self, import_name="", *_, url_prefix="", **options):
         self.name = import_name
@@ -375,6 +412,8 @@ class Flask:
         for rule, values in found:
             if method in rule.methods:
                 return rule.view(**dict(rule.defaults, **values))
+        if method == "OPTIONS":
+            return ""
         abort(405)
 
     def answer(self, given):
@@ -394,8 +433,6 @@ class Flask:
         except HTTPException as error:
             handler = self.handlers.get(error.code)
             result = make_response(handler(error)) if handler else _page(error)
-            if handler and result.status_code == 200:
-                result.status_code = error.code
         except Exception as error:
             if not is_of_application(error):
                 raise Unknown()
@@ -406,7 +443,9 @@ class Flask:
         for work in self.after:
             result = work(result)
         result.headers["server"] = given["server"]
-        return result.status_code, result.headers, result.data
+        if result.mimetype:
+            result.headers["content-type"] = _with_charset(result.mimetype)
+        return result.status_code, dict(result.headers.items()), result.data
 
 
 Blueprint = Flask
