@@ -3,7 +3,7 @@ import { isBetween } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { serverPorts } from '../../formats/machine-servers';
 import { hostOf } from '../../network/address';
-import { siteAddress, wildcardAddress } from '../../network/resolver/upstream';
+import { ofWorld, siteAddress, wildcardAddress } from '../../network/resolver/upstream';
 import type { HttpOutcome, HttpRequest, Process } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
 import type { Neighbour, Outside } from '../../unix/outside';
@@ -76,7 +76,8 @@ async function ownReply(client: EngineClient, name: string, type: string, loads:
   const answers = known
     .filter((record) => record.type === type || type === 'ANY')
     .map(({ ttl = 300, data }) => ({ name: `${bare}.`, ttl, type, data }));
-  if (address !== undefined && type === 'A') answers.push({ name: `${bare}.`, ttl: 300, type, data: address });
+  if (address !== undefined && type === 'A' && answers.length === 0)
+    answers.push({ name: `${bare}.`, ttl: 300, type, data: address });
   return replyOf(name, type, answers, known.length > 0 || address !== undefined);
 }
 
@@ -204,6 +205,12 @@ export function outside(
         const own = yield* waitFor(machineAt(client, process.hostname, process.hostname));
         const data = type === 'TXT' ? `"${own?.address}"` : (own?.address ?? '');
         return { reply: replyOf(name, type, [{ name, ttl: 60, type, data }], true), forwarded: true, took: 0 };
+      }
+      if (server !== undefined && ofWorld.test(server)) {
+        // Public resolvers know no machine of the swarm.
+        const reply = yield* waitFor(ownReply(client, name, type, false));
+        const isKnown = reply.rcode === 'NOERROR' && /\.[^.]/.test(name);
+        return { reply: { ...(isKnown ? reply : replyOf(name, type, [], false)), server }, forwarded: true, took: 0 };
       }
       if (server !== undefined) {
         const from = yield* waitFor(containerFor(client, server));

@@ -29,7 +29,7 @@ import {
   withoutRunner,
   workingSite,
 } from '../servers/sites';
-import { hasDatabase, hasDataLine, makeDatabase, otherVersion } from '../servers/sites/database-files';
+import { hasDatabase, hasDataLine, isLeftOpen, makeDatabase, otherVersion } from '../servers/sites/database-files';
 import { aboutItself, chore, endsSoon, isChore, isJob, isUsualProgram, ownCommands } from './command-kinds';
 import { usualArgv } from './configuration';
 import type { Container } from './container';
@@ -423,7 +423,8 @@ function falseStart(
 ): FalseStart | undefined {
   const { definition } = container;
   const isAsked = behaviour === definition.behaviour && runsOwnEntrypoint(container);
-  const missing = isAsked && (missingVariable(definition, process, isNew) ?? refusedSetting(definition, process));
+  const needsLogin = isNew && !(behaviour.site === 'postgres' && isLeftOpen(process));
+  const missing = isAsked && (missingVariable(definition, process, needsLogin) ?? refusedSetting(definition, process));
   if (missing) return { after: 100 * millisecond, said: missing.log, code: missing.exitCode };
   const taken = portRefusal(container, behaviour);
   if (taken) return { after: 100 * millisecond, said: taken, code: 1 };

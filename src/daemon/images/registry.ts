@@ -209,8 +209,9 @@ export class Registry {
     // A language does nothing by itself: who calls an image of their own so has an application in it.
     const isLanguage = found?.behaviour.runsFor !== undefined && !/sh$/.test(found.command?.[0] ?? '');
     if (repository.includes('/library/') || !found) return found;
-    // Somebody's own `ubuntu` has the programs that they added.
-    return isLanguage ? undefined : isOfficial && path.length > 1 ? { ...found, anyTool: true } : found;
+    // Somebody's own `ubuntu`, below an account or with a tag of their own, has the programs that they added.
+    const isChanged = isOfficial && (path.length > 1 || !mayBeTag(found.name, tag ?? 'latest'));
+    return isLanguage ? undefined : isChanged ? { ...found, anyTool: true } : found;
   }
 
   /** What is known of an image by its name, or by the command that it runs; a plain server where neither says anything. */

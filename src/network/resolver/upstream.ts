@@ -77,7 +77,7 @@ export function wildcardAddress(name: string): string | undefined {
 
 const usualServer = '192.168.99.1';
 /** Public resolvers, which people name with `--dns`. They answer until a user names the servers. */
-const ofWorld =
+export const ofWorld =
   /^(?:8\.8\.(?:8\.8|4\.4)|1\.(?:1\.1|0\.0)\.1|9\.9\.9\.9|114\.114\.114\.114|223\.5\.5\.5|208\.67\.222\.222)$/;
 
 /** Aliases that are followed within the zone, at most. */

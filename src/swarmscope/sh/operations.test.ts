@@ -92,3 +92,27 @@ it("a proxy's health checks take no turns from the requests that it sends into t
     for i in 1 2 3 4; do curl -s localhost | grep Hostname; done | sort | uniq -c | awk '{print $1}'`),
   ).toBe('2\n2\n');
 });
+
+it('PostgreSQL from before February 2020 starts without a password, and lets everybody in', async () => {
+  expect(
+    await printed(`for tag in 11.5-alpine 11.7 11; do
+      start -p 5432:5432 postgres:$tag; psql -h 127.0.0.1 -U postgres -Atc 'select 1' 2> /dev/null || echo no; docker rm -f app > /dev/null
+    done`),
+  ).toBe('1\nno\nno\n');
+});
+
+it('a public resolver knows sites, and no machine of the swarm', async () => {
+  expect(
+    await printed(
+      `dig +short @8.8.8.8 docker.com | grep -c '^[0-9.]*$'; nslookup swarm-1 1.1.1.1 | grep -o 'NXDOMAIN\\|^Server:.*' | uniq`,
+    ),
+  ).toMatch(/^1\nServer:\s+1\.1\.1\.1\nNXDOMAIN\n$/);
+});
+
+it("an official image with a tag of one's own, in one's own registry, has the programs that it is told to run", async () => {
+  expect(
+    await printed(
+      `for tag in 7 tools; do docker run -q --rm hub.example.com/centos:$tag sh -c 'command -v jq' || echo none; done`,
+    ),
+  ).toBe('none\n/usr/bin/jq\n');
+});

@@ -143,6 +143,7 @@ export function runFile(file: string, project: ProjectWorld, more: Readonly<Reco
       abort: fail,
       exit: () => fail([]),
       lambda: (_, block) => block ?? null,
+      proc: (_, block) => block ?? null,
       Array: ([value]) => listOf(value),
       Integer: ([value]) =>
         /^\s*-?\d+\s*$/.test(textOf(value)) ? Number(value) : fail([`invalid value for Integer(): ${value}`]),

@@ -94,3 +94,9 @@ export function makeDatabase(dialect: 'postgres' | 'mysql', process: Pick<Proces
     // A folder that cannot be written is what the first statement tells of.
   }
 }
+
+/** Whether PostgreSQL lets everybody in for want of a password, as its images did until February 2020. */
+export const isLeftOpen = (process: Pick<Process, 'cwd' | 'env' | 'fs'>): boolean =>
+  /^(?:9\.[0-3]\.\d+|9\.[45]\.1?\d|9\.6\.(?:\d|1[0-6])|10\.(?:\d|1[01])|11\.[0-6]|12\.[01])\b/.test(
+    process.env.get('PG_VERSION') ?? '',
+  ) && givenTo(process, 'POSTGRES_PASSWORD') === '';

@@ -22,7 +22,7 @@ import { runStatement } from '../sql/statements';
 import type { Data } from '../sql/tables';
 import { attributesOf } from '../sql/tables';
 import { begin, rollBack, transact } from '../sql/transaction';
-import { dataFolder, firstOwner, givenTo } from './database-files';
+import { dataFolder, firstOwner, givenTo, isLeftOpen } from './database-files';
 import type { Site } from './site';
 
 /** A connection between two requests: its client holds this, with the data as an open transaction has changed it. */
@@ -141,7 +141,7 @@ export class Database implements Site {
         return `ERROR 1045 (28000): Access denied for user '${user}'@'${isLocal ? 'localhost' : client}' (using password: ${password === '' ? 'NO' : 'YES'})`;
       return database === '' || databases[database] ? undefined : `ERROR 1049 (42000): Unknown database '${database}'`;
     }
-    const trusts = isLocal || this.#given('POSTGRES_HOST_AUTH_METHOD') === 'trust';
+    const trusts = isLocal || this.#given('POSTGRES_HOST_AUTH_METHOD') === 'trust' || isLeftOpen(this.process);
     if (!trusts && password === '') return 'fe_sendauth: no password supplied';
     if (!trusts && users[user] !== password) return `FATAL:  password authentication failed for user "${user}"`;
     if (users[user] === undefined) return `FATAL:  role "${user}" does not exist`;
