@@ -56,7 +56,9 @@ const withHardware = (program: Program): Program =>
     const node = yield* ownMachine(process);
     if (node?.power !== 'on') return yield* finish(program, process);
     const env = new Map([['DOCKER_HOST', `tcp://${node.Hostname}:2375`]]);
-    const { NCPU, MemTotal } = yield* waitFor(outsideOf(process).client(derive(process, { env })).system.info());
+    const { system } = outsideOf(process).client(derive(process, { env }));
+    const usual = { NCPU: usualMachine.cpus, MemTotal: usualMachine.memory };
+    const { NCPU, MemTotal } = yield* waitFor(system.info().catch(() => usual));
     return yield* finish(program, derive(process, { machine: { ...usualMachine, cpus: NCPU, memory: MemTotal } }));
   };
 

@@ -98,8 +98,8 @@ it('a script that builds its images finds no other one without an account in its
     echo 'services: {a: {image: "shop:local", build: .}, b: {image: api, x-swarmscope: {ports: [80]}}, c: {image: unit}, d: {image: ann/shop}}' |
       docker stack deploy -c - t > /dev/null; sleep 20; docker service ls --format '{{.Name}} {{.Replicas}}'
     docker service ps t_a --no-trunc --format {{.Error}} | sort -u | grep -c 'No such image: shop:local'
-    docker run -d mysite 2>&1 | grep -c 'pull access denied for mysite'`);
-  expect(out).toBe('before 1/1\nt_a 0/1\nt_b 1/1\nt_c 1/1\nt_d 1/1\n1\n1\n');
+    docker run -d mysite 2>&1 | grep -c 'pull access denied for mysite'; docker pull -q mysite@sha256:$(printf %064d) > /dev/null; echo $?`);
+  expect(out).toBe('before 1/1\nt_a 0/1\nt_b 1/1\nt_c 1/1\nt_d 1/1\n1\n1\n0\n');
   expect(err).toContain("# No registry has shop:local, and this machine's own images are called my-site:latest\n");
   expect(err).not.toContain("wasn't built");
 });

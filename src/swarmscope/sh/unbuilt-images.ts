@@ -31,7 +31,9 @@ function wantedImage(path: string): string | undefined {
   if (route !== '/images/create') return /^\/distribution\/(.+)\/json$/.exec(route)?.[1];
   const query = new URLSearchParams(path.replace(/^[^?]*/, ''));
   const name = query.get('fromImage')?.replace(/^docker\.io\/(?:library\/)?/, '');
-  return name && [name, query.get('tag')].filter(Boolean).join(':');
+  // A pull of a digest, or of all tags, names no image that a script could have built.
+  const tag = query.get('tag') ?? '';
+  return name && /^[\w.-]+$/.test(tag) ? `${name}:${tag}` : undefined;
 }
 
 /**
