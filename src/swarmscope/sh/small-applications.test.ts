@@ -77,14 +77,19 @@ it('FastAPI writes dates and lists of models, and does the work behind a request
   const text = `from fastapi import BackgroundTasks, FastAPI
 from pydantic import BaseModel
 from datetime import datetime
+from typing import List
 app, done = FastAPI(), []
 class Visit(BaseModel):
     at: datetime
-@app.get("/", response_model=list[Visit])
+@app.get("/", response_model=List[Visit])
 def page(later: BackgroundTasks):
     before = done[:]
     later.add_task(done.append, {"at": datetime(2026, 1, 2), "secret": 1})
-    return before`;
+    return before
+class Secret(BaseModel):
+    secret: int
+@app.get("/secrets", response_model=List[Secret])
+def secrets(): return done`;
   expect(await served('app.py', text, python('uvicorn app:app --host 0.0.0.0'), 'get /; get /')).toBe(
     '[]\n[{"at":"2026-01-02T00:00:00"}]\n',
   );

@@ -3,8 +3,9 @@
 
 class _Any:
     def __getitem__(self, item):
-        self.item = item
-        return self
+        typed = _Any()
+        typed.item = item
+        return typed
 
 
 TYPE_CHECKING = False
