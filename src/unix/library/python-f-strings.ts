@@ -16,7 +16,7 @@ function plainField(field: string, quote: string): string {
   return `{${value.includes(':') ? `[(${value})][0]${form}` : field}}`;
 }
 
-/** An f-string with its quotes. That of a raw one gets the backslashes of a usual one. */
+/** Rewrites the fields of an f-string, and doubles the backslashes of a raw one. */
 const plainString = (text: string, isRaw: boolean): string =>
   text.replace(/\{\{|\{([^{}]+)\}|\\(?!["'])/g, (all, field?: string) => {
     if (field) return plainField(field, text.startsWith('"') ? "'" : '"');

@@ -71,7 +71,7 @@ const ofMemcached = new Map([
   ['stats', 'STAT pid 1\r\nSTAT version 1.6.38\r\nSTAT accepting_conns 1\r\nEND'],
 ]);
 
-/** What a server writes back to text that somebody typed: HTTP to HTTP, and the answers that health checks want. */
+/** Gives a server's reply to text that somebody typed. It answers HTTP with HTTP, and knows the commands of health checks. */
 function* replyTo(
   process: Process,
   address: string,
@@ -117,7 +117,7 @@ function requestEnd(text: string, port: number): number | undefined {
   return text.length >= head + body ? head + body : undefined;
 }
 
-/** Gives what Redis writes back to each command of one connection. */
+/** Makes a function that gives Redis's reply to each command of one connection. */
 function redisConnection(): typeof replyTo {
   let headers: Headers = { user: 'default' };
   return function* (process, address, port, text) {

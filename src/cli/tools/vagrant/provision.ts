@@ -55,7 +55,7 @@ function asOnNewMachine(files: Files, script: string): string {
   return before + script.slice(install);
 }
 
-/** The same for the scripts of synced folders that a provisioner calls. Their files stay as they are. */
+/** Hides Docker from a provisioner and from the scripts of synced folders that it calls. Their files stay as they are. */
 function withCalledScripts(files: Files, script: string): string {
   const call = /(^[ \t]*(?:sudo )?|[;&] )(?:(?:\/bin\/)?(?:ba)?sh )?(\/[\w./-]+\.sh)(?!\S)/gm;
   return asOnNewMachine(files, script).replace(call, (all, before: string, path: string) => {

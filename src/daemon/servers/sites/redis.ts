@@ -57,6 +57,8 @@ export class Redis implements Site {
 
   readonly files: RedisFiles;
   readonly #accounts = new RedisAccounts();
+  /** Scripts of images and further files may set passwords that the simulation doesn't read. */
+  readonly #hasUnreadUsers: boolean;
 
   /** The words behind each `sentinel` of its file. */
   readonly #watched: string[][] = [];
@@ -96,7 +98,13 @@ export class Redis implements Site {
     }
     const users = this.#options.has('aclfile') ? fs.read(normalizePath(this.#setting('aclfile'), cwd)) : undefined;
     // A file of users takes the place of `requirepass`.
-    if (users !== undefined && users.trim() !== assumedText) this.#options.delete('requirepass');
+    const hasUsers = users !== undefined && users.trim() !== assumedText;
+    if (hasUsers) this.#options.delete('requirepass');
+    this.#hasUnreadUsers =
+      !process.argv.some((word) => /^(?:redis|valkey)-server$/.test(word)) ||
+      this.#isUnknown ||
+      this.#options.has('include') ||
+      (this.#options.has('aclfile') && !hasUsers);
     for (const line of users?.match(/(?<=^user\s+)\S.*/gm) ?? []) this.#accounts.set(line.trim().split(/\s+/));
     const isSentinel = this.#options.has('sentinel') || argv.some((word) => /(?:^|\/)redis-sentinel$/.test(word));
     if (isSentinel && !this.#options.has('port')) this.#options.set('port', ['26379']);
@@ -156,16 +164,6 @@ export class Redis implements Site {
       .replace(/# Warning: no config file.*/, '* Configuration loaded')
       .replace('on port 6379', () => `on port ${this.#setting('port')}`)
       .replace('standalone, port=6379', () => `${this.#mode}, port=${this.#setting('port')}`);
-  }
-
-  /** Scripts of images and further files may set passwords that the simulation doesn't read. */
-  get #hasUnreadUsers(): boolean {
-    const { argv, cwd, fs } = this.process;
-    const isPlain = argv.some((word) => /^(?:redis|valkey)-server$/.test(word));
-    const users = this.#options.has('aclfile') ? fs.read(normalizePath(this.#setting('aclfile'), cwd)) : '';
-    return (
-      !isPlain || this.#isUnknown || this.#options.has('include') || (users?.trim() ?? assumedText) === assumedText
-    );
   }
 
   /** Host and port of the server that it is a replica of. */
