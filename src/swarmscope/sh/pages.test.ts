@@ -25,6 +25,13 @@ it("a reader doesn't wait for the tasks of a machine that is off", async () => {
   expect(await runFile(text)).toBe('1\n');
 });
 
+it('a reader waits until the swarm has missed a machine that multipass stopped', async () => {
+  const text = `{ multipass launch -n boss; multipass launch -n hand; multipass exec boss -- docker swarm init
+    multipass exec hand -- $(multipass exec boss -- docker swarm join-token worker | grep SWMTKN); } > /dev/null
+    multipass stop hand; multipass exec boss -- docker node ls --format {{.Status}}`;
+  expect(await runFile(text)).toBe('Ready\nDown\n');
+});
+
 it('the shell says once that it waits as a reader does', async () => {
   const notes = async (text: string) => {
     fs.writeFileSync(path.join(cwd, 'page.sh'), text);
