@@ -1,5 +1,6 @@
 import { hostOf } from '../../../network/address';
 import { second } from '../../../sim';
+import type { Store } from '../../../swarm/store';
 import type { Process, Wait } from '../../../unix';
 import { sleep } from '../../../unix';
 import { Haproxy } from './haproxy';
@@ -97,7 +98,17 @@ function haproxyOfServices(process: Process, neighbours: Neighbours): string {
 
 const file = '/haproxy.cfg';
 
-/** `dockercloud/haproxy` as a service. Requests find the tasks as they are now; its file and its log follow every five seconds. */
+const changeIn =
+  (store: Store): Wait =>
+  (resume) => {
+    const watch = store.watch(['node', 'service', 'task'], () => {
+      watch.stop();
+      resume();
+    });
+    return () => watch.stop();
+  };
+
+/** `dockercloud/haproxy` as a service. Requests find the tasks as they are now; its file and its log follow five seconds after a change. */
 export class HaproxyOfServices extends Haproxy {
   constructor(
     private readonly own: Process,
@@ -110,9 +121,13 @@ export class HaproxyOfServices extends Haproxy {
     const { own, neighbours } = this;
     for (; !own.fs.isReadOnly?.(file) && !own.fs.denies?.('/', 2); yield sleep(own.sim, 5 * second)) {
       const [before, text] = [own.fs.read(file), haproxyOfServices(own, neighbours)];
-      if (text === before || !seenSwarm(own, neighbours)) continue;
-      own.fs.write(file, text);
-      own.stdout(logOf(text, before === undefined));
+      if (text !== before && seenSwarm(own, neighbours)) {
+        own.fs.write(file, text);
+        own.stdout(logOf(text, before === undefined));
+      }
+      const store = neighbours.swarm('a manager');
+      if (store) yield changeIn(store);
+      else if (ownService(own, neighbours) === undefined) return;
     }
   }
 }
