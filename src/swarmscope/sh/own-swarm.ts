@@ -1,6 +1,14 @@
 import { keptHere } from './one-machine';
 import type { Wanted } from './options';
-import { commandsOf, declared, fromFirstService, functionsIn, longLogin, onWorkers } from './script-text';
+import {
+  commandsOf,
+  declared,
+  fromFirstService,
+  functionsIn,
+  inCalledOrder,
+  longLogin,
+  onWorkers,
+} from './script-text';
 
 /** A line that makes a new swarm in any case, on this machine or on one that the script logs in to, also through a function that shows it. */
 const makes =
@@ -125,12 +133,19 @@ function joinsFirst(script: string): boolean {
 }
 
 /** Whether a script's first join brings a node back: the script lets it leave before, and takes it for a member. */
-function rejoins(script: string): boolean {
-  const before = withoutUncalled(script.slice(0, Math.max(0, script.search(/\bswarm join /))));
+function rejoins(text: string): boolean {
+  return [text, inCalledOrder(text)].some(leavesFirst);
+}
+
+function leavesFirst(script: string): boolean {
+  const at = Math.max(0, script.search(/\bswarm join /));
+  const before = withoutUncalled(script.slice(0, at));
+  // A script may let the node leave only after its join has failed.
+  const retries = /^.*(?:\|\||; *then\b)(?:.*\n){0,3}.*\bswarm leave\b/.test(script.slice(at));
   // A script that builds its swarm forces machines to leave, or hides that they are in none.
   const ofMember =
     /\bdocker node (?:demote|promote|rm|update)\b|\bnode ls\b.*\b[Dd]own\b|\bswarm leave["']? *(?:$|&&|;(?! *true))/m;
-  return before.includes('swarm leave') && !before.includes(';;') && ofMember.test(before);
+  return (retries || before.includes('swarm leave')) && !before.includes(';;') && ofMember.test(before);
 }
 
 /** The address that the shell's own machine advertises to its new swarm, where the script has a registry at it before. */

@@ -20,6 +20,17 @@ export const declared = /^( *)(?:function +|(?=[\w-]+ *\(\)))([\w-]+) *(?:\(\))?
 
 export const functionsIn = (script: string): readonly RegExpMatchArray[] => [...script.matchAll(declared)];
 
+/** A script in which each function's commands follow its first call. */
+export function inCalledOrder(script: string): string {
+  const bodies = new Map(functionsIn(script).map(([text, , name]) => [name, text.slice(text.indexOf('{'))]));
+  const expand = (text: string): string =>
+    text.replace(/(^|[;&|({]|\b(?:if|then|else|do) )[ \t!]*([\w-]+)/gm, (call, _, name) => {
+      const body = bodies.get(name);
+      return body && bodies.delete(name) ? `${call}\n${expand(body)}\n` : call;
+    });
+  return expand(script.replace(declared, ''));
+}
+
 /** A login that passes the arguments of its function on as a command. */
 const passing =
   /\b(ssh|multipass exec|docker-machine ssh|docker (?:exec|-H|--context)) .*\$\{?(?:[@*2]|cmd\b|command\b)/i;

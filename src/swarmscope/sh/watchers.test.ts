@@ -67,6 +67,20 @@ it('a script that lets a node leave and join again begins with its workers', asy
   expect((await run('bash again.sh')).out).toMatch(/\n3\n$/);
 });
 
+it.each([
+  ['a function', 'back() {\n  JOIN\n}\nmain() {\n  DRAIN\n  LEAVE\n  back\n}\nmain', '4'],
+  ['a second try', 'DRAIN\nJOIN || { LEAVE; JOIN; }', '4'],
+  ['a second try, without a sign of a member', 'JOIN || { LEAVE; JOIN; }', '2'],
+  ['a function, before the node leaves', 'add() {\n  JOIN\n}\nadd\nDRAIN\nLEAVE', '2'],
+])('a script whose worker joins through %s has the nodes that it expects', async (_, text, nodes) => {
+  const script = text
+    .replaceAll('JOIN', 'ssh swarm-3 docker swarm join --token $(docker swarm join-token -q worker) swarm-1:2377')
+    .replace('LEAVE', 'ssh swarm-3 docker swarm leave')
+    .replace('DRAIN', 'docker node update --availability drain swarm-3');
+  await run(`cat > back.sh <<'END'\n#!/bin/bash -e\n${script}\ndocker node ls -q | wc -l\nEND`);
+  expect((await run('bash back.sh')).out.split('\n').at(-2)).toBe(nodes);
+});
+
 it('the first curl waits for a new server, although an old container was killed', async () => {
   const { out } =
     await run(`{ docker run -d --name old alpine sleep 99; docker run -d -p 8080:80 nginx; docker kill old; } > /dev/null
