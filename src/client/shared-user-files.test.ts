@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import { afterEach, expect, it } from 'vitest';
-import { withoutSecrets } from '../engine/journal/without-secrets';
+import { withoutSecrets } from '../engine/journal/sharing/without-secrets';
 import { FileSink } from '../engine/listeners/file-sink';
 import { nodeTimers } from '../engine/listeners/host-timers';
 import { FileSystem } from '../unix/files/file-system';

@@ -70,6 +70,8 @@ export class Build {
   readonly #stages: Stage[] = [];
   readonly #context: FileSystem;
   readonly #global: Map<string, string>;
+  /** The journal has the ID of the image under this text. */
+  readonly #purpose: string;
 
   constructor(
     private readonly daemon: Daemon,
@@ -77,6 +79,7 @@ export class Build {
     private readonly say: (line: BuildLine) => void,
   ) {
     this.#global = request.neededOnly ? platformArguments(daemon.architecture) : new Map();
+    this.#purpose = `image ${daemon.hostname} ${daemon.sim.now} ${request.names[0] ?? ''}`;
     this.#context = new FileSystem();
     for (const { name, kind, data, mode, target = '', time } of request.context) {
       const path = normalizePath(name);
@@ -191,6 +194,7 @@ export class Build {
       const setting = `LABEL ${labels.map(([name, value]) => `${name}=${value}`).join(' ')}`;
       this.#keep(stage, this.request.neededOnly ? setting : `${shellOf(stage).join(' ')} #(nop)  ${setting}`);
     }
+    this.#keepId(stage);
     const { images, sim } = this.daemon;
     const made = withMain(withCompleteness(stage), stage.base);
     const { buildKey: _, ...definition } = made;
@@ -206,6 +210,18 @@ export class Build {
     }
     const id = identity('build', `${stage.id}\n${sim.now}`);
     this.#named(images.add({ ...whole, renews: stage.id, steps: [{ ...last, id }, ...steps] }, [], id));
+  }
+
+  /** A replay gives the image its recorded ID, as later requests name it. A shared journal has other files and arguments. */
+  #keepId(stage: Stage): void {
+    const { given } = this.daemon.sim.random;
+    const id = given.recorded(this.#purpose) ?? '';
+    const [last, ...steps] = stage.image.steps ?? [];
+    if (/^sha256:[0-9a-f]{64}$/.test(id) && last?.id === stage.id) {
+      stage.id = id;
+      stage.image = { ...stage.image, steps: [{ ...last, id }, ...steps] };
+    }
+    given.listener?.(this.#purpose, stage.id);
   }
 
   #named(image: LocalImage): void {

@@ -34,7 +34,7 @@ function largeBody(body: unknown): Uint8Array | FarBytes | undefined {
   return typeof body === 'string' && body.length > longest ? new TextEncoder().encode(body) : undefined;
 }
 
-function bodyOf(body: unknown): Pick<RequestEntry, 'body' | 'text' | 'bytes'> {
+export function bodyOf(body: unknown): Pick<RequestEntry, 'body' | 'text' | 'bytes'> {
   if (body === undefined || body === null || body === '') return {};
   if (typeof body === 'string') return { text: body };
   if (!(body instanceof Uint8Array)) return { body };

@@ -1,5 +1,5 @@
 import { readJournal } from '../../engine/journal/read';
-import { withoutSecrets } from '../../engine/journal/without-secrets';
+import { withoutSecrets } from '../../engine/journal/sharing/without-secrets';
 
 /** A file that holds a cluster with its history: the journal's text, whose head also tells where it comes from. */
 

@@ -1,4 +1,5 @@
 import { readDockerfile } from '../../../daemon/build/dockerfile';
+import { writtenSources } from '../../../daemon/build/sources';
 import { longestArchive } from '../../../formats/far-bytes';
 import { IgnoreList } from '../../../formats/ignore-list';
 import { humanSize } from '../../../formats/units';
@@ -205,11 +206,7 @@ async function contextFromFolder(
 
 /** The files and folders at the top of its context that a Dockerfile may use; undefined where that may be any. */
 function namedFiles(text: string): readonly string[] | undefined {
-  const sources = readDockerfile(text).flatMap(({ name, flags, text }) => {
-    if (flags.some(([flag, value]) => flag === 'mount' && !/type=(?!bind)|from=/.test(value))) return ['.'];
-    if (!/^(?:ADD|COPY)$/.test(name) || flags.some(([flag]) => flag === 'from')) return [];
-    return (text.match(text.startsWith('[') ? /"[^"]*"/g : /\S+/g) ?? []).slice(0, -1);
-  });
+  const sources = readDockerfile(text).flatMap(writtenSources);
   const names = sources.map((source) => source.replace(/^"|"$/g, '').replace(/^(?:\.?\/)+|\/.*/g, ''));
   return names.some((name) => /^\.*$|[$'"\\]/.test(name)) ? undefined : names;
 }

@@ -1,0 +1,65 @@
+import { readDockerfile } from '../../../daemon/build/dockerfile';
+import { isOfSecrets } from '../../../daemon/build/secrets';
+import { contextSources, usedEntries } from '../../../daemon/build/sources';
+import { bytesOf, contentOf } from '../../../formats/octets';
+import type { NearEntry } from '../../../unix/archive/tar';
+import { readTar, writeTar } from '../../../unix/archive/tar';
+import { normalizePath } from '../../../unix/files/file-system';
+import { decompressed, isCompressed } from '../../../unix/programs/gzip';
+import type { LeftOut } from './left-out';
+import { dockerfileWithout, fileWithout } from './passwords';
+
+/** Gives undefined where `read` throws: the engine has refused that input, too. */
+function readable<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}
+
+const entriesOf = (body: Uint8Array): readonly NearEntry[] =>
+  readable(() => readTar(isCompressed(body) ? decompressed(body) : body, { links: true })) ?? [];
+
+const rewritten = (entries: readonly NearEntry[], change: (entry: NearEntry, text: string) => string): Uint8Array =>
+  writeTar(
+    entries.map((entry) => {
+      const text = contentOf(entry.data);
+      const shown = change(entry, text);
+      return shown === text ? entry : { ...entry, data: bytesOf(shown) };
+    }),
+  );
+
+/** An archive for a container's folder, without secrets. */
+export const archiveWithout = (left: LeftOut, body: Uint8Array, folder: string): Uint8Array =>
+  rewritten(entriesOf(body), ({ name }, text) => fileWithout(left, normalizePath(`${folder}/${name}`), text));
+
+/**
+ * A build's context without its secrets, and without the files that its Dockerfile doesn't use. `triggers` has the ONBUILD
+ * instructions of earlier images by their names, and gets those of this one.
+ */
+export function contextWithout(
+  left: LeftOut,
+  body: Uint8Array,
+  query: URLSearchParams,
+  triggers: Map<string, readonly string[]>,
+): Uint8Array {
+  const entries = entriesOf(body);
+  const dockerfile = query.get('dockerfile') || 'Dockerfile';
+  const own = usedEntries(entries, [dockerfile]).find(({ kind }) => kind === 'file');
+  const instructions = readable(() => own && readDockerfile(contentOf(own.data))) ?? [];
+  const args = readable(() => JSON.parse(query.get('buildargs') ?? '')) ?? {};
+  const triggersOf = (image: string) =>
+    triggers.get(image) ?? triggers.get(`${image}:latest`) ?? (image.includes('onbuild') ? ['COPY . .'] : []);
+  const sources = readable(() => contextSources(instructions, args, triggersOf)) ?? [];
+  const made = instructions.flatMap(({ name, text }) => (name === 'ONBUILD' ? text : []));
+  for (const name of query.getAll('t')) triggers.set(/:[^/]*$/.test(name) ? name : `${name}:latest`, made);
+  const used = new Set(usedEntries(entries, [dockerfile, `${dockerfile}.dockerignore`, '.dockerignore', ...sources]));
+  return rewritten(
+    entries.filter((entry) => used.has(entry) || isOfSecrets(entry)),
+    (entry, text) => {
+      if (isOfSecrets(entry)) return left.secret(text);
+      return entry === own ? left.within(dockerfileWithout(left, text)) : fileWithout(left, `/${entry.name}`, text);
+    },
+  );
+}

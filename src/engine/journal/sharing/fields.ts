@@ -1,0 +1,72 @@
+import { bytesOf, contentOf } from '../../../formats/octets';
+import { fromBase64, toBase64 } from '../../../sim/base64';
+import { digestForm } from '../blobs';
+import type { LeftOut } from './left-out';
+import { fileWithout, pairsWithout, valueWithout, variableWithout } from './passwords';
+
+/** The place of a text in a request's body or a state's record. The members of a list have the list's name. */
+export interface Field {
+  readonly name: string;
+  /** The object that has the field, and that object's name. */
+  readonly owner: Readonly<Record<string, unknown>>;
+  readonly above: string;
+  /** The text comes from a person or a program, and the engine doesn't read it. */
+  readonly isFree: boolean;
+  /** The text before this one in a list. */
+  readonly before?: string;
+}
+
+const free =
+  /^(?:action|args|body|checkLogs|cmd|command|createdBy|entrypoint|env|err|error|headers|labels|linkVariables|logs|output|server|siteMemory|test|url)$/i;
+const naming = /(?:name|image|user|id|source|target|aliases)$/i;
+const options = /^(?:config|driverOpts|options)$/i;
+
+/** A private key of zeros that does not tell its public part, so it is taken with any certificate. */
+const silentKey = `-----BEGIN EC PRIVATE KEY-----\nMCUCAQEEI${'A'.repeat(43)}\n-----END EC PRIVATE KEY-----\n`;
+
+/** Copies a value, and lets `change` replace each text. `apart` does that for the digest of a large content. */
+export function mapFields(
+  value: unknown,
+  change: (text: string, field: Field) => string,
+  apart?: (digest: string, field: Field) => string,
+): unknown {
+  const copy = (one: unknown, field: Field): unknown => {
+    if (typeof one === 'string') return change(one, field);
+    if (typeof one !== 'object' || one === null) return one;
+    if (Array.isArray(one))
+      return one.map((member, at) =>
+        copy(member, typeof one[at - 1] === 'string' ? { ...field, before: one[at - 1] } : field),
+      );
+    const owner = one as Field['owner'];
+    if (apart && typeof owner.blob === 'string' && digestForm.test(owner.blob))
+      return { ...owner, blob: apart(owner.blob, field) };
+    const result = { ...owner };
+    for (const name in owner)
+      result[name] = copy(owner[name], { name, owner, above: field.name, isFree: field.isFree || free.test(name) });
+    return result;
+  };
+  return copy(value, { name: '', owner: {}, above: '', isFree: false });
+}
+
+/** Changes the content of a text in base64. An invalid text stays invalid, and loses its letters. */
+export function inBase64(data: string, change: (text: string) => string): string {
+  const letters = data.replace(/[\r\n]/g, '');
+  if (!/^[A-Za-z0-9+/]*={0,2}$/.test(letters) || letters.length % 4 !== 0) return data.replace(/[A-Za-z0-9]/g, 'x');
+  return toBase64(bytesOf(change(contentOf(fromBase64(letters)))));
+}
+
+/** The text of a field without secrets. `isOfSecret`: the field belongs to a secret, and not to a config. */
+export function fieldWithout(left: LeftOut, text: string, field: Field, isOfSecret: boolean): string {
+  const { name, above, isFree, before } = field;
+  const rest = (shown: string) => left.within(shown, isFree, before);
+  left.name(name);
+  if (above === 'files') return fileWithout(left, name, text);
+  if (options.test(above) && !isFree && !naming.test(name)) return rest(valueWithout(left, name, text));
+  if (/^(?:spec)?$/i.test(above) && /^data$/i.test(name))
+    return inBase64(text, (content) => (isOfSecret ? left.secret(content) : left.within(content)));
+  if (/^env$/i.test(name)) return rest(variableWithout(left, text));
+  if (name === 'createdBy') return rest(pairsWithout(left, text));
+  if (/^signingCAKey$/i.test(name)) return text.includes('PRIVATE KEY') ? silentKey : text;
+  if (!isFree && naming.test(name)) left.name(text);
+  return rest(text);
+}

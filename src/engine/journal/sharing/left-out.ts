@@ -1,0 +1,75 @@
+import { bytesOf } from '../../../formats/octets';
+
+/** Default passwords that are also words of commands, paths and programs. */
+const usual =
+  /^(?:admin|default|docker|example|false|guest|mariadb|mongo|mysql|none|null|pass|passwd|password|postgres|redis|root|secret|test|token|true|user)$/i;
+
+/** The end of an option or a variable that takes a password. */
+const cue = /(?:(?:^|\s)-p|--[\w-]*pass(?:word)?[= ]|(?:PASS(?:WORD)?|_PWD)=)["']?$/;
+
+/** No state, address or path looks like this. The swarm needs its own tokens and keys. */
+const rare = /^(?!SWM(?:TKN|KEY)-|\d{4}-\d\d-)(?=.*[a-zA-Z]{2})(?=.+[^a-z./:_ -]).{8}/s;
+
+/** Longer secrets stay out of the pattern, whose size has a limit. */
+const longest = 200;
+
+/** A stand-in keeps the size of a secret with more bytes, so the engine's limit applies as before. */
+const large = 100_000;
+
+/**
+ * The secrets of a journal, and their stand-ins. Equal secrets get equal stand-ins, so a client still logs in to its server.
+ * A first pass over the journal learns them. After `close`, `within` finds them in other texts.
+ */
+export class LeftOut {
+  readonly #standIns = new Map<string, string>();
+  readonly #names = new Set<string>();
+  #count = 0;
+  #short: RegExp | undefined;
+  #long: readonly string[] = [];
+
+  /** The stand-in for a secret, with the white space around it. */
+  secret(text: string): string {
+    const secret = text.trim();
+    // A swarm that came from a shared file keeps its stand-ins.
+    const [earlier, number = 0] = /^left-out-(\d{1,9})-*$/.exec(secret) ?? [];
+    this.#count = Math.max(this.#count, Number(number));
+    if (secret === '' || earlier) return text;
+    let standIn = this.#standIns.get(secret);
+    if (standIn === undefined) {
+      const bytes = bytesOf(secret);
+      standIn = `left-out-${++this.#count}`.padEnd(bytes.length > large ? bytes.length : 0, '-');
+      const inUrl = encodeURIComponent(new TextDecoder().decode(bytes));
+      for (const form of [secret, JSON.stringify(secret).slice(1, -1), inUrl]) this.#standIns.set(form, standIn);
+    }
+    return text.replace(secret, standIn);
+  }
+
+  /** Notes a name. A password that is a word of it stays there: the swarm would break without that name. */
+  name(text: string): void {
+    if (this.#names.has(text)) return;
+    for (const word of [text, ...text.split(/[^\w-]/), ...text.split(/[\W_]/)]) this.#names.add(word);
+  }
+
+  close(): void {
+    const all = [...this.#standIns.keys()].sort((a, b) => b.length - a.length);
+    const short = all.filter(({ length }) => length <= longest).map((one) => one.replace(/[^\w\s]/g, '\\$&'));
+    this.#long = all.filter(({ length }) => length > longest);
+    if (short.length > 0) this.#short = new RegExp(short.join('|'), 'g');
+  }
+
+  /** Replaces the known secrets in a text. A plain word counts only in a free text, such as a command. `before` precedes the text. */
+  within(given: string, isFree = true, before = ''): string {
+    if (this.#long.length === 0 && !this.#short) return given;
+    const isBinary = given.includes('\0');
+    const standIn = (secret: string) => (isBinary ? 'x'.repeat(bytesOf(secret).length) : this.#standIns.get(secret)!);
+    const text = this.#long.reduce((rest, secret) => rest.replaceAll(secret, standIn), given);
+    if (!this.#short) return text;
+    return text.replace(this.#short, (secret, at: number) => {
+      const isName = secret.length < 4 || usual.test(secret) || this.#names.has(secret);
+      if (!isName && rare.test(secret)) return standIn(secret);
+      if (!isFree || /\w/.test(text[at + secret.length] ?? '')) return secret;
+      const start = at === 0 ? `${before} ` : text.slice(Math.max(0, at - 40), at);
+      return cue.test(start) || (!isName && !/(?<!\\)\w$/.test(start)) ? standIn(secret) : secret;
+    });
+  }
+}

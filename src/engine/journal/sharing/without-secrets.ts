@@ -1,0 +1,178 @@
+import type { StoredDisk } from '../../../daemon/host-disk';
+import { bytesOf, contentOf } from '../../../formats/octets';
+import { fromBase64 } from '../../../sim/base64';
+import { splitPath } from '../../router/version';
+import type { StateRecord } from '../../state/state';
+import { MemoryBlobs } from '../blobs';
+import { bodyOf } from '../entries';
+import type { JournalEntry, RequestEntry } from '../format';
+import { isInput, isRequest } from '../format';
+import { blobLine, digestsOf, isBlobLine, readBlobLine } from '../with-blobs';
+import { archiveWithout, contextWithout } from './archives';
+import type { Field } from './fields';
+import { fieldWithout, inBase64, mapFields } from './fields';
+import { LeftOut } from './left-out';
+import { dockerfileWithout, isSecretFile, valueWithout } from './passwords';
+
+/** The lines of a journal for others to read. `docs/sharing.md` lists the contents that they lose. */
+export function withoutSecrets([head, ...lines]: readonly string[]): string[] {
+  if (head === undefined) return [];
+  const blobs = new Map(
+    lines
+      .filter(isBlobLine)
+      .map(readBlobLine)
+      .map(({ digest, bytes }) => [digest, bytes]),
+  );
+  const others = lines.filter((line) => !isBlobLine(line));
+  const cleaner = new Cleaner(blobs);
+  // A password may stand in a command or a log before the line that shows it to be one.
+  for (const line of others) cleaner.clean(JSON.parse(line));
+  cleaner.close();
+  const shown = [head];
+  const written = new Set<string>();
+  for (const line of others) {
+    const cleaned = JSON.stringify(cleaner.clean(JSON.parse(line)));
+    for (const digest of digestsOf(cleaned)) {
+      const bytes = blobs.get(digest);
+      if (bytes && !written.has(digest)) shown.push(blobLine(digest, bytes));
+      written.add(digest);
+    }
+    shown.push(cleaned);
+  }
+  return shown;
+}
+
+/** Takes each line twice: before `close` it learns the secrets, and afterwards its results are complete. */
+class Cleaner {
+  readonly #left = new LeftOut();
+  readonly #configs = new Set<unknown>();
+  readonly #triggers = new Map<string, readonly string[]>();
+  /** Files of the machines, and the paths of those that containers mount as secrets. */
+  readonly #files: (readonly [path: string, text: string])[] = [];
+  readonly #secretFiles = new Set<unknown>();
+  #isClosed = false;
+
+  /** `blobs` has the large contents by their digests, and gets the changed ones. */
+  constructor(private readonly blobs: Map<string, Uint8Array>) {}
+
+  close(): void {
+    this.#isClosed = true;
+    for (const [path, text] of this.#files) this.#machineFile(path, text);
+    this.#left.close();
+  }
+
+  clean(line: JournalEntry | StateRecord): unknown {
+    if ('kind' in line) return this.#record(line);
+    if (isRequest(line)) return this.#request(line);
+    if (!isInput(line) || line.input === undefined) return line;
+    return { ...line, input: inBase64(line.input, (text) => this.#left.within(text)) };
+  }
+
+  #record({ dockerFolder: _, hostFiles, ...record }: StateRecord): unknown {
+    const left = this.#left;
+    if (record.kind === 'config') this.#configs.add(record.ID);
+    const { ID, name, onBuild } = (record.value ?? record) as { ID?: string; name?: string; onBuild?: string[] };
+    if (name && onBuild) this.#triggers.set(name, onBuild);
+    // Nodes and stopped containers may still have a secret that the swarm has removed.
+    const change = (text: string, field: Field): string => {
+      if (field.name === 'content' && field.above.startsWith('/'))
+        return this.#configs.has(field.owner.id) ? left.within(text) : left.secret(text);
+      // A shared text is a line of a log.
+      return text === record.value ? left.within(text) : this.#field(text, field, !this.#configs.has(ID));
+    };
+    const apart = (digest: string, field: Field): string => {
+      const text = contentOf(this.blobs.get(digest) ?? new Uint8Array());
+      const shown = change(text, field);
+      return shown === text ? digest : this.#put(bytesOf(shown));
+    };
+    const cleaned = mapFields(record, change, apart) as object;
+    return hostFiles ? { ...cleaned, hostFiles: this.#disk(hostFiles) } : cleaned;
+  }
+
+  /** A machine's own files without their contents and prints, but for its name. */
+  #disk({ files = {}, copies: _, ...rest }: StoredDisk): StoredDisk {
+    const empty = Object.entries(files).map(([path, text]) => [
+      path,
+      text === null || path === '/etc/hostname' ? text : this.#machineFile(path, typeof text === 'string' ? text : ''),
+    ]);
+    return { ...rest, files: Object.fromEntries(empty) };
+  }
+
+  /** A file of a secret gets a stand-in, as a database doesn't start with an empty password. */
+  #machineFile(path: string, text: string): string {
+    if (!this.#isClosed) this.#files.push([path, text]);
+    return this.#secretFiles.has(path) ? this.#left.secret(text) : '';
+  }
+
+  #field(text: string, field: Field, isOfSecret: boolean): string {
+    if (field.name === 'Target' || field.name === 'Binds') {
+      const [source, target = ''] = field.name === 'Binds' ? text.split(':') : [field.owner.Source, text];
+      if (isSecretFile(target)) this.#secretFiles.add(source);
+    }
+    return fieldWithout(this.#left, text, field, isOfSecret);
+  }
+
+  #request(entry: RequestEntry): RequestEntry {
+    const { body, text, bytes, blob, headers: { 'x-registry-auth': _, ...headers } = {}, ...rest } = entry;
+    const { path } = splitPath(entry.path);
+    const [start = '', search] = entry.path.split(/\?(.*)/s);
+    const query = new URLSearchParams(search);
+    const bare = { ...rest, path: this.#path(start, query) ?? entry.path, ...(entry.headers && { headers }) };
+    if (path === '/lab/docker') return { ...bare, body: {} };
+    if (body !== undefined) return { ...bare, body: this.#json(path, body) };
+    const given = (blob && this.blobs.get(blob)) || (bytes ? fromBase64(bytes) : bytesOf(text ?? ''));
+    if (given.length === 0) return bare;
+    const shown = this.#body(path, query, given);
+    return { ...bare, ...(blob ? { blob: shown === given ? blob : this.#put(shown) } : bodyOf(shown)) };
+  }
+
+  /** The path of a request with another query; undefined where it stays. */
+  #path(start: string, query: URLSearchParams): string | undefined {
+    const left = this.#left;
+    // The reader's own files at the same paths must not count as the swarm's.
+    if (start.endsWith('/files') && query.has('copies')) return start;
+    const argument = (value: string, { name }: Field) => left.within(valueWithout(left, name, value));
+    const shown = new URLSearchParams();
+    for (const [name, value] of query) {
+      if (name === 'buildargs') shown.append(name, JSON.stringify(mapFields(parse(value), argument)) ?? value);
+      else if (name === 'changes') shown.append(name, left.within(dockerfileWithout(left, value)));
+      else shown.append(name, left.within(value, false));
+      if (/^(?:name|t|repo|fromImage)$/.test(name)) left.name(value);
+    }
+    return `${shown}` === `${query}` ? undefined : `${start}?${shown}`;
+  }
+
+  #body(path: string, query: URLSearchParams, body: Uint8Array): Uint8Array {
+    if (path === '/build') return contextWithout(this.#left, body, query, this.#triggers);
+    if (path.endsWith('/archive')) return archiveWithout(this.#left, body, query.get('path') ?? '');
+    // The digests in an image's archive must fit its files.
+    if (path.startsWith('/images/')) return body;
+    const text = contentOf(body);
+    const json = parse(text);
+    return bytesOf(json === undefined ? this.#left.within(text) : JSON.stringify(this.#json(path, json)));
+  }
+
+  #json(path: string, body: unknown): unknown {
+    const isDisk = /^\/lab\/nodes\/[^/]+\/files$/.test(path);
+    return mapFields(body, (text, field) => {
+      if (isDisk) return this.#machineFile(field.above || field.name, text);
+      const isLogin = path === '/auth' && /^(?:password|identitytoken|registrytoken|auth)$/i.test(field.name);
+      return isLogin ? this.#left.secret(text) : this.#field(text, field, path.startsWith('/secrets/'));
+    });
+  }
+
+  #put(bytes: Uint8Array): string {
+    if (!this.#isClosed) return '';
+    const digest = new MemoryBlobs().put(bytes);
+    this.blobs.set(digest, bytes);
+    return digest;
+  }
+}
+
+function parse(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
