@@ -1,10 +1,11 @@
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
-import { toFile } from '../../views/sharing/file';
+import { toFileInSteps } from '../../views/sharing/file';
 import type { App } from '../app';
 import type { Command, Input } from '../commands/command';
 import { registerAll } from '../commands/command';
+import { inSlices } from '../slices';
 import { SharedEditor } from './editor';
 
 /** Clusters with their history as files: saving, looking at, and taking over. */
@@ -44,12 +45,12 @@ async function exportCluster(app: App, input: Input): Promise<string | undefined
   if (!uri) return undefined;
   const journal = (await app.client.lab.journal()).split('\n').filter((line) => line !== '');
   const { version } = app.context.extension.packageJSON as { version: string };
-  const text = toFile(journal, { by: version, at: new Date().toISOString() });
+  const text = await inSlices(toFileInSteps(journal, { by: version, at: new Date().toISOString() }), () => true);
   await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(text));
   if (!input.form) {
     const look = t('Open the File');
     const told = t(
-      'Saved as {0}. The file has names, commands, configs and what containers wrote, but no secrets, no passwords from the environment and no contents of files that you mounted.',
+      'Saved as {0}. The file has names, commands, configs, files of your images and what containers wrote, but no secrets, no passwords from the environment and no contents of files that you mounted.',
       path.posix.basename(uri.path),
     );
     void vscode.window.showInformationMessage(told, look).then((chosen) => {

@@ -4,10 +4,10 @@ import { checkingStacks, inWords } from '../../stack/checks';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
+import { inSlices } from '../slices';
 import type { StackDocuments } from './documents';
 import { severityOf } from './model/severity';
 import { pageLink } from './pages';
-import { inSlices } from './slices';
 import { clusterOnShow, contentsOf, dotEnvBeside } from './surroundings';
 
 /** Milliseconds without a key before a file is looked at, and without a change of the cluster. */

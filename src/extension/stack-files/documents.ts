@@ -4,8 +4,8 @@ import { loadStack, SourceDocument } from '../../stack';
 import { StackView } from '../../stack/checks/stack-view';
 import { StackSymbols } from '../../stack/language';
 import { setting } from '../cluster/settings';
+import { inSlices } from '../slices';
 import { isStackFile } from './model/stack-file';
-import { inSlices } from './slices';
 import type { StackNames } from './stack-names';
 import { folderOf } from './surroundings';
 

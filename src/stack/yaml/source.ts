@@ -1,4 +1,5 @@
 import { LineCounter } from 'yaml';
+import { finish } from '../../formats/steps';
 import { characterProblem } from './characters';
 import type { Duplicate, Fault } from './meaning';
 import { isMergeKey, Meaning, tooLarge } from './meaning';
@@ -194,13 +195,6 @@ export class SourceDocument {
     return duplicates.map(({ later }, index) => {
       return { message: index === 0 ? all : told[index]!, kind: 'duplicate', ...rangeOf(later) };
     });
-  }
-}
-
-function finish<T>(steps: Generator<void, T>): T {
-  for (;;) {
-    const { done, value } = steps.next();
-    if (done) return value;
   }
 }
 

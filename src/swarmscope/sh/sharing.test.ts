@@ -48,7 +48,8 @@ COPY $FOLDER /usr/share/nginx/html
 E
 image=$(T=Canary_build docker build -q --secret id=t,env=T --build-arg NPM_TOKEN=Canary_argument .)
 docker run -d --name web -e DB=postgres://u:Canary_url%21@db/x -e TOKEN_TTL=15m $image
-docker commit -c 'ENV A_SECRET=Canary_commit' web copy
+docker commit -c 'ENV A_SECRET=Canary_commit' web me/copy
+docker login -u me -p Canary_login; docker push -q me/copy; docker rmi me/copy
 echo Canary_swarm | docker exec -i web sh -c 'cat > /typed'
 echo Canary_swarm | docker secret create s -; printf postgres | docker secret create user -
 echo 'requirepass canaryword' | docker config create c -
@@ -71,6 +72,7 @@ B=Canary_compose docker compose -p p up -d; docker exec web sleep 20`;
 const questions = `docker exec web sleep 20; docker ps --format '{{.Names}}' | cut -d. -f1 | sort | xargs
 docker exec web sh -c 'curl -s localhost; echo $A $TOKEN_TTL; cd /usr/share/nginx/html; grep -c MODE=fast .env; wc -l < large'
 docker exec $(docker ps -qf name=cache) sh -c 'redis-cli ping | grep -o NOAUTH; redis-cli -a $REDIS_PASSWORD ping'
+docker run --rm me/copy printenv TOKEN_TTL
 docker exec usual sh -c 'redis-cli -a $PASSWORD ping'
 docker exec $(docker ps -qf name=db.1) sh -c 'PGPASSWORD=$(cat /run/secrets/s) psql -h $(hostname -i) -U postgres -Atc "select 7"'`;
 
@@ -83,8 +85,11 @@ beforeAll(async () => {
 }, 60_000);
 
 describe.each([
-  ['requests', 'argument build commit compose dotenv file git image log old removed swarm unused url volume word'],
-  ['state', 'argument commit compose dotenv file git image log old removed swarm url volume word'],
+  [
+    'requests',
+    'argument build commit compose dotenv file git image log login old removed swarm unused url volume word',
+  ],
+  ['state', 'argument commit compose dotenv file git image log login old removed swarm url volume word'],
 ])('a shared journal with its %s', (form, secrets) => {
   it('has no secrets', () => {
     expect(secretsIn(journals[form]!).join(' ')).toBe(secrets);
@@ -94,7 +99,7 @@ describe.each([
   it('has servers that run and accept their passwords', async () => {
     fs.writeFileSync(`${stored}/${form}`, `${withoutSecrets(journals[form]!).join('\n')}\n`);
     const { out, err } = await session(form, questions);
-    expect(out, err).toBe('cache db open own rotated usual web\nhello\n1 15m\n1\n20001\nNOAUTH\nPONG\nPONG\n7\n');
+    expect(out, err).toBe('cache db open own rotated usual web\nhello\n1 15m\n1\n20001\nNOAUTH\nPONG\n15m\nPONG\n7\n');
   });
 
   it('stays the same when its reader shares it', () => {

@@ -1,5 +1,6 @@
 import { readJournal } from '../../engine/journal/read';
-import { withoutSecrets } from '../../engine/journal/sharing/without-secrets';
+import { leaveOutSecrets } from '../../engine/journal/sharing/without-secrets';
+import { finish } from '../../formats/steps';
 
 /** A file that holds a cluster with its history: the journal's text, whose head also tells where it comes from. */
 
@@ -21,8 +22,10 @@ export interface SharedCluster {
 }
 
 /** The file's text for a journal, without what is secret in it. */
-export function toFile(journal: readonly string[], origin: Origin): string {
-  const [head = '{}', ...entries] = withoutSecrets(journal);
+export const toFile = (journal: readonly string[], origin: Origin): string => finish(toFileInSteps(journal, origin));
+
+export function* toFileInSteps(journal: readonly string[], origin: Origin): Generator<void, string> {
+  const [head = '{}', ...entries] = yield* leaveOutSecrets(journal);
   const whole = JSON.stringify({ ...JSON.parse(head), shared: origin });
   return `${[whole, ...entries].join('\n')}\n`;
 }

@@ -53,10 +53,15 @@ export const pairsWithout = (left: LeftOut, line: string): string =>
 
 /** A Dockerfile without the passwords of its ENV and ARG. */
 export const dockerfileWithout = (left: LeftOut, text: string): string =>
-  text.replace(/^([ \t]*(?:ONBUILD +)?(?:ENV|ARG)\s)((?:.*\\[ \t]*\r?\n(?:\s*#.*\r?\n)*)*.*)/gim, (_, start, rest) => {
-    const oldForm = /^(\s*[\w.-]+)([ \t]+)([^\s\\].*)/;
-    return start + (/env/i.test(start) && oldForm.test(rest) ? written(left, rest, oldForm) : pairsWithout(left, rest));
-  });
+  text.replace(
+    /^([ \t\uFEFF]*(?:ONBUILD +)?(?:ENV|ARG)\s)((?:.*\\[ \t]*\r?\n(?:\s*#.*\r?\n)*)*.*)/gim,
+    (_, start, rest) => {
+      const oldForm = /^(\s*[\w.-]+)([ \t]+)([^\s\\].*)/;
+      return (
+        start + (/env/i.test(start) && oldForm.test(rest) ? written(left, rest, oldForm) : pairsWithout(left, rest))
+      );
+    },
+  );
 
 export const isSecretFile = (path: string): boolean => /^(?:\/var)?\/run\/secrets\//.test(path);
 
@@ -64,6 +69,7 @@ export const isSecretFile = (path: string): boolean => /^(?:\/var)?\/run\/secret
 export function fileWithout(left: LeftOut, path: string, text: string): string {
   if (isSecretFile(path)) return left.secret(text);
   if (path.includes('/.git/')) return '';
+  if (path.endsWith('/.docker/config.json')) return '{}';
   const line = /(?<![\w.-])([\w.-]+)([ \t]*=[ \t]*)("[^"]*"|'[^']*'|\S(?:(?! #).)*)/g;
   if (/\/\.env\.[^/]*$|\.env$|\/\.npmrc$/.test(path)) return left.within(written(left, text, line));
   return left.within(/(?:docker|container)file[^/]*$/i.test(path) ? dockerfileWithout(left, text) : text);

@@ -1,5 +1,6 @@
 import type { StoredDisk } from '../../../daemon/host-disk';
 import { bytesOf, contentOf } from '../../../formats/octets';
+import { finish } from '../../../formats/steps';
 import { fromBase64 } from '../../../sim/base64';
 import { splitPath } from '../../router/version';
 import type { StateRecord } from '../../state/state';
@@ -15,22 +16,24 @@ import { LeftOut } from './left-out';
 import { dockerfileWithout, isSecretFile, valueWithout } from './passwords';
 
 /** The lines of a journal for others to read. `docs/sharing.md` lists the contents that they lose. */
-export function withoutSecrets([head, ...lines]: readonly string[]): string[] {
+export const withoutSecrets = (lines: readonly string[]): string[] => finish(leaveOutSecrets(lines));
+
+/** As `withoutSecrets`, with a step for each line. */
+export function* leaveOutSecrets([head, ...lines]: readonly string[]): Generator<void, string[]> {
   if (head === undefined) return [];
-  const blobs = new Map(
-    lines
-      .filter(isBlobLine)
-      .map(readBlobLine)
-      .map(({ digest, bytes }) => [digest, bytes]),
-  );
-  const others = lines.filter((line) => !isBlobLine(line));
+  const blobs = new Map<string, Uint8Array>();
   const cleaner = new Cleaner(blobs);
   // A password may stand in a command or a log before the line that shows it to be one.
-  for (const line of others) cleaner.clean(JSON.parse(line));
+  for (const line of lines) {
+    const blob = isBlobLine(line) && readBlobLine(line);
+    if (blob) blobs.set(blob.digest, blob.bytes);
+    else cleaner.clean(JSON.parse(line));
+    yield;
+  }
   cleaner.close();
   const shown = [head];
   const written = new Set<string>();
-  for (const line of others) {
+  for (const line of lines.filter((one) => !isBlobLine(one))) {
     const cleaned = JSON.stringify(cleaner.clean(JSON.parse(line)));
     for (const digest of digestsOf(cleaned)) {
       const bytes = blobs.get(digest);
@@ -38,6 +41,7 @@ export function withoutSecrets([head, ...lines]: readonly string[]): string[] {
       written.add(digest);
     }
     shown.push(cleaned);
+    yield;
   }
   return shown;
 }
@@ -113,11 +117,15 @@ class Cleaner {
   }
 
   #request(entry: RequestEntry): RequestEntry {
-    const { body, text, bytes, blob, headers: { 'x-registry-auth': _, ...headers } = {}, ...rest } = entry;
+    const { body, text, bytes, blob, headers, ...rest } = entry;
     const { path } = splitPath(entry.path);
     const [start = '', search] = entry.path.split(/\?(.*)/s);
     const query = new URLSearchParams(search);
-    const bare = { ...rest, path: this.#path(start, query) ?? entry.path, ...(entry.headers && { headers }) };
+    const bare = {
+      ...rest,
+      path: this.#path(start, query) ?? entry.path,
+      ...(headers && { headers: withoutLogin(headers) }),
+    };
     if (path === '/lab/docker') return { ...bare, body: {} };
     if (body !== undefined) return { ...bare, body: this.#json(path, body) };
     const given = (blob && this.blobs.get(blob)) || (bytes ? fromBase64(bytes) : bytesOf(text ?? ''));
@@ -175,4 +183,13 @@ function parse(text: string): unknown {
   } catch {
     return undefined;
   }
+}
+
+/** A login to a registry becomes a made-up one, as a push needs one. */
+function withoutLogin(headers: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  const given = headers['x-registry-auth']?.replaceAll('-', '+').replaceAll('_', '/');
+  if (!given) return headers;
+  const madeUp = (account: string) =>
+    /"(?:username|identitytoken|auth)": ?"[^"]/i.test(account) ? '{"identitytoken":"left-out"}' : '{}';
+  return { ...headers, 'x-registry-auth': inBase64(given.padEnd(4 * Math.ceil(given.length / 4), '='), madeUp) };
 }

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { LeftOut } from './left-out';
+import { fileWithout } from './passwords';
+
+it.each([
+  ['/Dockerfile', '\uFEFFarg A_TOKEN=@\r\nENV B=1 \\\r\n# why\r\n  C_PASS="@"\r\nENV D_TOKEN=$A_TOKEN\r\n'],
+  ['/.env.local', "\uFEFFdb_password = '@'\r\n# OLD_SECRET=@ # why\nTOKEN_FILE=/t\nURL=redis://:@@cache\n"],
+  ['/root/.npmrc', '//registry.test/:_authToken=@\n'],
+])('%s loses its passwords, and nothing else', (path, text) => {
+  const filled = (password: string) => text.replace(/(?<!@)@/g, password);
+  expect(fileWithout(new LeftOut(), path, filled('hunter2'))).toBe(filled('left-out-1'));
+});
+
+it("a container's login to a registry is left out", () => {
+  expect(fileWithout(new LeftOut(), '/root/.docker/config.json', '{"auths":{"r":{"auth":"YTpi"}}}')).toBe('{}');
+});
+
+it.each([
+  ['root', 'mysql -u root -proot < /root/a', 'mysql -u root -pleft-out-1 < /root/a'],
+  ['shop', 'curl shop --password shop', 'curl shop --password left-out-1'],
+  ['hunt', 'hunt hunter shunt', 'left-out-1 hunter shunt'],
+  ['a"b(c d1', '"a\\"b(c d1" a%22b(c%20d1', '"left-out-1" left-out-1'],
+  ['Hunter22', '\0Hunter22\0', '\0xxxxxxxx\0'],
+  ['k'.repeat(300), `<${'k'.repeat(300)}>`, '<left-out-1>'],
+])('other texts lose a password where it is one: %#', (password, text, shown) => {
+  const left = new LeftOut();
+  left.secret(password);
+  left.name('shop_web');
+  left.close();
+  expect(left.within(text)).toBe(shown);
+});
