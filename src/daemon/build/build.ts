@@ -40,6 +40,7 @@ import type { Stage } from './stage';
 import {
   filesOf,
   isListed,
+  keepId,
   knownOwner,
   leftOut,
   ownerOf,
@@ -194,7 +195,7 @@ export class Build {
       const setting = `LABEL ${labels.map(([name, value]) => `${name}=${value}`).join(' ')}`;
       this.#keep(stage, this.request.neededOnly ? setting : `${shellOf(stage).join(' ')} #(nop)  ${setting}`);
     }
-    this.#keepId(stage);
+    keepId(stage, this.#purpose, this.daemon.sim);
     const { images, sim } = this.daemon;
     const made = withMain(withCompleteness(stage), stage.base);
     const { buildKey: _, ...definition } = made;
@@ -210,18 +211,6 @@ export class Build {
     }
     const id = identity('build', `${stage.id}\n${sim.now}`);
     this.#named(images.add({ ...whole, renews: stage.id, steps: [{ ...last, id }, ...steps] }, [], id));
-  }
-
-  /** A replay gives the image its recorded ID, as later requests name it. A shared journal has other files and arguments. */
-  #keepId(stage: Stage): void {
-    const { given } = this.daemon.sim.random;
-    const id = given.recorded(this.#purpose) ?? '';
-    const [last, ...steps] = stage.image.steps ?? [];
-    if (/^sha256:[0-9a-f]{64}$/.test(id) && last?.id === stage.id) {
-      stage.id = id;
-      stage.image = { ...stage.image, steps: [{ ...last, id }, ...steps] };
-    }
-    given.listener?.(this.#purpose, stage.id);
   }
 
   #named(image: LocalImage): void {

@@ -1,3 +1,4 @@
+import type { Simulation } from '../../sim';
 import type { FileFacts } from '../../unix/files/file-facts';
 import { FileSystem } from '../../unix/files/file-system';
 import { ofPackages } from '../../unix/process';
@@ -99,4 +100,16 @@ export function ownerOf(owner: string | undefined, files: FileSystem): FileFacts
   if (!owner) return {};
   const [user = '', group = /^\d+$/.test(user) ? user : undefined] = owner.split(':');
   return { uid: userID(files, user || '0'), gid: groupID(files, user, group) };
+}
+
+/** A replay gives the image its recorded ID, as later requests name it. A shared journal has other files and arguments. */
+export function keepId(stage: Stage, purpose: string, sim: Simulation): void {
+  const { given } = sim.random;
+  const id = given.recorded(purpose) ?? '';
+  const [last, ...steps] = stage.image.steps ?? [];
+  if (/^sha256:[0-9a-f]{64}$/.test(id) && last?.id === stage.id) {
+    stage.id = id;
+    stage.image = { ...stage.image, steps: [{ ...last, id }, ...steps] };
+  }
+  given.listener?.(purpose, stage.id);
 }
