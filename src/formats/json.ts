@@ -33,3 +33,12 @@ export function compactJson(text: string): string {
 export function marshal(value: unknown): string {
   return toJson(value, true);
 }
+
+/** Gives the value of a text, or undefined where it isn't JSON. */
+export function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

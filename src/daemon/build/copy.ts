@@ -1,6 +1,7 @@
 import { assumedText } from '../../api';
 import { DaemonError } from '../../api/errors';
 import { FarBytes } from '../../formats/far-bytes';
+import type { NearEntry } from '../../unix/archive/tar';
 import { readTar } from '../../unix/archive/tar';
 import type { FileFacts } from '../../unix/files/file-facts';
 import type { FileSystem } from '../../unix/files/file-system';
@@ -92,7 +93,8 @@ function matches(files: FileSystem, pattern: string): readonly string[] {
   return found;
 }
 
-function extracted(bytes: Uint8Array): ReturnType<typeof readTar> | undefined {
+/** Gives the entries of an archive, which may be packed; undefined for other bytes. */
+export function extracted(bytes: Uint8Array): NearEntry[] | undefined {
   try {
     const entries = readTar(isCompressed(bytes) ? decompressed(bytes) : bytes, { links: true });
     return entries.length > 0 ? entries : undefined;

@@ -1,3 +1,4 @@
+import { parsed } from '../../formats/json';
 import { hostOf } from '../../network/address';
 import type { HttpRequest, Process } from '../../unix';
 import { hostAddresses, httpRequest } from '../../unix';
@@ -243,14 +244,6 @@ function storedService(value: unknown): ProxyService | undefined {
   for (const port of ['port', 'srcPort']) if (query.get(port) === '0') query.delete(port);
   try {
     return readService(query);
-  } catch {
-    return undefined;
-  }
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
   } catch {
     return undefined;
   }

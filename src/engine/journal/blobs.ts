@@ -16,7 +16,7 @@ export function noBlob(name: string): Error {
   return new Error(`the content ${name} is missing`);
 }
 
-const ownDigest = (bytes: FarBytes): string => `sha256:${bytesToHex(bytes.into(sha256.create()).digest())}`;
+export const ownDigest = (bytes: FarBytes): string => `sha256:${bytesToHex(bytes.into(sha256.create()).digest())}`;
 
 export class MemoryBlobs implements Blobs {
   readonly #kept = new Map<string, FarBytes>();

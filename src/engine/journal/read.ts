@@ -1,3 +1,4 @@
+import { parsed } from '../../formats/json';
 import type { Micros } from '../../sim';
 import { configFault, entryFault } from './check';
 import { ForeignJournal } from './foreign';
@@ -21,7 +22,7 @@ export function readHead(first: string | undefined, second?: string): { header?:
   if (first === undefined || (first.trim() === '' && (second ?? '').trim() === '')) {
     return { damage: 'the journal is empty' };
   }
-  const header = parse(first) as Partial<JournalHeader> | undefined;
+  const header = parsed(first) as Partial<JournalHeader> | undefined;
   const version = header?.swarmscope;
   if (typeof version === 'number' && version > journalVersion) {
     const text = `it has form ${version}, of a later release of Swarmscope, and this one reads up to ${journalVersion}`;
@@ -60,7 +61,7 @@ export class EntryReader {
   take(line: string): boolean {
     const number = this.#line++;
     if (line.trim() === '') return true;
-    const entry = parse(line) as JournalEntry | undefined;
+    const entry = parsed(line) as JournalEntry | undefined;
     const fault = entryFault(entry, this.#last);
     if (fault) {
       this.damage = `line ${number} ${fault}`;
@@ -100,12 +101,4 @@ export async function beginningOf(lines: Lines): Promise<readonly (string | unde
   const found = [await way.next(), await way.next()];
   await way.end();
   return found;
-}
-
-function parse(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
-  }
 }

@@ -1,4 +1,5 @@
 import type { LabEvent, LabEventObject } from '../../api';
+import { decoded } from '../../formats/percent';
 import type { StoredObjects } from '../../swarm/objects';
 import type { Cluster } from '../cluster';
 import type { RequestEntry } from '../journal/format';
@@ -31,16 +32,8 @@ export function aboutRequest(cluster: Cluster, entry: RequestEntry): Pick<LabEve
   const names = term !== undefined && !verbs.has(term) && (kind !== undefined || parts[at] === 'exec');
   const route = names ? parts.with(at + 1, '{id}') : parts;
   const action = `${entry.method} /${route.join('/')}`;
-  const object = kind && (names ? find(cluster, entry.node, kind, decode(term)) : made(kind, entry));
+  const object = kind && (names ? find(cluster, entry.node, kind, decoded(term)) : made(kind, entry));
   return { action, ...(object && { object }), ...(small.test(action) && { detail: true }) };
-}
-
-function decode(part: string): string {
-  try {
-    return decodeURIComponent(part);
-  } catch {
-    return part;
-  }
 }
 
 /** The object that a request wants to make. */

@@ -1,5 +1,6 @@
 import type { ProfileName } from '../../api';
 import { defaultProfile, profileFor, profiles } from '../../api';
+import { finish } from '../../formats/steps';
 import type { DotEnv } from '../compose/dotenv';
 import type { LoadedStack } from '../compose/load';
 import type { ClusterView } from './cluster/cluster-view';
@@ -59,11 +60,7 @@ export interface Surroundings {
  * taken to share a cluster, but not to be deployed at the same time.
  */
 export function checkStacks(stacks: readonly StackToCheck[], surroundings: Surroundings = {}): Diagnostic[] {
-  const steps = checkingStacks(stacks, surroundings);
-  for (;;) {
-    const { done, value } = steps.next();
-    if (done) return value;
-  }
+  return finish(checkingStacks(stacks, surroundings));
 }
 
 type Rule = (view: StackView, report: Report) => void;

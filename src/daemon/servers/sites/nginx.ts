@@ -1,3 +1,4 @@
+import { decoded } from '../../../formats/percent';
 import { hashText } from '../../../sim/hash';
 import type { HttpRequest, Process } from '../../../unix';
 import { hostAddresses, httpRequest } from '../../../unix';
@@ -13,7 +14,7 @@ import { isOpenTo, listensForHttp2, mayHaveIPv6, serversAt } from './nginx-liste
 import { logAnswer, logError, refuseUrl } from './nginx-log';
 import { checkHttp } from './nginx-mistakes';
 import type { Question, Scope } from './nginx-question';
-import { decoded, expanded, expression, inherited, noteUpstream, remember, setting } from './nginx-question';
+import { expanded, expression, inherited, noteUpstream, remember, setting } from './nginx-question';
 import { throughSocket } from './nginx-socket';
 import { passedHeaders } from './pass-on';
 import { fastcgi } from './php';

@@ -1,3 +1,4 @@
+import { parsed } from '../../../formats/json';
 import { second } from '../../../sim';
 import type { Reply } from '../../../unix/programs/redis-reply';
 
@@ -36,15 +37,6 @@ const types: Readonly<Record<string, RegExp>> = {
 export const lacks = (words: readonly string[]): Reply => ({
   error: `ERR the simulated Redis doesn't know ${words.join(' ')}`,
 });
-
-/** JSON that anybody may have written. */
-export function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
 
 export function read<Item = Entry>(text = ''): Readonly<Record<string, Item>> {
   const value = parsed(text);

@@ -1,4 +1,5 @@
 import { assumedText } from '../../../api';
+import { parsed } from '../../../formats/json';
 import { hostOf } from '../../../network/address';
 import { second } from '../../../sim';
 import type { HttpRequest, Process, Wait } from '../../../unix';
@@ -12,7 +13,7 @@ import { RedisAccounts } from './redis-accounts';
 import { RedisChannels } from './redis-channels';
 import { RedisCluster } from './redis-cluster';
 import type { Entry } from './redis-data';
-import { evaluate, globOf, keysOf, lacks, least, ok, parsed, read, reads } from './redis-data';
+import { evaluate, globOf, keysOf, lacks, least, ok, read, reads } from './redis-data';
 import { mark, masterFile, RedisFiles, settingsFileOf } from './redis-files';
 import { RedisKeys } from './redis-keys';
 import { pushed } from './redis-pushes';

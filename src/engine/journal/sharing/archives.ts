@@ -1,11 +1,11 @@
+import { extracted } from '../../../daemon/build/copy';
 import { readDockerfile } from '../../../daemon/build/dockerfile';
 import { isOfSecrets } from '../../../daemon/build/secrets';
 import { contextSources, usedEntries } from '../../../daemon/build/sources';
 import { bytesOf, contentOf } from '../../../formats/octets';
 import type { NearEntry } from '../../../unix/archive/tar';
-import { readTar, writeTar } from '../../../unix/archive/tar';
+import { writeTar } from '../../../unix/archive/tar';
 import { normalizePath } from '../../../unix/files/file-system';
-import { decompressed, isCompressed } from '../../../unix/programs/gzip';
 import type { LeftOut } from './left-out';
 import { dockerfileWithout, fileWithout } from './passwords';
 
@@ -18,9 +18,6 @@ function readable<T>(read: () => T): T | undefined {
   }
 }
 
-const entriesOf = (body: Uint8Array): readonly NearEntry[] =>
-  readable(() => readTar(isCompressed(body) ? decompressed(body) : body, { links: true })) ?? [];
-
 const rewritten = (entries: readonly NearEntry[], change: (entry: NearEntry, text: string) => string): Uint8Array =>
   writeTar(
     entries.map((entry) => {
@@ -32,7 +29,7 @@ const rewritten = (entries: readonly NearEntry[], change: (entry: NearEntry, tex
 
 /** An archive for a container's folder, without secrets. */
 export const archiveWithout = (left: LeftOut, body: Uint8Array, folder: string): Uint8Array =>
-  rewritten(entriesOf(body), ({ name }, text) => fileWithout(left, normalizePath(`${folder}/${name}`), text));
+  rewritten(extracted(body) ?? [], ({ name }, text) => fileWithout(left, normalizePath(`${folder}/${name}`), text));
 
 /**
  * A build's context without its secrets, and without the files that its Dockerfile doesn't use. `triggers` has the ONBUILD
@@ -44,7 +41,7 @@ export function contextWithout(
   query: URLSearchParams,
   triggers: Map<string, readonly string[]>,
 ): Uint8Array {
-  const entries = entriesOf(body);
+  const entries = extracted(body) ?? [];
   const dockerfile = query.get('dockerfile') || 'Dockerfile';
   const own = usedEntries(entries, [dockerfile]).find(({ kind }) => kind === 'file');
   const instructions = readable(() => own && readDockerfile(contentOf(own.data))) ?? [];

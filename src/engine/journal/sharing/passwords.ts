@@ -1,8 +1,9 @@
 // Finds passwords in variables, and in the files that set variables.
 
+import { decoded } from '../../../formats/percent';
 import type { LeftOut } from './left-out';
 
-/** Names of variables whose values nobody should see. */
+/** A variable with such a name holds a secret. */
 const secretName =
   /PASS(?:WORD|WD|PHRASE)?(?:[\d_.-]|$)|_PWD$|SECRET|TOKEN|CREDENTIAL|(?:ACCESS|API|APP|ENCRYPTION|LICENSE|MASTER|PRIVATE|SIGNING)[_-]?KEY/i;
 
@@ -18,14 +19,6 @@ const inList = /((?:password|\bpass|\bpwd)=)([^\s"'&,;]+)/gi;
 
 /** Whether a value of a file comes from a variable or a command. */
 const isComputed = (value: string): boolean => /^\$\w+$|^`|\$[{(]/.test(value);
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}
 
 /** The value of a variable or an option without its passwords. */
 export function valueWithout(left: LeftOut, name: string, value: string): string {

@@ -1,10 +1,12 @@
 import type { StoredDisk } from '../../../daemon/host-disk';
+import { FarBytes } from '../../../formats/far-bytes';
+import { parsed } from '../../../formats/json';
 import { bytesOf, contentOf } from '../../../formats/octets';
 import { finish } from '../../../formats/steps';
 import { fromBase64 } from '../../../sim/base64';
 import { splitPath } from '../../router/version';
 import type { StateRecord } from '../../state/state';
-import { MemoryBlobs } from '../blobs';
+import { ownDigest } from '../blobs';
 import { bodyOf } from '../entries';
 import type { JournalEntry, RequestEntry } from '../format';
 import { isInput, isRequest } from '../format';
@@ -142,7 +144,7 @@ class Cleaner {
     const argument = (value: string, { name }: Field) => left.within(valueWithout(left, name, value));
     const shown = new URLSearchParams();
     for (const [name, value] of query) {
-      if (name === 'buildargs') shown.append(name, JSON.stringify(mapFields(parse(value), argument)) ?? value);
+      if (name === 'buildargs') shown.append(name, JSON.stringify(mapFields(parsed(value), argument)) ?? value);
       else if (name === 'changes') shown.append(name, left.within(dockerfileWithout(left, value)));
       else shown.append(name, left.within(value, false));
       if (/^(?:name|t|repo|fromImage)$/.test(name)) left.name(value);
@@ -156,7 +158,7 @@ class Cleaner {
     // The digests in an image's archive must fit its files.
     if (path.startsWith('/images/')) return body;
     const text = contentOf(body);
-    const json = parse(text);
+    const json = parsed(text);
     return bytesOf(json === undefined ? this.#left.within(text) : JSON.stringify(this.#json(path, json)));
   }
 
@@ -171,17 +173,9 @@ class Cleaner {
 
   #put(bytes: Uint8Array): string {
     if (!this.#isClosed) return '';
-    const digest = new MemoryBlobs().put(bytes);
+    const digest = ownDigest(FarBytes.of(bytes));
     this.blobs.set(digest, bytes);
     return digest;
-  }
-}
-
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
   }
 }
 

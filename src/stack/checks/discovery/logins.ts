@@ -1,3 +1,4 @@
+import { decoded } from '../../../formats/percent';
 import { parseReference } from '../../../formats/reference';
 import { unsetText } from '../../compose/interpolate';
 import type { ComposeService } from '../../compose/types';
@@ -60,14 +61,6 @@ function loginFor({ in: text, start }: Reference, beside: () => readonly Service
   const other = find(/^(?:user|username|login)$/i);
   const its = find(/^(?:password|passwd|pass|pwd)$/i);
   return other && its ? { user: other.text, password: its.text, path: its.path } : undefined;
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }
 
 /** Whether a service logs in to a server of its stack with the password that the server gets. */

@@ -1,4 +1,5 @@
 // The way from a client's words to a server of MongoDB.
+import { decoded } from '../../../formats/percent';
 import { second } from '../../../sim';
 import { Thrown } from '../../javascript/program';
 import { askHttp } from '../../outside';
@@ -30,14 +31,6 @@ interface Wanted {
   /** Milliseconds that it looks for its server. */
   patience?: number;
 }
-
-const decoded = (text: string): string => {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-};
 
 /** The server, account and programs that a client's words name. `source` has the user where they name no database. */
 export function wantedOf(given: readonly string[], source?: string, database = 'test'): Wanted {
