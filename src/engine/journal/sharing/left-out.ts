@@ -1,4 +1,5 @@
 import { bytesOf } from '../../../formats/octets';
+import { toBase64 } from '../../../sim/base64';
 
 /** Default passwords that are also words of commands, paths and programs. */
 const usual =
@@ -40,6 +41,8 @@ export class LeftOut {
       standIn = `left-out-${++this.#count}`.padEnd(bytes.length > large ? bytes.length : 0, '-');
       const inUrl = encodeURIComponent(new TextDecoder().decode(bytes));
       for (const form of [secret, JSON.stringify(secret).slice(1, -1), inUrl]) this.#standIns.set(form, standIn);
+      for (const form of [text, secret, `${secret}\n`])
+        this.#standIns.set(toBase64(bytesOf(form)), toBase64(bytesOf(form.replace(secret, standIn))));
     }
     return text.replace(secret, standIn);
   }

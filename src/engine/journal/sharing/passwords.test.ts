@@ -20,6 +20,7 @@ it.each([
   ['shop', 'curl shop --password shop', 'curl shop --password left-out-1'],
   ['hunt', 'hunt hunter shunt', 'left-out-1 hunter shunt'],
   ['a"b(c d1', '"a\\"b(c d1" a%22b(c%20d1', '"left-out-1" left-out-1'],
+  ['Hunter22', `${btoa('Hunter22')} ${btoa('Hunter22\n')}`, `${btoa('left-out-1')} ${btoa('left-out-1\n')}`],
   ['Hunter22', '\0Hunter22\0', '\0xxxxxxxx\0'],
   ['k'.repeat(300), `<${'k'.repeat(300)}>`, '<left-out-1>'],
 ])('other texts lose a password where it is one: %#', (password, text, shown) => {
