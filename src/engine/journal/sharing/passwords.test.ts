@@ -30,3 +30,7 @@ it.each([
   left.close();
   expect(left.within(text)).toBe(shown);
 });
+
+it('a secret that is too large for the engine stays too large', () => {
+  expect(new LeftOut().secret('é'.repeat(300_000)).length).toBe(600_000);
+});

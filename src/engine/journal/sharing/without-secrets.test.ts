@@ -11,7 +11,7 @@ import type { BlobReader } from '../../state/state';
 import type { Lines } from '../lines';
 import { readJournal } from '../read';
 import { withBlobs } from '../with-blobs';
-import { withoutSecrets } from './without-secrets';
+import { leaveOutSecrets, withoutSecrets } from './without-secrets';
 
 const options = { config: defaultConfig, host: nodeTimers, paused: true };
 
@@ -121,4 +121,8 @@ describe('a journal from anybody', () => {
     }
     expect(readJournal([head, JSON.stringify(request)]).damage).toBeUndefined();
   });
+});
+
+it('sharing gives way after each line, in both passes', () => {
+  expect([...leaveOutSecrets(['{}', '{"t":1}', '{"t":2}', '{"t":3}'])]).toHaveLength(6);
 });
