@@ -1,0 +1,39 @@
+// The values that may be shown without a second look.
+
+const simple = [
+  /^[-+]?\d{1,12}(?:\.\d{1,6})?(?:%| ?[kmgt]i?b?|b)?$/i,
+  /^(?:\d{1,9}(?:\.\d{1,6})?(?:[num]?s|[mhdw])){1,4}$/,
+  /^v?\d{1,4}(?:\.\d{1,4}){0,3}(?:\/\d\d?)?$/,
+  /^(?:|\*|y|n|yes|no|true|false|on|off|none|trace|debug|info|warn|warning|error|utc|utf-?8|production|development)$/i,
+  /^(?:C|[a-z]{2}_[A-Z]{2})(?:\.(?:UTF-8|utf8))?$/,
+  /^(?:Africa|America|Asia|Atlantic|Australia|Etc|Europe|Pacific)\/[A-Za-z_]{1,20}$/,
+  /^(?!.*(?:secret|passw|token))[a-z]{1,19}(?:[-_][a-z]{1,15}){0,2}(?:[-_]\d\d?)?$/,
+];
+
+const part =
+  /^(?:[A-Z]?[a-z]{0,19}\d{0,2}|\d{1,8}|[a-z]{1,8}\d\d?[a-z]|[A-Z]{1,10}|[a-z]{0,12}(?:[A-Z][a-z]{2,12}){1,4})$/;
+
+/** Whether a name consists of words and small numbers, as `db1`, `MyShop` or `app-2.conf`. A generated token doesn't. */
+export const isWordy = (name: string): boolean => name.split(/[-_.]/).every((one) => part.test(one));
+
+const isPath = (value: string): boolean =>
+  /^(?:~|\.{0,2})\//.test(value) && value.replace('~', '').split(/:?\//).every(isWordy);
+
+const isHost = (host: string): boolean =>
+  /^\[[\da-f:]+\]$/i.test(host) || (host === host.toLowerCase() && isWordy(host));
+
+/** A name without a port or a domain, such as `hunter2`, may be a password. */
+const isAddress = (value: string): boolean =>
+  /:\d{1,5}$|\.[a-z][a-z_-]+$|^[\d.]+$/.test(value) && isHost(value.replace(/:\d{1,5}$/, ''));
+
+function isPlainUrl(value: string): boolean {
+  const [, host, path = '/'] = /^(?:jdbc:)?[a-z][a-z\d+]*:\/\/([^/]*?)(?::\d{1,5})?(\/.*)?$/.exec(value) ?? [];
+  return host !== undefined && isHost(host) && isPath(path);
+}
+
+/** Whether a value is a number, boolean, size, duration, lower-case word, path, host and port, or URL without user, query or token. */
+export const isHarmless = (value: string): boolean =>
+  value.length <= 500 &&
+  (simple.some((form) => form.test(value)) ||
+    isPath(value) ||
+    value.split(',').every((one) => isAddress(one) || isPlainUrl(one)));
