@@ -32,7 +32,7 @@ interface Meta {
 }
 
 /** The folder of the docker command's settings: DOCKER_CONFIG, or `.docker` at home. */
-function dockerFolder({ env = process.env, home = homeFolder() }: DockerPlace = {}): string {
+export function dockerFolder({ env = process.env, home = homeFolder() }: DockerPlace = {}): string {
   return env.DOCKER_CONFIG || path.join(home, '.docker');
 }
 

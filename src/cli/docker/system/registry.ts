@@ -1,5 +1,7 @@
-import { parseReference, shortestHubPassword } from '../../../formats/reference';
-import { fromBase64, toBase64 } from '../../../sim/base64';
+import type { Credentials } from '../../../client/registry-login';
+import { asHeader, credentialsFor, hostOf, hub, serverOf } from '../../../client/registry-login';
+import { shortestHubPassword } from '../../../formats/reference';
+import { toBase64 } from '../../../sim/base64';
 import { madeUpPassword } from '../../../unix/programs/passwords';
 import { isPlaceholder } from '../../shell/author-words';
 import { DaemonError } from '../api';
@@ -10,35 +12,12 @@ import { readAll, readLine, secretLine } from '../prompt';
 import type { Settings } from '../settings';
 import { writeSettings } from '../settings';
 
-/** Under this name the settings keep who people are on Docker Hub. */
-const hub = 'https://index.docker.io/v1/';
-
 const passwordHint = `# The simulated Docker Hub takes any password of ${shortestHubPassword} or more characters: make one up, and don't type your real one`;
-
-interface Credentials {
-  readonly username: string;
-  readonly password: string;
-  /** Some registries give it at a login, to be used in place of the password. */
-  readonly identitytoken?: string;
-}
 
 /** Who the user is on Docker Hub; empty when there is nobody. */
 export async function userOf(cli: Cli): Promise<string> {
   return credentialsFor(await cli.settings(), hub)?.username ?? '';
 }
-
-/** The login at a registry. Older settings name a registry by an address with a scheme and a path. */
-function credentialsFor({ auths = {} }: Settings, server: string): Credentials | undefined {
-  const entry = auths[server] ?? Object.entries(auths).find(([name]) => hostOf(name) === server)?.[1];
-  const { auth, username, password = '', identitytoken } = entry ?? {};
-  const text = auth ? new TextDecoder().decode(fromBase64(auth)) : username ? `${username}:${password}` : '';
-  const colon = text.indexOf(':');
-  if (colon < 0 && !identitytoken) return undefined;
-  return { username: text.slice(0, colon), password: text.slice(colon + 1), ...(identitytoken && { identitytoken }) };
-}
-
-const serverOf = (image: string): string =>
-  /^([^/]*[.:][^/]*|localhost)\//.exec(parseReference(image).repository)?.[1] ?? hub;
 
 /** Says so where a helper program has the user's real login at a registry, or is to get it (`isNew`). */
 function aboutHelper(cli: Cli, { auths, credHelpers, credsStore }: Settings, server: string, isNew = false) {
@@ -76,8 +55,6 @@ export function allAuths(settings: Settings): string {
   const all = Object.keys(settings.auths ?? {}).map((server) => [server, credentialsFor(settings, server)]);
   return asHeader(Object.fromEntries(all));
 }
-
-const asHeader = (value: object): string => base64(JSON.stringify(value)).replaceAll('+', '-').replaceAll('/', '_');
 
 /** Settings of a user who has logged in to the registries that most people push to. */
 export function settingsOf(username: string): string {
@@ -217,11 +194,6 @@ async function keep(cli: Cli, auths: Settings['auths']): Promise<void> {
   // They stand first, as docker writes them.
   const { auths: _, ...others } = await cli.settings();
   await writeSettings(cli, { auths: auths ?? {}, ...others });
-}
-
-/** The name and port in an address. */
-function hostOf(address: string): string {
-  return address.replace(/^https?:\/\//, '').split('/')[0]!;
 }
 
 export const logout: Handler = async ({ cli, operands }) => {

@@ -1,0 +1,39 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { userLogins } from './user-logins';
+
+const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'logins-'));
+afterAll(() => fs.rmSync(folder, { recursive: true }));
+
+async function sent(settings: object | string, image: string): Promise<unknown> {
+  fs.writeFileSync(
+    path.join(folder, 'config.json'),
+    typeof settings === 'string' ? settings : JSON.stringify(settings),
+  );
+  const login = await userLogins({ env: { DOCKER_CONFIG: folder, PATH: folder } })(image);
+  return login && JSON.parse(Buffer.from(login.auth, 'base64url').toString());
+}
+
+it('gives a login of config.json for images of that registry alone', async () => {
+  const settings = { auths: { 'https://r.example/v1/': { auth: btoa('me:a:b') } } };
+  expect(await sent(settings, 'r.example/app')).toEqual({
+    username: 'me',
+    password: 'a:b',
+    serveraddress: 'r.example',
+  });
+  expect(await sent(settings, 'nginx')).toBeUndefined();
+  await expect(sent('{"auths": hunter2', 'nginx')).rejects.toThrow(
+    /json can't be read: it isn't a valid settings file$/,
+  );
+});
+
+it.skipIf(process.platform === 'win32')('asks the helper of a registry before the general one', async () => {
+  const script = `#!/bin/sh\nread server\n[ $server = r.example ] || { echo credentials not found in native keychain; exit 1; }\necho '{"Username":"<token>","Secret":"t"}'`;
+  fs.writeFileSync(path.join(folder, 'docker-credential-own'), script, { mode: 0o755 });
+  const settings = { credsStore: 'gone', credHelpers: { 'r.example': 'own', 's.example': 'own' } };
+  expect(await sent(settings, 'r.example/app')).toMatchObject({ identitytoken: 't' });
+  expect(await sent(settings, 's.example/app')).toBeUndefined();
+  await expect(sent(settings, 'nginx')).rejects.toThrow(/docker-credential-gone .* isn't on the PATH/);
+});

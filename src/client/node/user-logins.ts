@@ -1,0 +1,68 @@
+import { execFile } from 'node:child_process';
+import fs from 'node:fs/promises';
+import path from 'node:path';
+import { plainTextOf } from '../../formats/text';
+import type { Credentials, Login, Logins } from '../registry-login';
+import { asHeader, credentialsFor, hub, serverOf } from '../registry-login';
+import type { DockerPlace } from './docker-contexts';
+import { dockerFolder } from './docker-contexts';
+
+/** A helper may ask the user to unlock a key ring. */
+const helperPatience = 60_000;
+
+/** Reads the user's logins as the docker command does: from a credential helper, or else from config.json. Asks once for each registry. */
+export function userLogins(place: DockerPlace = {}): Logins {
+  const known = new Map<string, Promise<Login | undefined>>();
+  return async (image) => {
+    const server = serverOf(image);
+    if (!known.has(server)) known.set(server, loginAt(server, place));
+    return known.get(server);
+  };
+}
+
+async function loginAt(server: string, place: DockerPlace): Promise<Login | undefined> {
+  const file = path.join(dockerFolder(place), 'config.json');
+  let helper: string | undefined;
+  let found: Credentials | undefined;
+  try {
+    const settings = JSON.parse(plainTextOf(await fs.readFile(file)).trim() || '{}');
+    helper = textsOf(settings.credHelpers)[server] ?? textsOf(settings).credsStore;
+    const auths = Object.entries(settings.auths ?? {}).map(([name, entry]) => [name, textsOf(entry)]);
+    found = credentialsFor({ auths: Object.fromEntries(auths) }, server);
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT') return undefined;
+    // The parser's own message quotes the file.
+    throw new Error(`${file} can't be read: ${code ?? "it isn't a valid settings file"}`);
+  }
+  if (helper) found = await askHelper(`docker-credential-${helper}`, server, place);
+  return (
+    found && { registry: server === hub ? 'docker.io' : server, auth: asHeader({ ...found, serveraddress: server }) }
+  );
+}
+
+function askHelper(program: string, server: string, { env }: DockerPlace): Promise<Credentials | undefined> {
+  return new Promise((resolve, reject) => {
+    const fail = (why: string) => reject(new Error(`${program} gave no login for ${server}: ${why}`));
+    if (/[/\\]/.test(program)) return fail("it isn't the name of a program");
+    const child = execFile(program, ['get'], { env, timeout: helperPatience, windowsHide: true }, (error, text) => {
+      if (error && text.includes('credentials not found')) return resolve(undefined);
+      if (error?.code === 'ENOENT') return fail("it isn't on the PATH");
+      if (error) return fail(error.killed ? "it didn't answer" : `it ended with ${error.code ?? error.signal}`);
+      try {
+        const { Username: username = '', Secret: password } = textsOf(JSON.parse(text));
+        if (!password) return resolve(undefined);
+        resolve(
+          username === '<token>' ? { username: '', password: '', identitytoken: password } : { username, password },
+        );
+      } catch {
+        fail("its answer isn't JSON");
+      }
+    });
+    child.stdin?.on('error', () => {}).end(server);
+  });
+}
+
+/** The members of a parsed value that are texts. */
+const textsOf = (value: unknown): Partial<Record<string, string>> =>
+  Object.fromEntries(Object.entries(value ?? {}).filter(([, one]) => typeof one === 'string'));
