@@ -1,12 +1,14 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LabTimeline } from '../src/api';
 import type { OpenSimulation } from '../src/client/simulation';
 import { openSimulation } from '../src/client/simulation';
 import { FileSink } from '../src/engine/listeners/file-sink';
 import { nodeTimers } from '../src/engine/listeners/host-timers';
+import { Lab } from '../src/engine/testing/lab';
 import { minute, parseTimestamp, timestamp } from '../src/sim';
 import { look } from './fixtures/stored/look';
 
@@ -84,5 +86,35 @@ describe('a swarm that an earlier release stored', () => {
     const shown = await openSimulation({ host: nodeTimers, paused: true, journal: journal.trimEnd().split('\n') });
     expect(await requestsSeen(shown)).toEqual(requestsOf(journal));
     await shown.close();
+  });
+});
+
+describe('a stored swarm of format 2', () => {
+  /** Commands in the containers of each sample's services, with their output. */
+  const data = {
+    cluster: [['util', 'cat /note', 'kept\n']],
+    data: [
+      ['db', 'psql -U postgres -Atc "select * from orders order by id"', '1|tea\n2|rice\n'],
+      ['cache', 'redis-cli get visits', '"42"\n'],
+      ['site', 'curl -s site', 'built page\n'],
+    ],
+  } as const;
+
+  it.each(Object.entries(data))('%s opens whole, and keeps its data when it is stored again', async (name, reads) => {
+    const sample = path.join(samples, '../format-2', name);
+    fs.writeFileSync(file, gunzipSync(fs.readFileSync(`${sample}.journal.gz`)));
+    for (const isFirst of [true, false]) {
+      const opened = await open();
+      expect(opened.damage).toBeUndefined();
+      if (isFirst) expect(await lookAt(opened)).toBe(fs.readFileSync(`${sample}.expected`, 'utf8'));
+      const lab = new Lab(opened.live);
+      await lab.run(5);
+      for (const [service, command, output] of reads) {
+        const containers = await lab.containers();
+        const container = containers.find((one) => one.name.startsWith(service) && one.node === 'swarm-1');
+        expect(await lab.exec(container!, ['sh', '-c', command])).toEqual({ output, exitCode: 0 });
+      }
+      await opened.close();
+    }
   });
 });

@@ -13,7 +13,7 @@ type Json = any;
 
 /** A client of a simulated cluster whose time passes only when it says so. For tests. */
 export class Lab {
-  private constructor(readonly live: LiveCluster) {}
+  constructor(readonly live: LiveCluster) {}
 
   /** With a sink its journal is kept there. */
   static async create(config: Partial<ClusterConfig> = {}, sink?: JournalSink): Promise<Lab> {
