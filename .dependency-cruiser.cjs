@@ -13,11 +13,26 @@ const mayImport = {
   network: ['api', 'sim', 'formats'],
   unix: ['api', 'sim', 'template', 'formats', 'network'],
   daemon: ['api', 'sim', 'template', 'formats', 'swarm', 'network', 'unix'],
+  guests: ['api', 'sim', 'template', 'formats', 'swarm', 'network', 'unix', 'daemon'],
   engine: ['api', 'sim', 'template', 'formats', 'swarm', 'network', 'unix', 'daemon'],
   client: ['api', 'sim', 'formats', 'swarm', 'network', 'unix', 'daemon', 'engine'],
   stack: ['api', 'sim', 'template', 'formats', 'swarm', 'network', 'unix', 'daemon', 'engine', 'client'],
   views: ['api', 'sim', 'template', 'formats', 'swarm', 'network', 'unix', 'engine', 'client', 'stack'],
   cli: ['api', 'sim', 'template', 'formats', 'swarm', 'network', 'unix', 'daemon', 'engine', 'client', 'stack'],
+  'machine-tools': [
+    'api',
+    'sim',
+    'template',
+    'formats',
+    'network',
+    'unix',
+    'daemon',
+    'guests',
+    'engine',
+    'client',
+    'stack',
+    'cli',
+  ],
   swarmscope: ['api', 'sim', 'formats', 'swarm', 'network', 'unix', 'daemon', 'engine', 'client', 'stack', 'cli'],
   extension: [
     'api',
@@ -53,7 +68,7 @@ module.exports = {
       comment: `src/${folder} may import only from ${mayImport[folder].map((f) => `src/${f}`).join(', ') || 'itself'}`,
       severity: 'error',
       from: { path: `^src/${folder}/` },
-      to: { path: '^src/', pathNot: `^src/(${[folder, ...mayImport[folder]].join('|')})/` },
+      to: { path: '^src/', pathNot: `^src/(${[folder, ...mayImport[folder], 'guests', 'machine-tools'].join('|')})/` },
     })),
     {
       name: 'known-folders',
@@ -101,7 +116,7 @@ module.exports = {
       name: 'core-without-node-packages',
       comment: 'packages that need Node stay out of floors 1 to 4',
       severity: 'error',
-      from: { path: '^src/(api|sim|template|formats|swarm|network|unix|daemon)/', pathNot: TEST },
+      from: { path: '^src/(api|sim|template|formats|swarm|network|unix|daemon|guests)/', pathNot: TEST },
       to: { path: 'node_modules/(dns-packet|@types/node|@leichtgewicht/ip-codec)/' },
     },
     {
@@ -128,7 +143,7 @@ module.exports = {
     tsPreCompilationDeps: true,
     doNotFollow: { path: 'node_modules' },
     // Programs of the simulation import modules of the simulation.
-    exclude: { path: '^(dist|out|src/unix/node)/' },
+    exclude: { path: '^(dist|out|src/guests/languages/[a-z]+/modules)/' },
     enhancedResolveOptions: {
       extensions: ['.ts', '.js', '.json'],
       exportsFields: ['exports'],

@@ -1,5 +1,5 @@
 // Prepares interpreters of Python (MicroPython) and JavaScript (QuickJS) for the simulation: they are made at once instead of by a
-// promise, see nothing of the machine, and reach only what a function of ours gives them. `src/unix/python` and `src/unix/node` have the
+// promise, see nothing of the machine, and reach only what a function of ours gives them. The folders of `src/guests/languages` have the
 // modules that they lack.
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -13,12 +13,13 @@ const quickJS = '@jitl/quickjs-wasmfile-release-sync/dist';
 
 const changedFile = (file, changes) => changed(file, read(file), changes);
 
-/** The modules in a folder, by their files. */
-function modulesIn(folder) {
+/** The modules in a folder of the languages, by their files behind a prefix. */
+function modulesIn(below, prefix = '') {
+  const folder = `src/guests/languages/${below}`;
   const names = fs.readdirSync(path.join(root, folder), { recursive: true });
   const files = names.filter((name) => /\.(?:py|js|ts)$/.test(name));
   return Object.fromEntries(
-    files.map((name) => [name.replaceAll('\\', '/'), fs.readFileSync(path.join(root, folder, name), 'utf8')]),
+    files.map((name) => [prefix + name.replaceAll('\\', '/'), fs.readFileSync(path.join(root, folder, name), 'utf8')]),
   );
 }
 
@@ -54,7 +55,9 @@ async function npmPackages() {
 export const interpretersMark = () =>
   createHash('sha256')
     .update(
-      JSON.stringify(['python', 'node', 'go', 'php', 'java', 'ruby'].map((name) => modulesIn(`src/unix/${name}`))),
+      JSON.stringify(
+        ['python/modules', 'node/modules', 'go', 'php', 'java', 'ruby', 'runtime'].map((name) => modulesIn(name)),
+      ),
     )
     .update(fs.readFileSync(import.meta.filename))
     .digest('hex');
@@ -116,7 +119,7 @@ const python = () =>
   `{ make: function (${parameters}) {\n` +
   'var process, require, Module, setModule = function (given) { Module = given; };\n' +
   `${changedFile(`${microPython}/micropython.mjs`, inPython)}\nreturn loadMicroPython;\n},\n` +
-  `program: '${orderedPython()}', modules: ${JSON.stringify(modulesIn('src/unix/python'))} }`;
+  `program: '${orderedPython()}', modules: ${JSON.stringify(modulesIn('python/modules'))} }`;
 
 const inJavaScript = [
   [/async function QuickJSRaw\(/, 'function QuickJSRaw('],
@@ -148,7 +151,8 @@ async function javaScript() {
     export const made = new QuickJSWASMModule(whole, new QuickJSFFI(whole));`;
   const { text, metafile } = await bundled(contents, { plugins: [own] });
   const npm = await npmPackages();
-  const modules = { ...npm.texts, ...modulesIn('src/unix/node') };
+  const translated = ['go', 'java', 'php'].map((name) => modulesIn(`${name}/modules`, `_${name}/`));
+  const modules = Object.assign({}, npm.texts, modulesIn('node/modules'), ...translated);
   const source =
     '{ make: function (program, Date, performance, mostBytes) {\nvar process, require, module = {};\n' +
     `${text}\nreturn module.exports.made;\n},\n` +
@@ -158,7 +162,7 @@ async function javaScript() {
 
 /** Text of an object that runs Ruby, and the bundler's account of what is in it. Its parser gets no function of a system. */
 async function ruby() {
-  const { text, metafile } = await bundled("export { runRuby } from './src/unix/ruby/evaluate';", {});
+  const { text, metafile } = await bundled("export { runRuby } from './src/guests/languages/ruby/evaluate';", {});
   const source = `{ program: '${read('@ruby/prism/src/prism.wasm', 'base64')}', run(program, ...rest) {
     var module = {}; ${text};
     var { exports } = new WebAssembly.Instance(program, { wasi_snapshot_preview1: new Proxy({}, { get: () => () => 8 }) });
@@ -173,7 +177,7 @@ export async function interpreters() {
   const { source, outputs } = await javaScript();
   const translators = await bundled(
     ['Go', 'Java', 'Php']
-      .map((name) => `export { translate${name} } from './src/unix/${name.toLowerCase()}/translate';`)
+      .map((name) => `export { translate${name} } from './src/guests/languages/${name.toLowerCase()}/translate';`)
       .concat("export { parser as pythonParser } from '@lezer/python';")
       .join(' '),
     {},

@@ -45,7 +45,7 @@ describe('sources', () => {
     expect(lines(among, /(^|[^a-z.])\/work\//)).toEqual([]);
     // Simulated containers have a /tmp and a /root of their own, and their commands and tests name them.
     const outside = among.filter(
-      ({ file }) => !/^(src\/(unix|daemon|engine|cli|stack|site)|test\/conformance)\//.test(file),
+      ({ file }) => !/^(src\/(unix|daemon|guests|engine|cli|machine-tools|stack|site)|test\/conformance)\//.test(file),
     );
     expect(lines(outside, /(^|[^a-z.])\/(tmp|root)\//)).toEqual([]);
     const hosts = /registry\.(npmjs|yarnpkg)\.|npm\.pkg\.github\.com|proxy\.golang\.org|pypi\.org/;
@@ -55,7 +55,7 @@ describe('sources', () => {
   it('take time and chance from the simulation below the listeners', () => {
     const core = sources.filter(
       ({ file }) =>
-        /^src\/(api|sim|template|formats|swarm|network|unix|daemon|engine)\//.test(file) &&
+        /^src\/(api|sim|template|formats|swarm|network|unix|daemon|guests|engine)\//.test(file) &&
         !file.startsWith('src/engine/listeners/') &&
         !file.endsWith('.test.ts'),
     );

@@ -39,7 +39,7 @@ export interface LabChanges {
 }
 
 /** A `docker` command of a container. A shell outside of the simulation runs it; `GET /lab/errands` announces it. */
-export interface LabErrand {
+export interface LabRemoteCommand {
   readonly id: string;
   /** Name of the node whose engine the container reaches. */
   readonly node: string;
@@ -59,14 +59,14 @@ export type EngineWay =
   | { readonly host: string; readonly failure: string };
 
 /** A line from the shell that runs the command: output, the exit code, or a question for the container's input or files. */
-export type LabErrandWord =
+export type LabRemoteCommandWord =
   | { readonly out: string }
   | { readonly err: string }
   | { readonly exit: number }
   | { readonly ask: number; readonly of: string; readonly words?: readonly string[] };
 
 /** A line to that shell: the answer to a question, or a signal. */
-export type LabErrandAnswer =
+export type LabRemoteCommandAnswer =
   | { readonly to: number; readonly value?: unknown; readonly refusal?: string }
   | { readonly signal: number };
 

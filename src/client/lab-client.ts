@@ -9,7 +9,6 @@ import type {
   LabDnsRequest,
   LabDnsResponse,
   LabDockerFolder,
-  LabErrand,
   LabFault,
   LabFaultRequest,
   LabFiles,
@@ -22,6 +21,7 @@ import type {
   LabPacket,
   LabProcess,
   LabRaftLog,
+  LabRemoteCommand,
   LabResolver,
   LabServicePast,
   LabTimeline,
@@ -82,12 +82,12 @@ export class LabClient {
   }
 
   /** Commands of containers that run outside of the simulation, until `signal` aborts. */
-  errands(signal: AbortSignal): AsyncGenerator<LabErrand> {
-    return jsonLines<LabErrand>(streamOf(this.#transport, { method: 'GET', path: '/lab/errands', signal }));
+  remoteCommands(signal: AbortSignal): AsyncGenerator<LabRemoteCommand> {
+    return jsonLines<LabRemoteCommand>(streamOf(this.#transport, { method: 'GET', path: '/lab/errands', signal }));
   }
 
   /** Takes one of them on. Both sides then send lines of JSON. Throws EngineApiError when the command has ended, or another shell runs it. */
-  takeErrand({ id }: LabErrand): Promise<RawLine> {
+  takeRemoteCommand({ id }: LabRemoteCommand): Promise<RawLine> {
     // Without a body, Node would send the end of one where the raw lines begin.
     return this.#transport.hijack({ method: 'POST', path: `/lab/errands/${encodeURIComponent(id)}`, body: {} });
   }

@@ -9,6 +9,7 @@ import type {
 } from '../api';
 import { DaemonError, messageOf } from '../api/errors';
 import { serverAt } from '../formats/machine-servers';
+import { MachineServers } from '../guests/proxies/on-machine';
 import { hostOf } from '../network/address';
 import type { NetworkController } from '../network/libnetwork';
 import type { Micros, Random, Simulation } from '../sim';
@@ -35,7 +36,6 @@ import { describeNode } from './node-description';
 import type { ManagedPlugin } from './plugins/plugin-store';
 import { PluginStore } from './plugins/plugin-store';
 import { registriesOf } from './registry-way';
-import { MachineServers } from './servers/of-machine';
 import { VolumeStore } from './volumes/volume-store';
 import type { WireNode } from './wire';
 import { Wire } from './wire';

@@ -1,7 +1,7 @@
 import { hostOf } from '../network/address';
 import type { Store } from '../swarm/store';
 import type { HttpOutcome, HttpRequest } from '../unix';
-import { Errands } from '../unix/errands';
+import { RemoteCommands } from '../unix/remote-commands';
 import type { Container } from './containers/container';
 import type { EngineSettings } from './engine-settings';
 import type { HostDisk } from './host-disk';
@@ -51,7 +51,7 @@ export class Wire {
   readonly #networks = new Map<string, Map<string, Attached>>();
   readonly #nodes = new Map<string, WireNode>();
   /** Commands of containers that run outside of the simulation. */
-  readonly errands = new Errands();
+  readonly remoteCommands = new RemoteCommands();
   readonly tunnels: Tunnels = new Tunnels(this);
   /** The machine that an engine within a container is; `hostname`: the container's node. */
   engineWithin: (container: Container, hostname: string) => string = (_, hostname) => hostname;

@@ -1,12 +1,12 @@
 /** The programs inside containers, and how they are found and run. */
 
+import { nodeLine } from '../guests/languages/node/node';
+import { perlLine } from '../guests/languages/perl';
+import { pythonProgram } from '../guests/languages/python/python';
 import { bridgePrograms, libraryProgram } from './library/command';
-import { perlLine } from './perl';
 import type { Program } from './process';
 import { programs } from './programs';
 import { diff } from './programs/diff';
-import { nodeLine } from './programs/node';
-import { pythonProgram } from './programs/python';
 import { socatLine } from './programs/socat';
 import { install, installInterpreter } from './table';
 

@@ -1,11 +1,55 @@
-import { perl } from '../../unix/perl';
+import { perl } from '../../guests/languages/perl';
+import { mc } from '../../guests/servers/minio/mc';
+import { go, javaBuilder, npm, pip, withScripts, withStandIns } from '../../machine-tools/builders';
+import { crontab } from '../../machine-tools/crontab';
+import { engineProgram, withDockerProcesses } from '../../machine-tools/docker-processes';
+import { firewallCommand } from '../../machine-tools/firewall/firewall-cmd';
+import { iptables, iptablesSave } from '../../machine-tools/firewall/iptables';
+import { restoreFilter } from '../../machine-tools/firewall/packet-filter';
+import { ufw } from '../../machine-tools/firewall/ufw';
+import { git } from '../../machine-tools/git';
+import { gpg } from '../../machine-tools/gpg';
+import { brctl, bridge, ofMachine, withPeers } from '../../machine-tools/interfaces';
+import { interpreter } from '../../machine-tools/interpreters';
+import { machineReports } from '../../machine-tools/machine-reports';
+import { make } from '../../machine-tools/make';
+import { netplan } from '../../machine-tools/netplan';
+import {
+  addRepository,
+  aptCache,
+  aptKey,
+  aptMark,
+  lsbRelease,
+  packageManager,
+  rpm,
+  snap,
+} from '../../machine-tools/packages/package-manager';
+import { exportfs, mount, showmount, umount } from '../../machine-tools/storage/nfs';
+import { systemFacts, withHardware } from '../../machine-tools/system-facts';
+import { withSocket } from '../../machine-tools/systemd/docker-socket';
+import { journalctl, logger } from '../../machine-tools/systemd/journal';
+import { otherInits } from '../../machine-tools/systemd/other-inits';
+import {
+  changeOwner,
+  chattr,
+  gpasswd,
+  hostname,
+  hostnamectl,
+  initScript,
+  passwd,
+  powerSwitch,
+  serviceManager,
+  setting,
+  usermod,
+} from '../../machine-tools/systemd/service-manager';
+import { vagrant } from '../../machine-tools/vagrant';
+import { whiptail } from '../../machine-tools/whiptail';
 import { ethtool } from '../../unix/programs/ethtool';
 import { ifconfig, netstat, route } from '../../unix/programs/ifconfig';
 import { ip } from '../../unix/programs/ip';
 import { kill, killall, pgrep, pidof, pkill } from '../../unix/programs/kill';
 import { ls } from '../../unix/programs/ls';
 import { lsof } from '../../unix/programs/lsof';
-import { mc } from '../../unix/programs/mc';
 import { findmnt } from '../../unix/programs/mount';
 import { ps, top } from '../../unix/programs/ps';
 import { ss } from '../../unix/programs/ss';
@@ -24,63 +68,19 @@ import { dockerWith } from '../docker';
 import type { HostProgram } from '../host-process';
 import { dockerMachine } from '../machine';
 import { multipass } from '../machine/multipass';
-import { go, javaBuilder, npm, pip, withScripts, withStandIns } from '../tools/builders';
-import { crontab } from '../tools/crontab';
-import { engineProgram, withDockerProcesses } from '../tools/docker-processes';
-import { withSocket } from '../tools/docker-socket';
-import { firewallCommand } from '../tools/firewall';
-import { git } from '../tools/git';
-import { gpg } from '../tools/gpg';
 import { clear, help } from '../tools/help';
-import { brctl, bridge, ofMachine, withPeers } from '../tools/interfaces';
-import { interpreter } from '../tools/interpreters';
-import { iptables, iptablesSave } from '../tools/iptables';
-import { journalctl, logger } from '../tools/journal';
 import { jsonPp } from '../tools/json-pp';
 import { rsync, scp, ssh, sshAgent, sshCopyId, sshpass } from '../tools/login';
-import { machineReports } from '../tools/machine-reports';
-import { make } from '../tools/make';
 import { ipvsadm, nsenter, withBorrowedTools, withNamespaceFiles, withNetns } from '../tools/namespaces';
-import { netplan } from '../tools/netplan';
-import { exportfs, mount, showmount, umount } from '../tools/nfs';
 import { withNodeTap } from '../tools/node-tap';
 import { openssl, withShell } from '../tools/openssl';
-import { otherInits } from '../tools/other-inits';
-import {
-  addRepository,
-  aptCache,
-  aptKey,
-  aptMark,
-  lsbRelease,
-  packageManager,
-  rpm,
-  snap,
-} from '../tools/package-manager';
-import { restoreFilter } from '../tools/packet-filter';
 import { parallelSsh } from '../tools/parallel-ssh';
-import {
-  changeOwner,
-  chattr,
-  gpasswd,
-  hostname,
-  hostnamectl,
-  initScript,
-  passwd,
-  powerSwitch,
-  serviceManager,
-  setting,
-  usermod,
-} from '../tools/service-manager';
 import { withExec, withSsh } from '../tools/ssh';
 import { sshAdd } from '../tools/ssh-add';
 import { sshKeygen } from '../tools/ssh-keygen';
 import { sshKeyscan } from '../tools/ssh-keyscan';
 import { inGroup, runuser, sudo } from '../tools/sudo';
-import { systemFacts, withHardware } from '../tools/system-facts';
-import { ufw } from '../tools/ufw';
-import { vagrant } from '../tools/vagrant';
 import { watch } from '../tools/watch';
-import { whiptail } from '../tools/whiptail';
 import { yq } from '../tools/yq';
 import type { ShellTool } from './machine';
 

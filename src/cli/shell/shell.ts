@@ -1,6 +1,8 @@
 import { messageOf } from '../../api/errors';
 import { mountTable, readShares } from '../../formats/mount-table';
 import { closest } from '../../formats/spelling';
+import { installedProgram } from '../../machine-tools/packages/installed';
+import { isAlpine } from '../../machine-tools/systemd/service-manager';
 import { millisecond } from '../../sim';
 import type { Input, Process, Program } from '../../unix';
 import { findProgram, Running, toolName } from '../../unix';
@@ -22,18 +24,15 @@ import { programFolder } from '../host-process';
 import { fromEngine } from '../internet/ask-engine';
 import { outside } from '../internet/outside';
 import { bringOver } from '../tools/disks';
-import { installedProgram } from '../tools/installed';
 import { bringLogs, withLogFiles } from '../tools/log-files';
 import { namespaceFiles } from '../tools/namespaces';
 import { showSwarmFile } from '../tools/openssl/node-certificate';
 import type { ShellOutside } from '../tools/own-machine';
 import { withProcessFiles } from '../tools/process-files';
-import { isAlpine } from '../tools/service-manager';
 import { withSwarmFiles } from '../tools/swarm-files';
 import { withOwnNames } from './author-names';
 import { usualPatience, withCtrlC } from './ctrl-c';
 import { onMachine, withDescriptors, withPiped } from './descriptors';
-import { errandsOf } from './errands';
 import { asProgram } from './host-program';
 import type { Screen, ShellMachine } from './machine';
 import { withRemarkedMachines } from './machine-remarks';
@@ -43,6 +42,7 @@ import { shellPrograms, wrappers } from './programs';
 import { withoutPrompts } from './prompts';
 import { atReadersPace } from './reader';
 import { refusalOf } from './real-engine';
+import { remoteCommandsOf } from './remote-commands';
 import { giveWay, HostTime } from './time';
 import { isShellTool, shellTools } from './tools';
 import { givesEngines, withTypedLines } from './typed-lines';
@@ -225,12 +225,12 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
     : machine;
   const find = programFor(typedAt, terminal?.screen);
   const pace = new Pace(machine.clock, options.isCopied);
-  const errands = errandsOf(machine);
+  const remoteCommands = remoteCommandsOf(machine);
   const unpaced = (command: string, process: Process): Program | undefined => {
     const program = find(command, process);
     if (isReal()) return program;
     // The editor may have come back from a real swarm, or have opened the simulation again.
-    if (terminal) errands.listen();
+    if (terminal) remoteCommands.listen();
     return (
       program &&
       named(
@@ -353,9 +353,9 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
   };
   const shell = findProgram(plain(process), argv[0] ?? 'bash');
   if (typeof shell === 'string') throw new Error(`${argv[0]}: no shell of that name`);
-  errands.listen();
+  remoteCommands.listen();
   running = new Running(guarded(shell), process, (code) => {
-    errands.stop();
+    remoteCommands.stop();
     options.ended(code);
   });
   return running;

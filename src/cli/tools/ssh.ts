@@ -1,5 +1,6 @@
 import { messageOf } from '../../api/errors';
 import { freshMark } from '../../formats/paths';
+import { engineLog } from '../../machine-tools/systemd/journal';
 import { second } from '../../sim';
 import type { Process, Program } from '../../unix';
 import { sleep } from '../../unix';
@@ -17,7 +18,6 @@ import { releaseOf } from '../machine/multipass';
 import { filesOfUbuntu } from '../machine/ubuntu';
 import { cloudLog, cloudScript } from './cloud-init';
 import { diskOf, forgetRemoved } from './disks';
-import { engineLog } from './journal';
 import { asked, behindOptions, keep, loggedIn, scp } from './login';
 import { isPast } from './own-login';
 import { asClient, awaitBoot, dropLogins, endReboots } from './reboot';

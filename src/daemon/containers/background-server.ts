@@ -1,7 +1,7 @@
+import { Redis } from '../../guests/servers/redis/redis';
 import type { Process, Program } from '../../unix';
 import { Running } from '../../unix';
 import { derive } from '../../unix/derive';
-import { Redis } from '../servers/sites/redis';
 import type { Container, StartedServer } from './container';
 import { say } from './server-log';
 

@@ -1,9 +1,10 @@
 // Decides by a command line's words whether its program ends soon, does a job, or is one of the simulation's.
+
+import { installsModules } from '../../guests/languages/node/npm';
+import { pythonCommand } from '../../guests/languages/python/python';
 import type { Program } from '../../unix';
 import { isSimulated, toolName } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
-import { installsModules } from '../../unix/programs/npm';
-import { pythonCommand } from '../../unix/programs/python';
 import { asksVersion } from '../../unix/programs/versions';
 import type { Behaviour, ImageDefinition } from '../images/definition';
 import { takesCode } from './inline-server';

@@ -6,6 +6,9 @@ import type {
   HostConfig,
   Labels,
 } from '../../api';
+import type { Memory } from '../../guests/common/site';
+import type { Site } from '../../guests/sites';
+import type { HttpServer } from '../../guests/start-server';
 import type { EndpointOptions, Sandbox, ServiceBinding } from '../../network/libnetwork';
 import type { Micros } from '../../sim';
 import type { HttpRequest, Process, ProcessTable, Running } from '../../unix';
@@ -16,9 +19,6 @@ import type { HttpAnswer } from '../../unix/process';
 import type { Behaviour, ImageDefinition } from '../images/definition';
 import type { LocalImage } from '../images/image-store';
 import { describedBy } from '../images/label';
-import type { HttpServer } from '../servers';
-import type { Site } from '../servers/sites';
-import type { Memory } from '../servers/sites/site';
 import type { Volume } from '../volumes/volume-store';
 import { mergeArgv, mergeConfig, mergeLabels } from './configuration';
 import type { Exec } from './execs';

@@ -1,5 +1,6 @@
 import type { Architecture, EngineWay, HostConfig, Profile } from '../../api';
 import { DaemonError } from '../../api/errors';
+import { endSite } from '../../guests/sites';
 import { mtuOf } from '../../network/controller/endpoint';
 import type { Micros, Random } from '../../sim';
 import { millisecond, second } from '../../sim';
@@ -10,7 +11,6 @@ import type { Link } from '../../unix/machine';
 import type { Echo } from '../../unix/process';
 import { bridgeName, machineLinks } from '../../unix/programs/machine-links';
 import { asDaemonError } from '../errors';
-import { endSite } from '../servers/sites';
 import type { Container } from './container';
 import { filesOf } from './container-files';
 import { ContainerTable } from './container-table';
@@ -81,7 +81,7 @@ export class Containers implements StartHost {
   /** `docker` in a container, which runs outside: the simulation has no command line. `within`: the container has an engine. */
   dockerIn(container: Container, within: boolean, way?: EngineWay): Program {
     const { hostname, wire } = this.context;
-    return wire.errands.program(container.id, within ? wire.engineWithin(container, hostname) : hostname, way);
+    return wire.remoteCommands.program(container.id, within ? wire.engineWithin(container, hostname) : hostname, way);
   }
 
   get machineName(): string {

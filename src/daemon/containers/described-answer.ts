@@ -1,8 +1,8 @@
+import type { HttpReply } from '../../guests/start-server';
 import type { Micros } from '../../sim';
 import type { HttpRequest } from '../../unix';
 import { clientPort } from '../../unix/capture';
 import type { Behaviour } from '../images/definition';
-import type { HttpReply } from '../servers';
 import type { Container } from './container';
 import { isInstalled } from './nextcloud';
 import { serverLog } from './server-log';

@@ -1,11 +1,11 @@
+import { firstOwner, generatedPassword, givenTo, keepFirst, keepFirstStart } from '../../guests/common/database-files';
+import { collectionsFile, firstStartFile, firstState } from '../../guests/servers/mongodb/mongodb';
+import type { ServerDialect } from '../../guests/servers/sql/reader';
+import { databaseLog } from '../../guests/sites';
 import type { Process } from '../../unix';
 import type { Run } from '../../unix/run-command';
 import { call, derive } from '../../unix/run-command';
 import type { Behaviour } from '../images/definition';
-import { databaseLog } from '../servers/sites';
-import { firstOwner, generatedPassword, givenTo, keepFirst, keepFirstStart } from '../servers/sites/database-files';
-import { collectionsFile, firstStartFile, firstState } from '../servers/sites/mongodb';
-import type { ServerDialect } from '../servers/sql/reader';
 import type { Container } from './container';
 import { say, serverLog } from './server-log';
 

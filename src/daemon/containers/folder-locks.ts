@@ -1,3 +1,5 @@
+import { dataFolder } from '../../guests/common/database-files';
+import { setting } from '../../guests/servers/mongodb/set';
 import type { Micros } from '../../sim';
 import { second } from '../../sim';
 import type { Process, Wait } from '../../unix';
@@ -6,8 +8,6 @@ import type { FileSystem } from '../../unix/files/file-system';
 import { normalizePath } from '../../unix/files/file-system';
 import { optionValue } from '../../unix/option-value';
 import type { SiteName } from '../images/definition';
-import { dataFolder } from '../servers/sites/database-files';
-import { setting } from '../servers/sites/mongodb-set';
 import type { Container } from './container';
 import { serverLog } from './server-log';
 

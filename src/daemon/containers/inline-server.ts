@@ -1,5 +1,5 @@
+import { pythonCommand } from '../../guests/languages/python/python';
 import { toolName } from '../../unix';
-import { pythonCommand } from '../../unix/programs/python';
 import type { Behaviour } from '../images/definition';
 import { assumedServer } from '../images/made-image';
 

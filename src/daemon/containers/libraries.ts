@@ -1,9 +1,10 @@
 // The libraries that pip and npm install. An image keeps their names among its programs, each behind a mark.
+
+import { changeProject, leaveModules, projectOf } from '../../guests/languages/node/npm';
 import type { Process } from '../../unix';
 import { toolName } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
 import { optionValue } from '../../unix/option-value';
-import { changeProject, leaveModules, projectOf } from '../../unix/programs/npm';
 import { contentsOf } from '../images/contents';
 import type { ImageDefinition } from '../images/definition';
 

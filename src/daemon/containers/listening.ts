@@ -1,10 +1,11 @@
 // Finds the server of a container that listens on a port.
+
+import type { Neighbours, Site } from '../../guests/sites';
+import { hasUnknownSettings, openSite } from '../../guests/sites';
 import type { Micros } from '../../sim';
 import type { HttpRequest } from '../../unix';
 import { toolName } from '../../unix';
 import type { Behaviour, SiteName } from '../images/definition';
-import type { Neighbours, Site } from '../servers/sites';
-import { hasUnknownSettings, openSite } from '../servers/sites';
 import type { Wire } from '../wire';
 import { answersOn, isClosedToOthers } from './answered-ports';
 import type { Container, StartedServer } from './container';

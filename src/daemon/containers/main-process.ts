@@ -1,30 +1,21 @@
 import type { Profile } from '../../api';
 import { assumedText } from '../../api';
 import { closest } from '../../formats/spelling';
-import type { Micros } from '../../sim';
-import { millisecond, second } from '../../sim';
-import { goQuote } from '../../template/literals';
-import type { Process, Program, Wait } from '../../unix';
-import { findProgram, forever, sleep, toolName } from '../../unix';
-import { standsIn } from '../../unix/built-program';
-import { normalizePath } from '../../unix/files/file-system';
-import { perlLine } from '../../unix/perl';
-import { isPythonServer } from '../../unix/programs/file-server';
-import { launcherOf } from '../../unix/programs/launchers';
-import { installsModules } from '../../unix/programs/npm';
-import { pythonCommand } from '../../unix/programs/python';
-import { socatLine } from '../../unix/programs/socat';
-import { isSupervisord } from '../../unix/programs/supervisor';
-import { asksVersion } from '../../unix/programs/versions';
-import { onPath } from '../../unix/search-path';
-import { interpreterOf, kernelRefusal } from '../../unix/table';
-import { contentsOf, resolvedIn } from '../images/contents';
-import type { Behaviour, ImageDefinition, SiteName } from '../images/definition';
-import { assumedServer } from '../images/made-image';
-import { programFile } from '../images/system-files';
-import { startServer } from '../servers';
-import { garbageCollector } from '../servers/registry-store';
-import type { Site } from '../servers/sites';
+import {
+  hasDatabase,
+  hasDataLine,
+  isLeftOpen,
+  makeDatabase,
+  otherVersion,
+  unfitFolder,
+} from '../../guests/common/database-files';
+import { installsModules } from '../../guests/languages/node/npm';
+import { perlLine } from '../../guests/languages/perl';
+import { pythonCommand } from '../../guests/languages/python/python';
+import { runStartScripts } from '../../guests/proxies/nginx/entry-script';
+import { garbageCollector } from '../../guests/servers/registry/store';
+import { isSupervisord } from '../../guests/servers/supervisor';
+import type { Site } from '../../guests/sites';
 import {
   hasUnknownSettings,
   isNginxCommand,
@@ -34,15 +25,25 @@ import {
   troubleOfSite,
   withoutRunner,
   workingSite,
-} from '../servers/sites';
-import {
-  hasDatabase,
-  hasDataLine,
-  isLeftOpen,
-  makeDatabase,
-  otherVersion,
-  unfitFolder,
-} from '../servers/sites/database-files';
+} from '../../guests/sites';
+import { startServer } from '../../guests/start-server';
+import type { Micros } from '../../sim';
+import { millisecond, second } from '../../sim';
+import { goQuote } from '../../template/literals';
+import type { Process, Program, Wait } from '../../unix';
+import { findProgram, forever, sleep, toolName } from '../../unix';
+import { standsIn } from '../../unix/built-program';
+import { normalizePath } from '../../unix/files/file-system';
+import { isPythonServer } from '../../unix/programs/file-server';
+import { launcherOf } from '../../unix/programs/launchers';
+import { socatLine } from '../../unix/programs/socat';
+import { asksVersion } from '../../unix/programs/versions';
+import { onPath } from '../../unix/search-path';
+import { interpreterOf, kernelRefusal } from '../../unix/table';
+import { contentsOf, resolvedIn } from '../images/contents';
+import type { Behaviour, ImageDefinition, SiteName } from '../images/definition';
+import { assumedServer } from '../images/made-image';
+import { programFile } from '../images/system-files';
 import { endServer } from './background-server';
 import {
   aboutItself,
@@ -65,7 +66,6 @@ import { inlineServer } from './inline-server';
 import { hasSupervisor } from './libraries';
 import { hasUnlistedFiles, lacksFile, lacksProgram, missingPart } from './missing-parts';
 import { writesOnMachine } from './mounts';
-import { runStartScripts } from './nginx-scripts';
 import { refusedFolder, refusedSetting, unknownServer } from './refused-settings';
 import { missingVariable } from './required-variables';
 import { awaitsMajority, awaitsOthers, say, sayAndWait, sayReady } from './server-log';

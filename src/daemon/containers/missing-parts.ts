@@ -1,13 +1,13 @@
 // Finds the program, script or library that a container's command needs and that its image is sure to lack.
 import { isAtOrBelow, mountAround } from '../../formats/paths';
+import { applicationOf, scriptOf } from '../../guests/languages/apps/web-command';
+import { pythonCommand } from '../../guests/languages/python/python';
 import type { Process } from '../../unix';
 import { toolName } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
 import { hasPackages, unlisted } from '../../unix/process';
-import { pythonCommand } from '../../unix/programs/python';
 import { contentsOf, resolvedIn } from '../images/contents';
 import type { BuildStep, ImageDefinition } from '../images/definition';
-import { applicationOf, scriptOf } from '../servers/sites/web-command';
 import type { Container } from './container';
 import { interpreters } from './inline-server';
 import type { Failure } from './lacking-files';

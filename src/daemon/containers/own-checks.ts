@@ -1,15 +1,16 @@
 // Runs the files of an application that a health check or an exec names.
+
+import { nodeCommand } from '../../guests/languages/node/command';
+import { nodeFile } from '../../guests/languages/node/node';
+import { phpCommand, phpProgram } from '../../guests/languages/php/server';
+import { programPath, pythonCommand, pythonProgram } from '../../guests/languages/python/python';
 import type { HttpOutcome, Process, Program } from '../../unix';
 import { looksStandIn } from '../../unix/built-program';
 import { normalizePath } from '../../unix/files/file-system';
-import { nodeFile } from '../../unix/programs/node';
-import { nodeCommand } from '../../unix/programs/node-command';
-import { programPath, pythonCommand, pythonProgram } from '../../unix/programs/python';
 import type { Run } from '../../unix/run-command';
 import { derive, finish } from '../../unix/run-command';
 import { unsimulated } from '../../unix/table';
 import { contentsOf } from '../images/contents';
-import { phpCommand, phpProgram } from '../servers/sites/php';
 import type { Container } from './container';
 import { ofUnknownWork } from './libraries';
 import { isOneOfMany, mainOf } from './main-process';

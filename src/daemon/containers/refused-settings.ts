@@ -1,11 +1,11 @@
 import { isAtOrBelow, mountAt } from '../../formats/paths';
 import { closest } from '../../formats/spelling';
+import { serverLines } from '../../guests/servers/sql/mysql-settings';
 import type { Process } from '../../unix';
 import { hostAddresses } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
 import { optionValue } from '../../unix/option-value';
 import type { ImageDefinition, Refusal } from '../images/definition';
-import { serverLines } from '../servers/sql/mysql-settings';
 import type { Container } from './container';
 import { userID } from './users';
 

@@ -1,8 +1,9 @@
 // Health checks that start an interpreter only to send a request, as `python -c "urllib.request.urlopen(...)"`. A start costs much time.
+
+import { nodeCommand } from '../../guests/languages/node/command';
+import { nodeLine } from '../../guests/languages/node/node';
+import { pythonCommand, pythonProgram } from '../../guests/languages/python/python';
 import type { HttpOutcome, Process, Program } from '../../unix';
-import { nodeLine } from '../../unix/programs/node';
-import { nodeCommand } from '../../unix/programs/node-command';
-import { pythonCommand, pythonProgram } from '../../unix/programs/python';
 import { derive, finish } from '../../unix/run-command';
 import type { Container } from './container';
 

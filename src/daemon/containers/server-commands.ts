@@ -1,11 +1,12 @@
 // Commands that start, check and stop the servers of a container's packages.
+
+import { pgPromote } from '../../guests/servers/sql/database';
+import { supervisorProgram } from '../../guests/servers/supervisor';
+import { isNginxCommand, nginxCommand } from '../../guests/sites';
 import type { Process, Program } from '../../unix';
 import { toolName } from '../../unix';
 import { derive } from '../../unix/derive';
-import { supervisorProgram } from '../../unix/programs/supervisor';
 import { installedServer } from '../images/made-image';
-import { isNginxCommand, nginxCommand } from '../servers/sites';
-import { pgPromote } from '../servers/sites/database';
 import { addServer, endServer } from './background-server';
 import type { Container } from './container';
 import { hasSupervisor } from './libraries';

@@ -1,12 +1,12 @@
+import { isQuiet } from '../../guests/proxies/nginx/start';
+import { lacksMajority } from '../../guests/servers/etcd/etcd';
+import { databaseLog, redisLog, startLogOf } from '../../guests/sites';
 import type { Micros } from '../../sim';
 import { second } from '../../sim';
 import type { Process, Wait } from '../../unix';
 import { hostAddresses, httpRequest, sleep } from '../../unix';
 import { formattedTime } from '../../unix/programs/date';
 import type { Behaviour } from '../images/definition';
-import { databaseLog, redisLog, startLogOf } from '../servers/sites';
-import { lacksMajority } from '../servers/sites/etcd';
-import { isQuiet } from '../servers/sites/nginx-start';
 import type { Container } from './container';
 import type { Chunk } from './log-buffer';
 

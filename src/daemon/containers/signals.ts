@@ -1,5 +1,5 @@
+import { troubleOfSite } from '../../guests/sites';
 import type { Behaviour } from '../images/definition';
-import { troubleOfSite } from '../servers/sites';
 import type { Container } from './container';
 import type { ContainerContext } from './context';
 import { applicationHears, mainOf } from './main-process';

@@ -1,7 +1,7 @@
 import type { SocketProxy } from '../../api';
 import { proxyPasses, proxyRefusal } from '../../api';
+import { variablesOf } from '../../guests/common/site';
 import type { HttpOutcome, HttpRequest } from '../../unix';
-import { variablesOf } from '../servers/sites/site';
 import type { Wire } from '../wire';
 import type { Container } from './container';
 

@@ -1,7 +1,7 @@
 import type { Profile } from '../../api';
+import type { Usage } from '../../guests/sites';
 import type { Micros } from '../../sim';
 import { second, timestamp, zeroTime } from '../../sim';
-import type { Usage } from '../servers/sites';
 import type { Container } from './container';
 import { processesIn } from './first-processes';
 import { mainOf } from './main-process';

@@ -1,9 +1,9 @@
 import type { Architecture, ContainerConfig, ContainerStateName, EndpointSettings, HostConfig } from '../../api';
+import { listOf, textOf } from '../../guests/common/json-file';
 import type { StoredSandbox } from '../../network/libnetwork';
 import type { Micros } from '../../sim';
 import type { StoredFiles } from '../../unix/files/file-system';
 import type { LocalImage } from '../images/image-store';
-import { listOf, textOf } from '../servers/sites/kept';
 import type { Volume } from '../volumes/volume-store';
 import type { CheckRow } from './check-log';
 import type { LastRun, MountPoint, PublishedPort, ShellServer, TaskFile, TaskPlan } from './container';

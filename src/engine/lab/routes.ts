@@ -17,12 +17,12 @@ import { lookup } from '../routes/lookup';
 import { changes } from './changes';
 import { clockRoutes, outside } from './clock';
 import { dockerFolderRoutes } from './docker-folder';
-import { errandRoutes } from './errands';
 import { findContainer } from './find-container';
 import { http } from './http';
 import { machineFileRoutes } from './machine-files';
 import { processRoutes } from './machine-processes';
 import { packetRoute } from './packets';
+import { remoteCommandRoutes } from './remote-commands';
 import { resolverRoutes } from './resolvers';
 import { timelineRoutes } from './timeline';
 import { upstreamRoutes } from './upstream';
@@ -38,7 +38,7 @@ export const labRoutes: readonly NodeRoute[] = [
   ...machineFileRoutes,
   ...processRoutes,
   packetRoute,
-  ...errandRoutes,
+  ...remoteCommandRoutes,
   // A lookup advances the resolver's chance, so it is part of the history.
   writes('POST', '/lab/dns', dns),
   // For those who watch a name: the same answer, but no chance is drawn and nothing is written down.

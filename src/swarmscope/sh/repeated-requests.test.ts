@@ -1,7 +1,7 @@
 // Requests that come again and again cost little, and still notice changes.
 import { expect, it, vi } from 'vitest';
 import { LabClient } from '../../client/lab-client';
-import { Python } from '../../unix/library/python';
+import { Python } from '../../guests/languages/python/micropython';
 import { scriptFolder } from './testing/run';
 
 const { run } = scriptFolder();

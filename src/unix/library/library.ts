@@ -2,12 +2,12 @@ import type { Parser } from '@lezer/common';
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { Bash, ScriptNode } from 'just-bash';
+import type { JavaScriptLibrary } from '../../guests/languages/node/quickjs';
+import type { PythonLibrary } from '../../guests/languages/python/micropython';
+import type { RubyWorld } from '../../guests/languages/ruby/values';
+import { ProgramError } from '../../guests/languages/runtime/interpreter';
 import type { Micros } from '../../sim';
-import type { RubyWorld } from '../ruby/values';
-import { ProgramError } from './interpreter';
-import type { JavaScriptLibrary } from './javascript';
 import { OwnPromise } from './own-promise';
-import type { PythonLibrary } from './python';
 
 /** What the library sees of the world, in the order of the factory's parameters: nothing of it is the machine's. */
 type World = readonly [

@@ -1,4 +1,6 @@
 import type { Unreached } from '../../api';
+import type { Headers } from '../../guests/servers/redis/reply';
+import { commandsOf, headersAfter, redisRequest, replyOf, wireReply } from '../../guests/servers/redis/reply';
 import type { Micros } from '../../sim';
 import { second } from '../../sim';
 import { isGnu } from '../gnu';
@@ -11,8 +13,6 @@ import { addressesOf } from './dns-client';
 import type { HttpOutcome } from './http';
 import { httpRequest } from './http';
 import { answerText, parseRequest } from './http-client';
-import type { Headers } from './redis-reply';
-import { commandsOf, headersAfter, redisRequest, replyOf, wireReply } from './redis-reply';
 
 /** How long a kernel asks again for a connection that nobody answers. */
 export const kernelTimeout: Micros = 134 * second;

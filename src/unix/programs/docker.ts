@@ -1,6 +1,6 @@
 import type { EngineWay } from '../../api';
-import { namedEngine, ownEnginePort } from '../errands';
 import type { Process, Program } from '../process';
+import { namedEngine, ownEnginePort } from '../remote-commands';
 import type { Run } from '../run-command';
 import { finish } from '../run-command';
 import { addressesOf, serverOf } from './dns-client';

@@ -7,10 +7,10 @@ import { finish } from '../run-command';
 import type { HttpAnswer, HttpOutcome, HttpRequest } from './http';
 
 /**
- * An errand with this first word is a request to the engine. Its second word is the request in JSON, and it prints the answer so.
+ * A remote command with this first word is a request to the engine. Its second word is the request in JSON, and it prints the answer so.
  * Its second output has the stream of a live request.
  */
-export const socketErrand = 'request';
+export const socketCommand = 'request';
 
 /** The routes of an engine whose answers go on. */
 export const engineStream =
@@ -41,7 +41,7 @@ function* askEngine(process: Process, engine: Program, request: HttpRequest): Ru
   const stdout = (more: string): void => {
     text += more;
   };
-  const argv = [socketErrand, JSON.stringify(request)];
+  const argv = [socketCommand, JSON.stringify(request)];
   const stderr = request.isLive ? process.stdout : process.stderr;
   const status = yield* finish(engine, derive(process, { argv, stdout, stderr }));
   signals.handler = handler;

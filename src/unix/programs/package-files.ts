@@ -1,7 +1,7 @@
+import { sampleSettings } from '../../guests/servers/supervisor/settings';
 import type { Files } from '../files';
 import { normalizePath } from '../files/file-system';
 import type { Process } from '../process';
-import { sampleSettings } from './supervisor/settings';
 
 /** Files that a package brings besides programs: their texts, or `-> ` and the target of a link. */
 type Brought = Readonly<Record<string, string>>;

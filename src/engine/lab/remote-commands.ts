@@ -1,0 +1,60 @@
+import type { LabRemoteCommandWord } from '../../api';
+import type { EngineResponse, RouteContext } from '../http';
+import { EngineError } from '../http';
+import type { NodeEngine } from '../node-engine';
+import type { NodeRoute } from '../routes/answers';
+import { writes } from '../routes/answers';
+import { rawAnswer } from '../routes/containers-context';
+import { outside } from './clock';
+
+/** Commands of containers that run outside: who listens hears of them, and runs each on a line of its own. */
+export const remoteCommandRoutes: readonly NodeRoute[] = [
+  outside('GET', '/lab/errands', ({ engine }) => ({
+    status: 200,
+    headers: { 'Content-Type': 'application/x-ndjson' },
+    stream: (sink) => {
+      // An empty line at once: from here on nothing is missed.
+      sink.write('\n');
+      sink.onClose(engine.cluster.wire.remoteCommands.listen((order) => sink.write(`${JSON.stringify(order)}\n`)));
+    },
+  })),
+  writes('POST', '/lab/errands/{id}', run),
+];
+
+function run(context: RouteContext<NodeEngine>): EngineResponse {
+  const { engine, params, request } = context;
+  const remote = engine.cluster.wire.remoteCommands.get(params.id!);
+  if (!remote || remote.taken) throw new EngineError(404, `No such errand: ${params.id}`);
+  return {
+    ...rawAnswer(context, true),
+    stream: (sink) => {
+      remote.take((answer) => sink.write(`${JSON.stringify(answer)}\n`));
+      const text = new TextDecoder();
+      let rest = '';
+      request.input?.onData((chunk) => {
+        const said = (rest + text.decode(chunk, { stream: true })).split('\n');
+        rest = said.pop()!;
+        for (const line of said) remote.hear(readWord(line));
+      });
+      // The command ends with the shell that ran it.
+      sink.onClose(() => remote.end(137));
+    },
+  };
+}
+
+/** A line that can't be read ends the command. */
+function readWord(line: string): LabRemoteCommandWord {
+  let word: Record<string, unknown> | null = null;
+  try {
+    word = JSON.parse(line);
+  } catch {
+    // The line isn't JSON.
+  }
+  const { out, err, exit, ask, of, words } = word ?? {};
+  if (typeof out === 'string') return { out };
+  if (typeof err === 'string') return { err };
+  const isQuestion = typeof ask === 'number' && typeof of === 'string';
+  if (isQuestion && words === undefined) return { ask, of };
+  if (isQuestion && Array.isArray(words) && words.every((one) => typeof one === 'string')) return { ask, of, words };
+  return { exit: Number.isInteger(exit) ? (exit as number) : 1 };
+}

@@ -1,0 +1,54 @@
+// Go's order of operators. The parser takes `a + b.c` for `(a + b).c` and `!f(x)` for `(!f)(x)`, so its expressions are read again.
+import type { Part } from '../runtime/syntax';
+
+/** An operator, or an operand. The beginning of an operand such as `b.c` is found by `baseOf`. */
+type Word = string | Part;
+
+const withSuffix = /^(?:(?:Call|Index|Selector|Slice)Expr|TypeAssertion(?:Expr)?)$/;
+
+/** The operators and operands of an expression, in the order of its text. */
+export function wordsOf(one: Part): Word[] {
+  const [first, second, third] = one.parts.filter(({ name }) => !name.endsWith('Comment'));
+  if (one.name === 'BinaryExp') return [...wordsOf(first!), second!.text, ...wordsOf(third!)];
+  if (one.name === 'UnaryExp') return [first!.text, ...wordsOf(second!)];
+  return withSuffix.test(one.name) ? [...wordsOf(first!).slice(0, -1), one] : [one];
+}
+
+/** The operand in front of a field, an index or the arguments of a call. */
+export const baseOf = (one: Part): Part => wordsOf(one.parts[0]!).at(-1) as Part;
+
+/** Binary operators, from those that bind least. */
+const levels = ['||', '&&', '== != < <= > >=', '+ - | ^', '* / % << >> & &^'].map((all) => all.split(' '));
+
+/** Numbers have no types here, so this comment stands before a text whose value is a float, even if it is whole. */
+export const fraction = '/*float*/';
+export const isFraction = (text: string): boolean => /^\(*\/\*float|^\d+\.\d*$|^\(await _builtins\.float/.test(text);
+
+export function binary(operator: string, left: string, right: string): string {
+  const isOfTime = operator === '*' && [left, right].some((text) => /\.(?:Hour|Minute|(?:Millis|S)econd)$/.test(text));
+  if ('+-*/'.includes(operator) && [left, right].some(isFraction) && !isOfTime)
+    return `${fraction}(${left} ${operator} ${right})`;
+  if (operator === '/') return `_divided(${left}, ${right})`;
+  if (isOfTime) return `new _Duration(${left} * ${right})`;
+  if (operator === '&^') return `(${left} & ~${right})`;
+  if (operator === '==' || operator === '!=') return `(${left} ${operator}= ${right})`;
+  return `(${left} ${operator} ${right})`;
+}
+
+/** An expression in JavaScript. `operand` translates an operand with the unary operators in front of it. */
+export function inOrder(one: Part, operand: (part: Part, operators: readonly string[]) => string): string {
+  const words = wordsOf(one);
+  const read = (level: number): string => {
+    if (level === levels.length) {
+      const operators = words.splice(
+        0,
+        words.findIndex((word) => typeof word !== 'string'),
+      ) as string[];
+      return operand(words.shift() as Part, operators);
+    }
+    let text = read(level + 1);
+    while (levels[level]!.includes(words[0] as string)) text = binary(words.shift() as string, text, read(level + 1));
+    return text;
+  };
+  return read(0);
+}

@@ -1,0 +1,136 @@
+import type { Interpreter, ProgramWorld } from '../runtime/interpreter';
+import { chanceOf, compiledOnce, dateOf, ProgramError } from '../runtime/interpreter';
+
+/** A value within the interpreter. */
+type Handle = object;
+type Result = { readonly value: Handle; readonly error?: undefined } | { readonly error: Handle };
+
+/** As much of QuickJS as is used here. */
+interface QuickJS {
+  newRuntime(): {
+    setMemoryLimit(bytes: number): void;
+    setMaxStackSize(bytes: number): void;
+    setInterruptHandler(isEnough: () => boolean): void;
+    executePendingJobs(): { readonly error?: Handle };
+    newContext(): {
+      readonly global: Handle;
+      evalCode(code: string, file: string): Result;
+      callFunction(work: Handle, self: Handle, ...values: Handle[]): Result;
+      newFunction(name: string, work: (...values: Handle[]) => Handle): Handle;
+      newString(text: string): Handle;
+      getString(value: Handle): string;
+      getProp(value: Handle, name: string): Handle;
+      setProp(value: Handle, name: string, one: Handle): void;
+      dump(value: Handle): unknown;
+    };
+  };
+}
+
+/** QuickJS as `scripts/interpreters.mjs` prepares it. */
+export interface JavaScriptLibrary {
+  make(program: object, date: object, performance: object, mostBytes: number): QuickJS;
+  /** Its WebAssembly, in base64. */
+  readonly program: string;
+  /** Modules of Node and npm that it lacks, by their files. */
+  readonly modules: Readonly<Record<string, string>>;
+}
+
+/** The interpreter asks so often, after some thousand steps each time, whether a program may go on. */
+const patience = 2_000;
+
+/** A program for Node. */
+export class JavaScript implements Interpreter {
+  readonly #runtime: ReturnType<QuickJS['newRuntime']>;
+  readonly #context: ReturnType<ReturnType<QuickJS['newRuntime']>['newContext']>;
+  readonly #program: Handle;
+  #turns = 0;
+
+  constructor({ make, program, modules }: JavaScriptLibrary, { now, entropy, ask, mostBytes }: ProgramWorld) {
+    const runtime = make(compiledOnce(program), dateOf(now), { now }, mostBytes).newRuntime();
+    runtime.setMemoryLimit(2 ** 26);
+    runtime.setMaxStackSize(2 ** 19);
+    runtime.setInterruptHandler(() => ++this.#turns > patience);
+    const context = runtime.newContext();
+    this.#runtime = runtime;
+    this.#context = context;
+    const host = context.newFunction('host', (kind, value) =>
+      context.newString(ask(context.getString(kind), context.getString(value))),
+    );
+    const chance = entropy ?? chanceOf(now());
+    const math = context.getProp(context.global, 'Math');
+    const random = context.newFunction('random', () => this.#value(`${(chance() % 0x7fffffff) / 0x7fffffff}`));
+    context.setProp(math, 'random', random);
+    const source = context.newFunction('source', (name) => context.newString(modules[context.getString(name)] ?? ''));
+    const compile = context.newFunction('compile', (file, text) => {
+      const parameters = 'exports, require, module, __filename, __dirname, ask';
+      return this.#value(`(function (${parameters}) {${context.getString(text)}\n})`, context.getString(file));
+    });
+    this.#program = this.#taken(
+      context.callFunction(this.#value(modules['start.js'] ?? ''), context.global, host, source, compile),
+    );
+  }
+
+  start(): void {
+    this.#call('run');
+  }
+
+  answer(): void {
+    this.#call('answer');
+  }
+
+  due(): number | undefined {
+    return Number(this.#told('due')) || undefined;
+  }
+
+  goOn(signal?: number): void {
+    this.#call('goOn', signal);
+  }
+
+  /** Lets a program that has nothing left to do tell its exit code. */
+  end(): void {
+    this.#told('end');
+  }
+
+  /** Whether the program does something with a signal. */
+  hears(signal: number): boolean {
+    this.#turns = 0;
+    return this.#told('hears', signal) === true;
+  }
+
+  /** The result of a function of `start.js`. */
+  #told(name: string, value?: number): unknown {
+    const context = this.#context;
+    const values = value === undefined ? [] : [this.#value(String(value))];
+    const work = context.getProp(this.#program, name);
+    return context.dump(this.#taken(context.callFunction(work, this.#program, ...values)));
+  }
+
+  /** Calls a function of `start.js`, and does what follows from it until nothing is left, or the program waits for a request. */
+  #call(name: 'run' | 'answer' | 'goOn', value?: number): void {
+    this.#turns = 0;
+    this.#told(name, value);
+    do {
+      const { error } = this.#runtime.executePendingJobs();
+      if (error) throw this.#fault(error);
+    } while (this.#told('next') === true);
+  }
+
+  #value(code: string, file = 'node:start'): Handle {
+    return this.#taken(this.#context.evalCode(code, file));
+  }
+
+  #taken(result: Result): Handle {
+    if (result.error) throw this.#fault(result.error);
+    return (result as { readonly value: Handle }).value;
+  }
+
+  /** An error as Node shows it, without the places in our own modules. */
+  #fault(error: Handle): ProgramError {
+    const { name = 'Error', message = '', stack = '' } = Object(this.#context.dump(error)) as Record<string, string>;
+    const places = stack.split('\n').filter((line) => line.trim() !== '' && !/node:|\(native\)/.test(line));
+    const text = message
+      .replace(/^'(.*)' is not defined$/, '$1 is not defined')
+      .replace(/^cannot read property '(.*)' of (\w+)$/, "Cannot read properties of $2 (reading '$1')");
+    return new ProgramError([`${name}: ${text}`, ...places].join('\n'));
+  }
+}

@@ -1,0 +1,28 @@
+import type { Micros } from '../../../sim';
+import { second } from '../../../sim';
+import { valueIn } from './conf';
+
+export interface Backend {
+  readonly address: string | undefined;
+  readonly port: number;
+  /** The words of its line `server`. */
+  readonly args: readonly string[];
+}
+
+/** nginx leaves a server of a group out for `fail_timeout`, once it has failed `max_fails` times. */
+export class Failures {
+  readonly #counts = new Map<string, { readonly count: number; readonly at: Micros }>();
+
+  isOut(group: string, { address, port, args }: Backend, now: Micros): boolean {
+    const { count = 0, at = 0 } = this.#counts.get(`${group} ${address}:${port}`) ?? {};
+    const most = Number(valueIn(args, 'max_fails') || 1);
+    const [, number, unit = 's'] = /^(\d+)([smh])?/.exec(valueIn(args, 'fail_timeout') || '10') ?? [];
+    return most > 0 && count >= most && now - at <= Number(number) * 60 ** 'smh'.indexOf(unit) * second;
+  }
+
+  note(group: string, { address, port }: Omit<Backend, 'args'>, hasFailed: boolean, now: Micros): void {
+    const key = `${group} ${address}:${port}`;
+    if (hasFailed) this.#counts.set(key, { count: (this.#counts.get(key)?.count ?? 0) + 1, at: now });
+    else this.#counts.delete(key);
+  }
+}

@@ -1,0 +1,32 @@
+// The addresses and ports that nginx's servers listen on.
+import type { Directive } from './conf';
+import { all } from './conf';
+
+const placesOf = ({ block }: Directive): readonly string[] => all(block, 'listen').map(({ args: [text = ''] }) => text);
+
+export const serversAt = (port: number, block: readonly Directive[]): readonly Directive[] =>
+  all(block, 'server').filter((server) => {
+    const ports = placesOf(server).map((text) => Number(/(?:^|:)(\d+)$/.exec(text)?.[1] ?? 80));
+    return ports.length === 0 ? port === 80 : ports.includes(port);
+  });
+
+/** `http2` in one `listen` counts for all servers of the port. */
+export const listensForHttp2 = (port: number, { block }: Directive): boolean =>
+  all(block, 'listen').some(({ args }) => args.includes('http2') && args[0]?.split(':').at(-1) === String(port));
+
+export function isOpenTo(client: string, server: Directive): boolean {
+  const places = placesOf(server);
+  return (
+    client.startsWith('127.') ||
+    places.length === 0 ||
+    !places.every((text) => /^(?:127\.|localhost|\[::1\])/.test(text))
+  );
+}
+
+/** The image's script adds IPv6 to the site of nginx's package, so one that looks like it may have that. */
+export const mayHaveIPv6 = (server: Directive): boolean =>
+  placesOf(server).some((text) => /^(?:\[|localhost)/.test(text)) ||
+  (all(server.block, 'server_name')[0]?.args.join() === 'localhost' &&
+    all(server.block, 'location').every(({ block = [] }) =>
+      block.every(({ name }) => name === 'root' || name === 'index'),
+    ));

@@ -1,0 +1,78 @@
+import { derive } from '../../../unix/derive';
+import { hasPerson, readNewPassword } from '../../../unix/input';
+import { readOptions } from '../../../unix/options';
+import type { Program } from '../../../unix/process';
+import { psql } from './psql';
+
+const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`;
+
+/** `createdb`, `dropdb`, `createuser` and `dropuser`: each is one statement for `psql`. */
+function wrapper(statement: (name: string, options: ReturnType<typeof readOptions>) => string, needs: string): Program {
+  return function* (process) {
+    const options = readOptions(process.argv.slice(1), {
+      flags: 'ewWisdrSDRP',
+      values: 'hpUOTEl',
+      long: {
+        host: 'h',
+        port: 'p',
+        username: 'U',
+        owner: 'O',
+        template: 'T',
+        encoding: 'E',
+        superuser: 's',
+        'if-exists': 'i',
+        pwprompt: 'P',
+      },
+    });
+    const tool = process.argv[0]!.replace(/^.*\//, '');
+    const name = options.operands[0] ?? (tool === 'createdb' ? (options.value('U') ?? process.user) : undefined);
+    if (!name) {
+      process.stderr(`${tool}: error: missing required argument ${needs}\n`);
+      return 1;
+    }
+    const asks = tool === 'createuser' && options.has('P') && hasPerson(process);
+    const password = asks ? yield* readNewPassword(process, 'Enter password for new role: ', 'Enter it again: ') : '';
+    if (password === undefined) {
+      process.stderr("Passwords didn't match.\n");
+      return 1;
+    }
+    const text = statement(name, options) + (password && ` PASSWORD '${password.replaceAll("'", "''")}'`);
+    const place = ['h', 'p', 'U'].flatMap((one) => (options.value(one) ? [`-${one}`, options.value(one)!] : []));
+    let error = '';
+    const result = psql(
+      derive(process, {
+        argv: ['psql', ...place, '-q', '-d', 'postgres', '-c', text],
+        stderr: (line) => {
+          error += line;
+        },
+      }),
+    );
+    const code = typeof result === 'number' ? result : yield* result;
+    const what = { createdb: 'database creation', dropdb: 'database removal', createuser: 'creation of new role' }[
+      tool
+    ];
+    const told = error
+      .replace(/^psql: /, `${tool}: `)
+      .replace(/^ERROR:/, `${tool}: error: ${what ?? `removal of role "${name}"`} failed: ERROR:`);
+    if (error !== '') process.stderr(told);
+    return code === 0 ? 0 : 1;
+  };
+}
+
+export const createdb = wrapper(
+  (name, options) =>
+    `CREATE DATABASE ${quoted(name)}${options.value('O') ? ` OWNER ${quoted(options.value('O')!)}` : ''} TEMPLATE ${quoted(options.value('T') ?? 'template1')}`,
+  'database name',
+);
+export const dropdb = wrapper(
+  (name, options) => `DROP DATABASE ${options.has('i') ? 'IF EXISTS ' : ''}${quoted(name)}`,
+  'database name',
+);
+export const createuser = wrapper(
+  (name, options) => `CREATE ROLE ${quoted(name)} LOGIN${options.has('s') ? ' SUPERUSER' : ''}`,
+  'role name',
+);
+export const dropuser = wrapper(
+  (name, options) => `DROP ROLE ${options.has('i') ? 'IF EXISTS ' : ''}${quoted(name)}`,
+  'role name',
+);

@@ -1,0 +1,55 @@
+import type { SqlResult } from './client';
+import type { Session, Transaction } from './places';
+import type { Reader } from './reader';
+import { SqlError } from './reader';
+import type { Data } from './tables';
+
+export const begin = ({ data }: Session): Transaction => ({ base: JSON.stringify(data) });
+
+/** Brings the data of the transaction's start back. Counters keep their numbers. */
+export function rollBack(session: Session): void {
+  if (!session.transaction) return;
+  const old = JSON.parse(session.transaction.base) as Data;
+  for (const [database, tables] of Object.entries(old.databases))
+    for (const [name, table] of Object.entries(tables))
+      table.next = Math.max(table.next, session.data.databases[database]?.[name]?.next ?? 1);
+  for (const part of Object.keys(session.data)) Reflect.deleteProperty(session.data, part);
+  Object.assign(session.data, old);
+  session.transaction = undefined;
+}
+
+/** `BEGIN`, `COMMIT` and `ROLLBACK`; undefined for other statements. It sees each statement first. */
+export function transact(reader: Reader, session: Session): SqlResult | undefined {
+  const { dialect, known, transaction } = session;
+  const isMysql = dialect === 'mysql';
+  // A program's library holds no transaction between its requests, so its changes are made already.
+  if (reader.sees('rollback') && !transaction && !session.holds) throw reader.unknown();
+  const word = ['begin', 'start transaction', 'commit', 'end', 'rollback'].find((one) => reader.take(one));
+  if (word === undefined) {
+    if (transaction?.failed)
+      throw new SqlError('current transaction is aborted, commands ignored until end of transaction block');
+    const alone = ['create database', 'drop database', 'vacuum'].find(
+      (one) => !isMysql && transaction && reader.sees(one),
+    );
+    if (alone) throw new SqlError(`${alone.toUpperCase()} cannot run inside a transaction block`);
+    // MySQL commits at each definition.
+    if (isMysql && reader.seesName(/^(?:create|alter|drop|truncate|grant|lock|unlock)$/))
+      session.transaction = undefined;
+    else if (known['@@autocommit'] === 0 && reader.seesName(/^(?:insert|update|delete|replace)$/))
+      session.transaction ??= begin(session);
+    return undefined;
+  }
+  if (/^(?:begin|start)/.test(word)) {
+    reader.skipStatement();
+    session.transaction = (!isMysql && transaction) || begin(session);
+    return { tag: word.toUpperCase() };
+  }
+  reader.takeAny('work', 'transaction');
+  // Savepoints are refused, so nothing that was to be undone may be committed.
+  if (transaction && reader.sees('to')) transaction.failed = true;
+  reader.needEnd();
+  const undoes = word === 'rollback' || transaction?.failed;
+  if (undoes) rollBack(session);
+  session.transaction = undefined;
+  return { tag: undoes ? 'ROLLBACK' : 'COMMIT' };
+}

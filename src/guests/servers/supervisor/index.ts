@@ -1,0 +1,37 @@
+import type { Process, Program } from '../../../unix/process';
+import { finish } from '../../../unix/run-command';
+import { toolName } from '../../../unix/table';
+import { supervisorctl } from './control';
+import { supervisord } from './daemon';
+import { findMainFile, SettingsError, sampleSettings } from './settings';
+
+export const isSupervisord = (command: string): boolean => toolName(command) === 'supervisord';
+
+/** The program of Supervisor that a process names. Undefined for other programs, and where its settings may be among the image's unlisted files. */
+export function supervisorProgram(asking: Process): Program | undefined {
+  const [command = '', ...words] = asking.argv;
+  const name = toolName(command);
+  if (name === 'echo_supervisord_conf')
+    return ({ stdout }) => {
+      stdout(
+        `${sampleSettings('/tmp/supervisord.log').replace(';nodaemon', 'nodaemon')};[include]\n;files = relative/directory/*.ini\n`,
+      );
+      return 0;
+    };
+  if (asking.isBuild || (name !== 'supervisord' && name !== 'supervisorctl')) return undefined;
+  const asksVersion = /^(?:-v|--version|version)$/.test(words.join(' '));
+  if (!asksVersion && asking.hasUnlistedFiles && findMainFile(asking) === undefined) return undefined;
+  return function* (process) {
+    if (asksVersion) {
+      process.stdout('4.2.5\n');
+      return 0;
+    }
+    try {
+      return yield* finish(name === 'supervisord' ? supervisord : supervisorctl, process);
+    } catch (error) {
+      if (!(error instanceof SettingsError)) throw error;
+      process.stderr(`Error: ${error.message}\nFor help, use /usr/bin/${name} -h\n`);
+      return 2;
+    }
+  };
+}
