@@ -12,6 +12,7 @@ export * from './lab';
 export * from './lab-files';
 export * from './lab-http';
 export type { LabPacket } from './lab-packet';
+export type * from './lab-trouble';
 export * from './network';
 export * from './node';
 export * from './profile';

@@ -1,4 +1,5 @@
 import type { DnsHop } from './lab';
+import type { Trouble } from './lab-trouble';
 
 /** The data that a client gives a server when it starts TLS. */
 export interface TlsOffer {
@@ -62,6 +63,8 @@ export interface LabHttpResponse {
   readonly dns?: readonly DnsHop[];
   /** The way there and back, as far as packets came. */
   readonly hops: readonly string[];
+  /** Causes of troubles on that way, also behind proxies. */
+  readonly troubles?: readonly Trouble[];
   /** The answer of a program that doesn't speak HTTP. */
   readonly raw?: string;
   /** Microseconds that the server's program would have waited before it answered. */

@@ -3,6 +3,7 @@
 import type { Architecture } from './architecture';
 import type { GenericResource, Labels, Timestamp } from './common';
 import type { LabLink } from './lab-files';
+import type { Trouble } from './lab-trouble';
 import type { EnginePlugin } from './node';
 import type { SocketProxy } from './socket-proxy';
 
@@ -229,6 +230,8 @@ export interface LabDnsRequest {
 export interface LabDnsResponse {
   readonly reply: DnsReply;
   readonly trace: readonly DnsHop[];
+  /** Causes of a wrong or missing answer, and of failing requests to the name. */
+  readonly troubles?: readonly Trouble[];
 }
 
 /**

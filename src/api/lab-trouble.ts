@@ -1,0 +1,50 @@
+/** Two nodes, by their host names. */
+interface Between {
+  readonly from: string;
+  readonly to: string;
+}
+
+/** A proxy explains itself: it gives its name, and the `setting` of its own that ends the trouble. */
+interface OfProxy {
+  readonly proxy: string;
+  readonly setting: string;
+}
+
+/** The cause of a trouble with a name or a request. `troubleText` makes the words for the cause and its fix. */
+export type Trouble =
+  | ({ readonly kind: 'node-unreachable' } & Between)
+  | ({ readonly kind: 'data-port-closed'; readonly port: number } & Between)
+  | ({ readonly kind: 'gossip-port-closed' } & Between)
+  | ({ readonly kind: 'esp-blocked'; readonly network: string } & Between)
+  | ({ readonly kind: 'large-packets'; readonly network: string; readonly largest: number } & Between)
+  | { readonly kind: 'checksum-offload'; readonly node: string }
+  | { readonly kind: 'idle-timeout'; readonly service: string; readonly seconds: number }
+  | ({ readonly kind: 'kept-connection'; readonly address: string; readonly backend: string } & OfProxy)
+  | ({ readonly kind: 'outdated-task-list'; readonly address: string; readonly seconds: number } & OfProxy)
+  | ({ readonly kind: 'wrong-network'; readonly service: string; readonly network: string } & OfProxy)
+  | ({ readonly kind: 'cached-address'; readonly name: string; readonly address: string } & OfProxy)
+  | { readonly kind: 'hidden-client'; readonly address: string }
+  | { readonly kind: 'mesh-without-ipv6'; readonly port: number }
+  | {
+      readonly kind: 'subnet-hides-address';
+      readonly network: string;
+      readonly subnet: string;
+      readonly address: string;
+    }
+  | {
+      readonly kind: 'subnet-overlap';
+      readonly service: string;
+      readonly network: string;
+      readonly node: string;
+      readonly bridge: string;
+    }
+  | { readonly kind: 'subnet-full'; readonly service: string; readonly network: string }
+  | {
+      readonly kind: 'ambiguous-name';
+      readonly name: string;
+      readonly network: string;
+      readonly services: readonly string[];
+    }
+  | { readonly kind: 'no-registry-auth'; readonly service: string; readonly node: string; readonly image: string }
+  | { readonly kind: 'stale-record'; readonly node: string; readonly service: string; readonly address: string }
+  | { readonly kind: 'search-skipped'; readonly name: string; readonly fullName: string; readonly ndots: number };
