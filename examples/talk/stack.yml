@@ -1,5 +1,5 @@
 # A web app (go-demo) with its database, a proxy in front of it, and a container on every node to ask the DNS from.
-# Press Deploy, or type: docker stack deploy -c stack.yml demo
+# The buttons above "services:" act on the whole stack.
 services:
   go-demo-db:
     image: mongo

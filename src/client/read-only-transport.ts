@@ -2,35 +2,40 @@ import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportRes
 
 /** A way to an engine that lets questions pass and nothing else: whoever has only this cannot change a real swarm. */
 export class ReadOnlyTransport implements Transport {
-  constructor(private readonly inner: Transport) {}
+  /** `refuse` throws for a request that would change something. A connection that can be switched may let it pass. */
+  constructor(
+    private readonly inner: Transport,
+    private readonly refuse: (request: TransportRequest) => void = refuseAlways,
+  ) {}
 
   get label(): string {
     return this.inner.label;
   }
 
   async request(request: TransportRequest): Promise<TransportResponse> {
-    return this.inner.request(question(request));
+    return this.inner.request(this.#checked(request));
   }
 
   async open(request: TransportRequest): Promise<StreamedAnswer> {
-    return this.inner.open(question(request));
+    return this.inner.open(this.#checked(request));
   }
 
   /** Raw connections go both ways. */
   async hijack(request: TransportRequest): Promise<RawLine> {
-    throw refusal(request);
+    this.refuse(request);
+    return this.inner.hijack(request);
   }
 
   close(): void {
     this.inner.close();
   }
+
+  #checked(request: TransportRequest): TransportRequest {
+    if ((request.method !== 'GET' && request.method !== 'HEAD') || request.body !== undefined) this.refuse(request);
+    return request;
+  }
 }
 
-function question(request: TransportRequest): TransportRequest {
-  if ((request.method !== 'GET' && request.method !== 'HEAD') || request.body !== undefined) throw refusal(request);
-  return request;
-}
-
-function refusal({ method, path }: TransportRequest): Error {
-  return new Error(`${method} ${path} isn't sent: this connection only reads`);
+function refuseAlways({ method, path }: TransportRequest): never {
+  throw new Error(`${method} ${path} isn't sent: this connection only reads`);
 }

@@ -37,7 +37,11 @@ export interface App {
   /** Shows the cluster of a file, which can only be looked at; undefined shows the simulation again. */
   showFile(shown: { readonly name: string; readonly cluster: OpenCluster } | undefined): Promise<void>;
   /** Shows a real cluster. When it cannot be reached, the simulation stays, and the promise rejects. */
-  connect(place: RealPlace): Promise<void>;
+  connect(place: RealPlace, readOnly?: boolean): Promise<void>;
+  /** Whether the cluster on show refuses changes: a read-only connection, a file, or the swarm of another window. */
+  readonly readOnly: boolean;
+  /** Switches the connection to the real cluster; `model.onDidChange` fires. */
+  setReadOnly(readOnly: boolean): void;
   /** Shows the simulation again. */
   disconnect(): Promise<void>;
   /** Follows the cluster on show anew. */

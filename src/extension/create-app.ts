@@ -39,7 +39,7 @@ export function createApp(context: vscode.ExtensionContext): App {
   let before = model.state;
   const stop = model.onDidChange((change) => {
     const { real, file } = shown;
-    tellMenus(model, real, file, session.guest);
+    tellMenus(model, shown, session.guest);
     if (model.state === 'failed' && before === 'running' && real !== undefined) void tellLost(real, model.failure);
     before = model.state;
     // The clock of a guest stands: it goes as the other window says.
@@ -88,7 +88,9 @@ export function createApp(context: vscode.ExtensionContext): App {
       return shown.file;
     },
     showFile: (file) => shown.showFile(file),
-    connect: (place) => shown.connect(place),
+    connect: (place, readOnly) => shown.connect(place, readOnly),
+ get readOnly() { return shown.readOnly; },
+ setReadOnly: (readOnly) => shown.setReadOnly(readOnly),
     disconnect: () => shown.disconnect(),
     reconnect: () => shown.reconnect(),
   };
@@ -111,7 +113,7 @@ async function tellLost(label: string, why: string): Promise<void> {
 const told = new Map<string, unknown>();
 
 /** Context keys that menus and welcome texts look at. */
-function tellMenus(model: ClusterModel, real: string | undefined, file: string | undefined, guest: boolean): void {
+function tellMenus(model: ClusterModel, { real, file, readOnly }: OnShow, guest: boolean): void {
   const { clock, state } = model;
   const keys = {
     'swarmscope.state': state,
@@ -119,9 +121,8 @@ function tellMenus(model: ClusterModel, real: string | undefined, file: string |
     'swarmscope.swarm': model.swarm,
     'swarmscope.real': real !== undefined,
     'swarmscope.file': file !== undefined,
-    'swarmscope.empty': state === 'running' && model.objects.services.size === 0,
     'swarmscope.guest': guest && file === undefined,
-    'swarmscope.readOnly': guest || file !== undefined,
+    'swarmscope.readOnly': readOnly,
     'swarmscope.time': !clock ? 'none' : clock.present ? 'past' : clock.paused ? 'paused' : 'running',
   };
   for (const [key, value] of Object.entries(keys)) {

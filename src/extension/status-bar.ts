@@ -20,7 +20,7 @@ export function registerStatusBar(app: App): void {
     const lines = [
       real === undefined
         ? t('**Swarmscope** simulates this swarm.')
-        : t('This is a **real** cluster: {0}. Your changes affect it.', code(real)),
+        : app.readOnly ? t('{0} is a real cluster.', code(real)) : t('This is a **real** cluster: {0}. Your changes affect it.', code(real)),
     ];
     const past = model.clock?.present;
     if (guest) lines.push(t('Another window has this swarm: change it there, or close that window.'));
@@ -45,10 +45,34 @@ export function registerStatusBar(app: App): void {
         : real === undefined && !past && !file
           ? undefined
           : new vscode.ThemeColor('statusBarItem.warningBackground');
+    // Any YAML file or script loads the extension. The item waits until the user opens a swarm.
+    if (model.state !== 'stopped') item.show();
     const delay = real === undefined ? untilNextMinute(model) : undefined;
     if (delay !== undefined) next = setTimeout(show, delay);
   };
   show();
-  item.show();
+  registerAccess(app);
   app.context.subscriptions.push(item, { dispose: app.model.onDidChange(show) }, { dispose: () => clearTimeout(next) });
+}
+
+/** Shows whether the connection to a real swarm is read only; a click switches that. */
+function registerAccess(app: App): void {
+  const item = vscode.window.createStatusBarItem('swarmscope.access', vscode.StatusBarAlignment.Left, 9.5);
+  item.name = t('Swarmscope: access to the real swarm');
+  const show = (): void => {
+    const { real, readOnly } = app;
+    if (real === undefined) {
+      item.hide();
+      return;
+    }
+    item.text = readOnly ? `$(lock) ${t('READ ONLY')}` : `$(unlock) ${t('CHANGES ALLOWED')}`;
+    item.tooltip = readOnly
+      ? t('Swarmscope only reads {0}. Click to allow changes.', real)
+      : t('Swarmscope may change {0}. Click to make the connection read only.', real);
+    item.command = readOnly ? 'swarmscope.allowChanges' : 'swarmscope.makeReadOnly';
+    item.backgroundColor = readOnly ? undefined : new vscode.ThemeColor('statusBarItem.warningBackground');
+    item.accessibilityInformation = { label: item.tooltip, role: 'button' };
+    item.show();
+  };
+  app.context.subscriptions.push(item, { dispose: app.model.onDidChange(({ clock }) => clock && show()) });
 }

@@ -37,6 +37,13 @@ export interface Opening {
   readonly undo?: boolean;
 }
 
+export interface ClientOptions {
+  /** Asks about the present, whatever moment is on show. */
+  readonly present?: boolean;
+  /** Stays with the simulation while a real swarm is on show. */
+  readonly simulated?: boolean;
+}
+
 /** Opens a cluster. */
 export type Opener = (options: Opening) => Promise<OpenCluster>;
 
@@ -74,9 +81,15 @@ export class Session {
     this.#left = new AbortController();
   }
 
-  /** The cluster on show. */
-  open(): Promise<OpenCluster> {
-    return this.#real && !this.#closed ? Promise.resolve(this.#real) : this.simulation();
+  /** The cluster on show; with `simulated`, never a real one. */
+  open(simulated = false): Promise<OpenCluster> {
+    const other = this.#other(simulated);
+    return other && !this.#closed ? Promise.resolve(other) : this.simulation();
+  }
+
+  /** The cluster that takes the simulation's place for a client. */
+  #other(simulated = false): OpenCluster | undefined {
+    return simulated && !this.#real?.simulated ? undefined : this.#real;
   }
 
   /** Whether a simulation has been opened. */
@@ -117,10 +130,10 @@ export class Session {
     return this.#begin(closed().then(() => this.#opener(options)));
   }
 
-  /** The time of whichever cluster is on show, for programs that live beside it. */
+  /** The time of the simulated cluster, for programs that live beside it. */
   readonly clock: SimulationClock = {
-    now: () => ((this.#real ?? this.#simulated)?.clock ?? wallTime).now(),
-    sleep: async (milliseconds, signal) => ((await this.open()).clock ?? wallTime).sleep(milliseconds, signal),
+    now: () => ((this.#other(true) ?? this.#simulated)?.clock ?? wallTime).now(),
+    sleep: async (milliseconds, signal) => ((await this.open(true)).clock ?? wallTime).sleep(milliseconds, signal),
   };
 
   /** Puts another cluster on show, in place of an earlier one; undefined shows the simulation again. */
@@ -157,28 +170,25 @@ export class Session {
     await (await this.#opened?.catch(() => undefined))?.close();
   }
 
-  /**
-   * A client of one node, or of whichever manager answers. It outlives a start over. With `present` it asks for what is,
-   * whatever moment is on show.
-   */
-  client(node?: string, options: { readonly present?: boolean } = {}): EngineClient {
+  /** A client of one node, or of whichever manager answers. It outlives a start over. */
+  client(node?: string, options: ClientOptions = {}): EngineClient {
     const now = options.present ? () => undefined : () => this.#moment;
-    return new EngineClient(new SessionTransport(this, node, now));
+    return new EngineClient(new SessionTransport(this, node, now, options.simulated));
   }
 
   /**
    * A client for one command. It stays with the cluster and the moment that are on show now: a command that still runs when somebody
    * looks back, or connects to a real swarm, doesn't go on there.
    */
-  clientForCommand(node?: string, options: { readonly present?: boolean } = {}): EngineClient {
-    const [real, moment] = [this.#real, options.present ? undefined : this.#moment];
+  clientForCommand(node?: string, options: ClientOptions = {}): EngineClient {
+    const [real, moment] = [this.#other(options.simulated), options.present ? undefined : this.#moment];
     const check = () => {
-      if (this.#real !== real) {
+      if (this.#other(options.simulated) !== real) {
         throw new Error(t('The editor shows another cluster now. This command began before that, and stops here.'));
       }
       return moment;
     };
-    return new EngineClient(new SessionTransport(this, node, check));
+    return new EngineClient(new SessionTransport(this, node, check, options.simulated));
   }
 
   /** What answers the Engine API for a node of the simulation at the moment on show. */
@@ -198,8 +208,8 @@ export class Session {
   }
 
   /** What a request says besides: who asks, and about which moment. Another engine is told neither. */
-  headersFor(request: TransportRequest, moment: string | undefined): Readonly<Record<string, string>> {
-    if (this.#real && !this.#real.simulated) return {};
+  headersFor(request: TransportRequest, moment: string | undefined, simulated = false): Readonly<Record<string, string>> {
+    if (!simulated && this.#real && !this.#real.simulated) return {};
     const at = momentOf(moment, request.path);
     return { 'user-agent': userAgent, ...at, ...(at && this.glance && { [glanceHeader]: '1' }) };
   }
@@ -236,10 +246,12 @@ class SessionTransport implements Transport {
   readonly #node: string | undefined;
   /** The moment to ask about. Throws when nothing may be asked any more. */
   readonly #moment: () => string | undefined;
+  readonly #simulated: boolean;
   /** The node that answered last. */
   #current: string | undefined;
 
-  constructor(session: Session, node: string | undefined, moment: () => string | undefined) {
+  constructor(session: Session, node: string | undefined, moment: () => string | undefined, simulated = false) {
+ this.#simulated = simulated;
     this.#session = session;
     this.#node = node;
     this.#moment = moment;
@@ -256,7 +268,7 @@ class SessionTransport implements Transport {
     const { method, path } = request;
     // A worker stands in only until a manager answers again.
     if (path === '/info' && this.#current !== undefined && isOfNoManager(response)) {
-      const cluster = await this.#session.open();
+      const cluster = await this.#session.open(this.#simulated);
       const other = (isUseless: typeof noManager) => this.#elsewhere(cluster, this.#current, whole, isUseless);
       // A locked manager shows why none answers.
       return (await other(isOfNoManager)) ?? (isUnlocked(response) ? await other(isUnlocked) : undefined) ?? response;
@@ -268,7 +280,7 @@ class SessionTransport implements Transport {
   }
 
   async #request(request: TransportRequest): Promise<TransportResponse> {
-    const cluster = await this.#session.open();
+    const cluster = await this.#session.open(this.#simulated);
     const first = this.#first(cluster);
     try {
       const response = await cluster.transportFor(first).request(request);
@@ -283,17 +295,17 @@ class SessionTransport implements Transport {
   }
 
   async open(request: TransportRequest): Promise<StreamedAnswer> {
-    const cluster = await this.#session.open();
+    const cluster = await this.#session.open(this.#simulated);
     return cluster.transportFor(this.#first(cluster)).open(this.#complete(request));
   }
 
   async hijack(request: TransportRequest): Promise<RawLine> {
-    const cluster = await this.#session.open();
+    const cluster = await this.#session.open(this.#simulated);
     return cluster.transportFor(this.#first(cluster)).hijack(this.#complete(request));
   }
 
   #complete(request: TransportRequest): TransportRequest {
-    return { ...request, headers: { ...this.#session.headersFor(request, this.#moment()), ...request.headers } };
+    return { ...request, headers: { ...this.#session.headersFor(request, this.#moment(), this.#simulated), ...request.headers } };
   }
 
   close(): void {}

@@ -24,6 +24,7 @@ export class OnShow {
   #started: Promise<void> | undefined;
   #real: string | undefined;
   #file: string | undefined;
+  #access = { readOnly: false };
 
   constructor(faces: Faces) {
     this.#faces = faces;
@@ -37,6 +38,18 @@ export class OnShow {
   /** Name of the file whose cluster is on show, if one is. */
   get file(): string | undefined {
     return this.#file;
+  }
+
+  /** Whether the cluster on show refuses changes. */
+  get readOnly(): boolean {
+    return this.#real === undefined ? this.#faces.session.guest || this.#file !== undefined : this.#access.readOnly;
+  }
+
+  /** Switches the connection to the real cluster. */
+  setReadOnly(readOnly: boolean): void {
+    if (this.#real === undefined) throw new Error(t('Connect to a real swarm first.'));
+    this.#access.readOnly = readOnly;
+    this.#faces.model.redraw();
   }
 
   /** Whether a cluster was opened, or is being opened. */
@@ -95,14 +108,16 @@ export class OnShow {
   }
 
   /** Shows a real cluster. What cannot even be spoken to is refused before anything changes. */
-  async connect(place: RealPlace): Promise<void> {
-    const cluster = await openReal(place);
+  async connect(place: RealPlace, readOnly = false): Promise<void> {
+    const access = { readOnly };
+    const cluster = await openReal(place, access);
     try {
       await cluster.transportFor().request({ method: 'GET', path: '/version' });
     } catch (error) {
       await cluster.close();
       throw error;
     }
+    this.#access = access;
     await this.#put(cluster, { real: place.label });
   }
 

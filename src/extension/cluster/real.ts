@@ -1,7 +1,9 @@
+import { ReadOnlyTransport } from '../../client/read-only-transport';
+import { t } from '../../views/model/l10n';
 import { DialTransport } from '../../client/dial-transport';
 import type { EngineEndpoint } from '../../client/node/endpoint';
 import type { Transport } from '../../client/transport';
-import { refusalOf } from '../../client/transport';
+import { EngineApiError, refusalOf } from '../../client/transport';
 import type { OpenCluster } from '../../views/session';
 
 /** A real engine to connect to. */
@@ -11,10 +13,24 @@ export interface RealPlace {
   readonly endpoint: EngineEndpoint;
 }
 
+/** The user's choice for a connection, which may change while it is open. */
+export interface Access {
+  readonly readOnly: boolean;
+}
+
+/** Sends nothing but questions while the access is read only. */
+export function withAccess(transport: Transport, access: Access): Transport {
+  return new ReadOnlyTransport(transport, () => {
+    if (!access.readOnly) return;
+    const text = t('The connection to {0} is read only. To allow changes, click READ ONLY in the status bar.', transport.label);
+    throw new EngineApiError(403, text);
+  });
+}
+
 /** The way to a real engine. What it takes to get there is loaded now. */
-export async function openReal({ label, endpoint }: RealPlace): Promise<OpenCluster> {
+export async function openReal({ label, endpoint }: RealPlace, access: Access): Promise<OpenCluster> {
   const { realEngine } = await import('../../client/node/real-engine');
-  const transport = withoutLab(new DialTransport(label, realEngine(endpoint)));
+  const transport = withoutLab(withAccess(new DialTransport(label, realEngine(endpoint)), access));
   return {
     nodeNames: () => [label],
     transportFor: () => transport,

@@ -36,7 +36,7 @@ export function userFilesFor(
     });
   };
   const ask: Ask = (method, path, body) =>
-    session.client(machine, { present: true }).transport.request({ method, path, body });
+    session.client(machine, { present: true, simulated: true }).transport.request({ method, path, body });
   const current = async (): Promise<UserFiles> => {
     const swarm = await session.simulation();
     // In a browser the shell's files end with the window. Their copies on the machine must not go with them.

@@ -1,3 +1,6 @@
+import { confirm } from '../ui/undo';
+import { disk } from '../../client/node/disk';
+import { describe } from '../../views/model/rows';
 import * as vscode from 'vscode';
 import { listDockerContexts } from '../../client/node/docker-contexts';
 import { parseHost } from '../../client/node/endpoint';
@@ -9,9 +12,10 @@ import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { Command, Input } from './command';
 
-type Choice = vscode.QuickPickItem & { readonly place?: RealPlace };
+const ADDRESSES = 'swarmscope.addresses';
+const mostAddresses = 8;
 
-/** Shows a real swarm: asks for a Docker context or an address, or `{ context }`, `{ host }`. */
+/** Shows a real swarm: asks for a Docker context or an address, or `{ context }`, `{ host }`, each with `readOnly?`. */
 async function connect(app: App, input: Input): Promise<{ label: string } | undefined> {
   if (!hasMachine) {
     throw new Error(
@@ -20,11 +24,11 @@ async function connect(app: App, input: Input): Promise<{ label: string } | unde
       ),
     );
   }
-  const place = input.form ? await placeOf(input) : await askPlace();
-  if (!place) return undefined;
+  if (!input.form) return askAndConnect(app);
+  const place = await placeOf(input);
   await vscode.window.withProgress(
     { location: vscode.ProgressLocation.Notification, title: t('Connecting to {0}', place.label) },
-    () => app.connect(place),
+    () => app.connect(place, input.flag('readOnly')),
   );
   return { label: place.label };
 }
@@ -41,50 +45,102 @@ async function placeOf(input: Input): Promise<RealPlace> {
   return { label: context.name, endpoint: context.endpoint };
 }
 
-async function askPlace(): Promise<RealPlace | undefined> {
+interface Answers {
+  /** Undefined when the user types an address. */
+  readonly place: RealPlace | undefined;
+  readonly host: string;
+  readonly readOnly: boolean;
+}
+
+const placeAt = (host: string): RealPlace => ({ label: host, endpoint: { host } });
+
+async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
+  const { globalState } = app.context;
+  const recent = globalState.get<readonly string[]>(ADDRESSES, []);
   const contexts = (await listDockerContexts()).filter(({ ours }) => !ours);
-  const choices: Choice[] = contexts.map(({ name, description, endpoint, current }) => ({
-    label: `$(plug) ${name}`,
-    description: [current ? t('current') : '', description].filter(Boolean).join(' · '),
-    detail: endpoint.host,
-    place: { label: name, endpoint },
-  }));
-  choices.push({
-    label: `$(edit) ${t('Enter an address…')}`,
-    detail: 'unix:// · npipe:// · tcp:// · https:// · ssh://',
-  });
-  const picked = await vscode.window.showQuickPick(choices, {
+  const known = [
+    ...recent.map((host) => ({ ...placeAt(host), icon: 'history', description: t('used before') })),
+    ...contexts.map(({ name, description, endpoint, current }) => ({
+      label: name,
+      endpoint,
+      icon: 'plug',
+      description: describe(current && t('current'), description),
+    })),
+  ];
+  return runWizard<Answers, { label: string }>(quickInput, {
     title: t('Connect to a Real Swarm'),
-    placeHolder: t('Choose a Docker context. Your changes then affect a real cluster.'),
-    matchOnDetail: true,
-  });
-  if (!picked) return undefined;
-  if (picked.place) return picked.place;
-  const host = await runWizard(quickInput, {
-    title: t('Connect to a Real Swarm'),
+    state: { place: known[0], host: '', readOnly: true },
     questions: [
+      {
+        kind: 'pick',
+        title: '',
+        prompt: t('Choose a Docker context or an address'),
+        items: () => [
+          ...known.map(({ endpoint: { host }, ...item }, index) => {
+            const problem = checkHost(host);
+            const detail = problem ?? (host === item.label ? '' : host);
+            return { ...item, value: String(index), detail, ...(problem && { icon: 'warning' }) };
+          }),
+          { label: t('Enter an address…'), value: 'other', icon: 'edit', detail: 'unix:// · npipe:// · tcp:// · https:// · ssh://' },
+        ],
+        value: () => [],
+        check([index]) {
+          const place = known[Number(index)];
+          return place && checkHost(place.endpoint.host);
+        },
+        write: ([index], answers) => ({ ...answers, place: known[Number(index)] }),
+      },
       {
         kind: 'input',
         title: '',
         prompt: t('Address of a manager, such as unix:///var/run/docker.sock or ssh://user@host'),
-        value: (text) => text,
+        when: ({ place }) => !place,
+        value: ({ host }) => host,
         check: checkHost,
-        write: (text) => text,
+        write: (host, answers) => ({ ...answers, host }),
+        blame: /./,
+      },
+      {
+        kind: 'pick',
+        title: '',
+        prompt: t('Choose the access. You can switch it later in the status bar.'),
+        items: () => [
+          { label: t('Read only'), value: 'read', icon: 'lock', detail: t('Look, follow logs and plan. Swarmscope sends no change.') },
+          { label: t('Allow changes'), value: 'write', icon: 'unlock', detail: t('Also deploy, scale, update and remove.') },
+        ],
+        value: () => [],
+        write: ([value], answers) => ({ ...answers, readOnly: value !== 'write' }),
       },
     ],
-    state: '',
-    finish: async (text) => text,
+    async finish({ host, place = placeAt(host), readOnly }) {
+      await app.connect(place, readOnly);
+      const { label } = place;
+      const hasPassword = /\/\/[^/]*:[^/]*@/.test(label);
+      if (label === place.endpoint.host && !hasPassword)
+        await globalState.update(ADDRESSES, [...new Set([label, ...recent])].slice(0, mostAddresses));
+      return { label };
+    },
   });
-  return host ? { label: host, endpoint: { host } } : undefined;
 }
 
 function checkHost(host: string): string | undefined {
   try {
-    parseHost({ host });
-    return undefined;
+    const to = parseHost({ host });
+    // A look at a named pipe would open it.
+    const isMissing = to.kind === 'socket' && to.path.startsWith('/') && !disk.exists(to.path);
+    return isMissing ? t('The socket {0} doesn’t exist. Start Docker, or choose another address.', to.path) : undefined;
   } catch (error) {
     return (error as Error).message;
   }
+}
+
+async function allowChanges(app: App, input: Input): Promise<void> {
+  const { real } = app;
+  if (real !== undefined && !input.form) {
+    const detail = t('Commands, forms and Swarm terminals can then change this real swarm.');
+    if (!(await confirm(t('Allow changes to {0}?', real), t('Allow Changes'), detail))) return;
+  }
+  if (app.real === real) app.setReadOnly(false);
 }
 
 /** The list behind the status bar item while a real cluster is on show. */
@@ -92,6 +148,7 @@ async function realActions(app: App): Promise<void> {
   const act = (icon: string, label: string, command: string) => ({ label: `$(${icon}) ${label}`, command });
   const picked = await vscode.window.showQuickPick(
     [
+      app.readOnly ? act('unlock', t('Allow changes'), 'swarmscope.allowChanges') : act('lock', t('Read only'), 'swarmscope.makeReadOnly'),
       act('debug-disconnect', t('Return to the simulation'), 'swarmscope.disconnectReal'),
       act('refresh', t('Reconnect'), 'swarmscope.reconnect'),
       act('plug', t('Connect to another cluster…'), 'swarmscope.connectReal'),
@@ -106,5 +163,7 @@ export const realCommands: readonly Command[] = [
   { id: 'connectReal', run: connect, opens: false },
   { id: 'disconnectReal', run: (app) => app.disconnect(), opens: false },
   { id: 'reconnect', run: (app) => app.reconnect(), opens: false },
+  { id: 'allowChanges', run: allowChanges, opens: false },
+  { id: 'makeReadOnly', run: async (app) => app.setReadOnly(true), opens: false },
   { id: 'realActions', run: realActions, opens: false },
 ];

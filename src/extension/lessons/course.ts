@@ -69,6 +69,22 @@ export class Course implements vscode.Disposable {
     this.#changed.fire();
   }
 
+  /** The notebook of the lesson on hand. */
+  get uri(): string | undefined {
+    return this.#remembered?.uri;
+  }
+
+  /** Ends the lesson and brings the user's swarm back; false if none was kept. The lesson's swarm stays among the histories. */
+  async leave(): Promise<boolean> {
+    const { app } = this;
+    const branch = this.#remembered?.branch;
+    await this.end();
+    if (branch === undefined) return false;
+    if (app.real === undefined && app.file === undefined) await app.travel.returnTo(branch);
+    else await new EngineClient(simulationOf(app)).lab.returnTo(branch);
+    return true;
+  }
+
   #follow(lesson: Lesson, done: number): void {
     const client = new EngineClient(simulationOf(this.app));
     const progress = new LessonProgress(lesson, { client, host: timers, done, changed: () => this.#tell(progress) });

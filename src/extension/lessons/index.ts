@@ -21,7 +21,16 @@ export function registerLessons(app: App): void {
       .resume(notebook.uri, readLesson(markdownOf(notebook)).lesson)
       .catch((error: unknown) => showError(app.log, error));
   };
+  const leave = async (): Promise<void> => {
+    if (await course.leave()) void vscode.window.showInformationMessage(t('You left the lesson. Your own swarm is back.'));
+  };
+  const isLesson = ({ input }: vscode.Tab) => input instanceof vscode.TabInputNotebook && input.uri.toString() === course.uri;
+  const { tabGroups } = vscode.window;
   app.context.subscriptions.push(
+    tabGroups.onDidChangeTabs(({ closed }) => {
+      if (!closed.some(isLesson) || tabGroups.all.some(({ tabs }) => tabs.some(isLesson))) return;
+      leave().catch((error: unknown) => showError(app.log, error));
+    }),
     course,
     vscode.workspace.registerNotebookSerializer(notebookType, serializer, { transientOutputs: true }),
     registerStatus(course),
@@ -45,6 +54,7 @@ export function registerLessons(app: App): void {
           : started;
       },
     },
+    { id: 'leaveLesson', run: leave },
     { id: 'doLessonStep', opens: false, run: (_, input) => doStep(course, input) },
     {
       id: 'showLessonHint',
@@ -108,7 +118,7 @@ async function offerNext(app: App, title: string, branch: string | undefined): P
   const text = t('You finished the lesson “{0}”.', title);
   const chosen = await vscode.window.showInformationMessage(text, ...buttons);
   if (chosen === onward) await vscode.commands.executeCommand('swarmscope.startLesson', next!.name);
-  if (chosen === back) await app.travel.returnTo(branch!);
+  if (chosen === back) await vscode.commands.executeCommand('swarmscope.leaveLesson');
 }
 
 /** The cell whose button was pressed. */

@@ -118,7 +118,7 @@ export class RolloutPanel implements vscode.Disposable {
       id: service.ID,
       service: service.Spec.Name,
       real: this.#app.real ?? '',
-      readOnly: this.#app.session.guest || this.#app.file !== undefined,
+      readOnly: this.#app.readOnly,
       knobs: readKnobs(service.Spec),
       past,
       view: past ? this.#view : 'plan',

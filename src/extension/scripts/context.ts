@@ -21,3 +21,6 @@ export function scriptContext(app: App, document: vscode.TextDocument): Completi
 
 /** Files whose commands of docker are helped with. */
 export const shellScripts: vscode.DocumentFilter = { language: 'shellscript' };
+
+/** Whether a script names docker outside of its comments. Other scripts get nothing from us. */
+export const usesDocker = (document: vscode.TextDocument): boolean => /^[^#\n]*\bdocker\b/m.test(document.getText());

@@ -1,3 +1,4 @@
+import { confirm } from '../ui/undo';
 import * as vscode from 'vscode';
 import type { Block } from '../../cli/completion/blocks';
 import { blocksOf } from '../../cli/completion/blocks';
@@ -9,33 +10,41 @@ import type { Input } from '../commands/command';
 import { registerAll } from '../commands/command';
 import type { SwarmTerminals } from '../terminals/swarm';
 import { bringFiles } from '../terminals/swarm/folder-files';
-import { shellScripts } from './context';
+import { shellScripts, usesDocker } from './context';
 
 /** What came of a block that was run: its exit status, or that it runs. */
 type Outcome = number | 'running';
 
+/** Characters of a script that the question before its run shows. */
+const mostShown = 600;
+
 /** Runs scripts and their parts in the Swarm terminal, and tells beside them how they ended. */
 class Scripts implements vscode.CodeLensProvider {
+  readonly #app: App;
   readonly #terminals: SwarmTerminals;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChangeCodeLenses = this.#changed.event;
   /** By document and text, so that a changed block is a new one. */
   readonly #outcomes = new Map<string, Outcome>();
 
-  constructor(terminals: SwarmTerminals) {
+  constructor(app: App, terminals: SwarmTerminals) {
+ this.#app = app;
+ app.context.subscriptions.push(app.onWillSwitch(() => {
+this.#outcomes.clear();
+this.#changed.fire();}));
     this.#terminals = terminals;
   }
 
   provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] {
     // The cells of a notebook have a button of their own.
     if (document.uri.scheme === 'vscode-notebook-cell' || !setting('runButtons', document)) return [];
-    const blocks = blocksOf(document.getText());
-    if (!blocks.some(({ text }) => /^\s*[^#\n]*\bdocker\b/m.test(text))) return [];
-    return blocks.flatMap((block) => {
+    if (!usesDocker(document)) return [];
+    const { real } = this.#app;
+    return blocksOf(document.getText()).flatMap((block) => {
       const range = new vscode.Range(block.first, 0, block.first, 0);
       const argument = { uri: document.uri.toString(), line: block.first };
       const run = {
-        title: `$(play) ${t('Run in Swarm Terminal')}`,
+        title: real ? `$(warning) ${t('Run on the real swarm {0}…', real)}` : `$(play) ${t('Run in Swarm Terminal')}`,
         command: 'swarmscope.runBlock',
         arguments: [argument],
       };
@@ -55,12 +64,12 @@ class Scripts implements vscode.CodeLensProvider {
     return block && this.#run(key(document, block), block.text);
   }
 
-  text(text: string): Promise<number> {
+  text(text: string): Promise<number | undefined> {
     return this.#run('', text);
   }
 
   /** Runs a saved file: in the terminal's own shell, so that its variables and aliases stay, unless it would end that shell. */
-  async file(document: vscode.TextDocument): Promise<number> {
+  async file(document: vscode.TextDocument): Promise<number | undefined> {
     if (document.isDirty && !(await document.save())) throw new Error(t('Couldn’t save the file.'));
     await bringFiles();
     const place = shownPath(document.uri.fsPath);
@@ -68,13 +77,19 @@ class Scripts implements vscode.CodeLensProvider {
     return this.#run('', `${ends ? 'bash' : 'source'} '${place.replaceAll("'", "'\\''")}'`);
   }
 
-  async #run(name: string, text: string): Promise<number> {
+  async #run(name: string, text: string): Promise<number | undefined> {
+    const { real } = this.#app;
+    const start = text.length > mostShown ? `${text.slice(0, mostShown)}…` : text;
+    if (real && !(await confirm(t('Run this on the real swarm {0}?', real), t('Run'), start))) return undefined;
+    const terminal = await this.#terminals.latest();
+    // A connection may have come about meanwhile.
+    if (terminal.real !== real) return this.#run(name, text);
     const tell = (outcome: Outcome): void => {
       if (name !== '') this.#outcomes.set(name, outcome);
       this.#changed.fire();
     };
     tell('running');
-    const status = await (await this.#terminals.latest()).run(text);
+    const status = await terminal.run(text);
     tell(status);
     return status;
   }
@@ -98,7 +113,7 @@ async function documentOf(input: Input): Promise<vscode.TextDocument> {
 }
 
 export function registerScriptRuns(app: App, terminals: SwarmTerminals): void {
-  const scripts = new Scripts(terminals);
+  const scripts = new Scripts(app, terminals);
   registerAll(app, [
     {
       id: 'runBlock',
@@ -115,5 +130,18 @@ export function registerScriptRuns(app: App, terminals: SwarmTerminals): void {
     },
     { id: 'runScript', run: async (_app, input) => scripts.file(await documentOf(input)) },
   ]);
-  app.context.subscriptions.push(vscode.languages.registerCodeLensProvider(shellScripts, scripts));
+  let told = false;
+  const tellMenus = (): void => {
+    const document = vscode.window.activeTextEditor?.document;
+    const isOurs = document?.languageId === shellScripts.language && document !== undefined && usesDocker(document);
+    if (isOurs !== told) void vscode.commands.executeCommand('setContext', 'swarmscope.dockerScript', isOurs);
+    told = isOurs;
+  };
+  tellMenus();
+  app.context.subscriptions.push(
+    vscode.languages.registerCodeLensProvider(shellScripts, scripts),
+    vscode.window.onDidChangeActiveTextEditor(tellMenus),
+    vscode.workspace.onDidChangeTextDocument(tellMenus),
+    vscode.workspace.onDidOpenTextDocument(tellMenus),
+  );
 }

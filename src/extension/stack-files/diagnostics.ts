@@ -119,7 +119,7 @@ export class StackDiagnostics implements vscode.Disposable {
       checkingStacks([{ stack, name, ...(dotEnv && { dotEnv }) }], { cluster, contents }),
       isWanted,
     );
-    if (found && isWanted()) this.#show(document, found);
+    if (found && isWanted() && this.#documents.isMeant(document)) this.#show(document, found);
   }
 
   #show(document: vscode.TextDocument, found: readonly Diagnostic[]): void {

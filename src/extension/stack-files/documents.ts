@@ -50,8 +50,11 @@ export class StackDocuments implements vscode.Disposable {
   isMeant(document: vscode.TextDocument): boolean {
     if (document.uri.scheme === runningScheme) return false;
     if (document.languageId !== 'yaml' && document.languageId !== 'dockercompose') return false;
+    const choice = this.names.choiceFor(document.uri);
+    if (choice !== undefined) return choice;
     const patterns = setting('stackFiles.patterns', document);
     return (
+      this.names.known(document.uri) !== undefined ||
       patterns.some((pattern) => vscode.languages.match({ pattern }, document) > 0) ||
       isStackFile(document.uri.path.split('/').at(-1)!, document.getText())
     );

@@ -29,7 +29,9 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
       action.command = pageCommand(code);
       return action;
     });
-    return [...fixes, ...pages];
+    const leave = new vscode.CodeAction(t('This isn’t a stack file'), vscode.CodeActionKind.QuickFix);
+    leave.command = { title: leave.title, command: 'swarmscope.ignoreStackFile', arguments: [document.uri] };
+    return offers.length > 0 ? [...fixes, ...pages, leave] : [];
   }
 }
 

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { guessStackName } from '../../stack/language';
 
 const KEY = 'swarmscope.stackNames';
+const CHOICES = 'swarmscope.stackFileChoices';
 /** Files that are remembered; the one used longest ago is forgotten first. */
 const MOST = 200;
 
@@ -31,6 +32,16 @@ export class StackNames implements vscode.Disposable {
   async remember(file: vscode.Uri, stack: string): Promise<void> {
     const others = this.#all().filter(([uri]) => uri !== file.toString());
     await this.state.update(KEY, [...others.slice(1 - MOST), [file.toString(), stack]]);
+    this.#changed.fire();
+  }
+
+  /** Whether the user said that a file is a stack file, or that it isn't. */
+  choiceFor(file: vscode.Uri): boolean | undefined {
+    return this.state.get<Record<string, boolean>>(CHOICES)?.[file.toString()];
+  }
+
+  async choose(file: vscode.Uri, isStack: boolean | undefined): Promise<void> {
+    await this.state.update(CHOICES, { ...this.state.get<object>(CHOICES), [file.toString()]: isStack });
     this.#changed.fire();
   }
 

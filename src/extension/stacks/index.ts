@@ -1,3 +1,5 @@
+import { t } from '../../views/model/l10n';
+import { tellWithUndo } from '../ui/undo';
 import * as vscode from 'vscode';
 import { stackLabel } from '../../stack';
 import type { App } from '../app';
@@ -41,6 +43,14 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     const file = await chooseFile(documents, call);
     if (file) await vscode.window.showTextDocument(file, { viewColumn: vscode.ViewColumn.One });
   };
+  const treat = (isStack: boolean) => async ({ file = vscode.window.activeTextEditor?.document.uri }: StackCall) => {
+    if (!file) return;
+    const before = documents.names.choiceFor(file);
+    await documents.names.choose(file, isStack);
+    if (isStack) return;
+    const text = t('Swarmscope leaves {0} alone in this workspace. "Treat as a Stack File" changes that.', baseName(file));
+    tellWithUndo(app.log, text, () => documents.names.choose(file, before));
+  };
   const fileOf = (stack: string) => {
     const file = documents.names.fileOf(stack);
     return file && baseName(file);
@@ -66,6 +76,9 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     command('choosePlanCluster', async (call) => (await choosePlanCluster(app)) && call.file && plans.run(call), false),
     command('showDifferences', (call) => differences.show(call)),
     command('removeStack', (call) => remove(app, documents, call)),
+    command('ignoreStackFile', treat(false), false),
+    command('treatAsStackFile', treat(true), false),
+    documents.names.onDidChange(() => tellEditor(documents, vscode.window.activeTextEditor)),
     command('nameStack', rename, false),
     command('openStackFile', open, false),
     new vscode.Disposable(app.model.onDidChange(({ services }) => services.size > 0 && tellMenus())),

@@ -1,3 +1,4 @@
+import { changesSwarm } from '../manifest/commands';
 import * as vscode from 'vscode';
 import { stackLabel } from '../../stack';
 import type { StackView } from '../../stack/checks/stack-view';
@@ -24,6 +25,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
     this.#subscriptions = [
       this.#changed,
       app.onDidChange(eachSecond(() => this.#changed.fire())),
+      { dispose: app.model.onDidChange(({ clock }) => clock && this.#changed.fire()) },
       documents.names.onDidChange(() => this.#changed.fire()),
       vscode.languages.registerCodeLensProvider(selector, this),
     ];
@@ -34,7 +36,13 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
     const read = await this.documents.readable(document);
     if (!read) return [];
     const { view } = read.symbols(this.documents.names.of(document.uri));
-    return [...this.#forFile(document, view), ...this.#forServices(document, view)];
+    const { real, readOnly } = this.app;
+    return [...this.#forFile(document, view), ...this.#forServices(document, view)].flatMap((lens) => {
+      const { command, range } = lens;
+      if (!command || !changesSwarm(command.command.replace('swarmscope.', ''))) return lens;
+      if (readOnly) return [];
+      return real ? new vscode.CodeLens(range, { ...command, title: t('{0} (real: {1})…', command.title, real) }) : lens;
+    });
   }
 
   #forFile({ uri }: vscode.TextDocument, view: StackView): vscode.CodeLens[] {

@@ -242,6 +242,11 @@ export class ClusterModel {
     this.#soon();
   }
 
+  /** Asks the faces to draw again, although no object has changed. */
+  redraw(): void {
+    this.#emit({ ...noChange(), clock: true });
+  }
+
   /** The clock was paused, set going, or given another speed. */
   setClock(clock: LabClock): void {
     this.#clock = clock;

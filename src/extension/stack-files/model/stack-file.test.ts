@@ -17,6 +17,24 @@ describe('a stack file', () => {
     expect(isStackFile('stack.yml', 'functions:\n  hello:\n    handler: ./hello\n')).toBe(false);
   });
 
+  const gpu = 'deploy: {replicas: 1, resources: {reservations: {devices: [{capabilities: [gpu]}]}}}';
+  it.each([
+    ['compose.yml', gpu, false],
+    ['ai-stack.yml', gpu, false],
+    ['stack.yml', gpu, true],
+    ['compose.yml', 'deploy:\n      resources: {limits: {memory: 1g}}', false],
+    ['compose.yml', 'deploy: {replicas: 2}\n    depends_on: {db: {condition: service_healthy}}', false],
+    ['compose.yml', 'build: .\n    deploy:\r\n      placement: {}', true],
+    ['compose.yml', 'deploy: {}\n    # placement: {}', false],
+    ['compose.yml', '# docker stack deploy -c compose.yml shop', true],
+    ['compose.yml', '\nnetworks: {a: {driver: "overlay"}}', true],
+    ['localstack.yml', '', false],
+    ['compose.full-stack.yml', '', false],
+    ['stack.yml', '\napiVersion: v1', false],
+  ])('%s with %j: %s', (name, more, isOne) => {
+    expect(isStackFile(name, `services:\n  web:\n    image: x\n    ${more}\n`)).toBe(isOne);
+  });
+
   it('is not any Compose file, nor any file that deploys', () => {
     expect(isStackFile('docker-compose.yml', 'services:\n  web:\n    image: x # deploy: later\n')).toBe(false);
     expect(isStackFile('ci.yml', 'jobs:\n  deploy:\n    runs-on: x\n')).toBe(false);

@@ -1,8 +1,29 @@
-/**
- * Whether a YAML file is meant for a swarm: it has services, and either says how to deploy them or is called a stack. Other
- * Compose files are left alone.
- */
-export function isStackFile(name: string, text: string): boolean {
-  if (!/^(?:services|"services"|'services')[ \t]*:/m.test(text)) return false;
-  return /stack|swarm/i.test(name) || /^[ \t]+(?:.*[{,][ \t]*)?deploy[ \t]*:/m.test(text);
+/** A key of a block or of a flow mapping, with the start of its value. */
+const key = (names: string, value = ''): RegExp =>
+  new RegExp(String.raw`(?:^|[{,])[ \t]*["']?(?:${names})["']?[ \t]*:[ \t]*["']?${value}`, 'm');
+
+/** Settings below `deploy:` that only a swarm follows. */
+const swarmOnly = [key('placement|update_config|rollback_config|endpoint_mode'), key('mode', '(?:global|replicated-job)')];
+/** Settings below `deploy:` that Compose follows too, but that its users seldom write. */
+const usualInSwarms = [key('replicas|restart_policy'), key('mode', 'replicated'), /deploy:\s+labels:/];
+/** Settings that a swarm refuses or ignores. */
+const composeOnly = [
+  key('build|container_name|develop|extends|network_mode|profiles|pull_policy|runtime'),
+  key('condition', 'service_'),
+  /^(?:name|include)[ \t]*:/m,
+];
+const gpus = key('capabilities|gpus');
+
+/** Whether there is good evidence that a YAML file is meant for a swarm. `deploy:` alone is none: Compose reads it too. */
+export function isStackFile(name: string, source: string): boolean {
+  const text = source.replace(/(?:^|[ \t])#.*/gm, '');
+  const has = (pattern: RegExp) => pattern.test(text);
+  // Kubernetes has its own header, and CI systems list their services.
+  if (!has(/^["']?services["']?[ \t]*:(?!\s*[-[])/m) || has(/^apiVersion[ \t]*:/m)) return false;
+  const deploys = has(key('deploy'));
+  if (/^(?:docker-)?stack\b|swarm/i.test(name) || /\bdocker stack deploy\b/.test(source)) return true;
+  if ((deploys && swarmOnly.some(has)) || has(key('driver', 'overlay'))) return true;
+  if (has(gpus)) return false;
+  if (/(?<![a-z]|full[-_])stack/i.test(name)) return true;
+  return deploys && usualInSwarms.some(has) && !composeOnly.some(has);
 }

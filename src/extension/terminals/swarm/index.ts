@@ -43,6 +43,10 @@ export class SwarmTerminals {
       history: this.#history,
       aliases: ownAliases,
     });
+    if (pty.real !== undefined) {
+      const color = new vscode.ThemeColor('terminal.ansiYellow');
+      return { name: t('REAL: {0}', pty.real), pty, iconPath: new vscode.ThemeIcon('warning'), color };
+    }
     return { name: t('Swarm'), pty, iconPath: new vscode.ThemeIcon('type-hierarchy-sub') };
   }
 
@@ -56,9 +60,11 @@ export class SwarmTerminals {
     return options.pty;
   }
 
-  /** The Swarm terminal that was used last, or a new one; it is shown, and the keyboard stays where it is. */
+  /** The last used terminal of the swarm on show, or a new one; it is shown, and the keyboard stays where it is. */
   async latest(): Promise<SwarmTerminal> {
-    const known = vscode.window.terminals.filter((terminal) => ptyOf(terminal));
+    const known = vscode.window.terminals.filter((terminal) => {
+const pty = ptyOf(terminal);
+return pty && pty.real === this.#app.real;});
     const terminal = known.find((one) => one === vscode.window.activeTerminal) ?? known.at(-1);
     if (!terminal) {
       const options = this.options(await this.firstNode());

@@ -1,3 +1,5 @@
+import { wallTime } from '../../../client/node/wall-time';
+import { withAccess } from '../../cluster/real';
 import path from 'node:path';
 import type { ShellMachine } from '../../../cli/shell/machine';
 import { shownPath } from '../../../client/node/disk';
@@ -34,8 +36,12 @@ function mountsOf(app: App, machine: string, folder: string | undefined) {
   return files;
 }
 
-/** Gives a shell the real files and the shown cluster's engines. Containers may change real files only if a terminal passes its `folder`. */
-export async function machineFor(app: App, node: string, folder?: string): Promise<TerminalMachine> {
+/**
+ * Gives a shell the real files and the engines of one swarm: the real one that `real` names, or else the simulated one. Containers may
+ * change real files only if a terminal passes its `folder`.
+ */
+export async function machineFor(app: App, node: string, folder?: string, real?: string): Promise<TerminalMachine> {
+  const clock = real ? wallTime : app.session.clock;
   const cwd = folder ?? homeFolder();
   const { engineAt, hostPrograms } = await import('../../../cli/swarm-shell');
   await bringFiles();
@@ -47,20 +53,14 @@ export async function machineFor(app: App, node: string, folder?: string): Promi
     bring: mountsOf(app, node, folder).bring,
     ...(node === machineOfFiles && { writeBack: async () => writeBackOf(await app.session.simulation()) }),
     before: env.DOCKER_CONFIG,
-    simulation: () => (app.real ? undefined : app.session.client(undefined, { present: true }).lab),
-    now: () => app.session.clock.now(),
+    simulation: () => (real ? undefined : app.session.client(undefined, { present: true, simulated: true }).lab),
+    now: () => clock.now(),
   });
-  // What the last prompt named. A script goes on with that cluster, or not at all.
-  let real = app.real;
   // All terminals and windows share the settings. A context that is stored there would override each swarm that they connect to.
   const context = { folder: env.DOCKER_CONFIG!, name: 'default' };
   return {
     env,
-    place() {
-      if (real !== app.real) context.name = 'default';
-      real = app.real;
-      return context.name === 'default' ? (real ?? node) : context.name;
-    },
+    place: () => (context.name === 'default' ? (real ?? node) : context.name),
     chosenContext: () => (real ? context : undefined),
     files: terminal.files,
     async sync() {
@@ -68,40 +68,36 @@ export async function machineFor(app: App, node: string, folder?: string): Promi
       await terminal.sync();
     },
     syncAtPrompt: terminal.sync,
-    isReal: () => Boolean(app.real),
+    isReal: () => Boolean(real),
     withoutSwarm: () =>
-      app.real || !setting('initialSwarm')
+      real || !setting('initialSwarm')
         ? undefined
         : t(
             'The simulated swarm is there already. To begin without one, turn off the setting swarmscope.initialSwarm and start over.',
           ),
     network: () => import('../../../client/node/real-network'),
-    clock: app.session.clock,
+    clock,
     timers,
     programs: hostPrograms,
     edit: editInTab,
-    get hostname() {
-      return app.real ? machineName() : node;
-    },
+    hostname: real ? machineName() : node,
     user: userName(),
     engine(address, tls, options) {
-      if (app.real !== real) {
-        const [now, then] = [app.real ?? t('the simulated swarm'), real ?? t('the simulated swarm')];
-        throw new Error(
-          t('The editor shows {0} now, and this command was typed for {1}. Type it again to use it there.', now, then),
-        );
-      }
+      if (real && app.real !== real) throw new Error(disconnectedText(real));
       const machine = (name: string) => {
-        const client = app.session.clientForCommand(name, options);
+        const client = app.session.clientForCommand(name, { ...options, simulated: true });
         // A terminal's machine can mount the files that the terminal shows.
         return name === node || name === machineOfFiles ? mountsOf(app, name, folder).withFiles(client) : client;
       };
-      const here = app.real ? app.session.clientForCommand() : machine(node);
+      const here = real ? app.session.clientForCommand() : machine(node);
       const way = () => t('To use that engine on purpose, run "Swarmscope: Connect to a Real Swarm".');
-      return engineAt({ here, machine, real: realTransport, way }, address, tls);
+      return engineAt({ here, machine, real: async (...to) => withAccess(await realTransport(...to), app), way }, address, tls);
     },
   };
 }
+
+export const disconnectedText = (real: string): string =>
+  t('This terminal belongs to {0}, and the editor has left that swarm. Connect to it again, or open a new terminal.', real);
 
 /**
  * The editor's own variables are nobody's business. Docker has settings of its own here: the context that the user works with

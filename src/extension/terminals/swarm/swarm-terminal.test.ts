@@ -1,4 +1,6 @@
 // A person types into the Swarm terminal. The editor is the few functions that a terminal needs.
+import type { ClientOptions } from '../../../views/session';
+import { EngineApiError } from '../../../client/transport';
 import fs from 'node:fs';
 import os from 'node:os';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
@@ -51,16 +53,18 @@ beforeAll(async () => {
   simulation = await openSimulation({ host: nodeTimers, speed: 20 });
   const refuse = async ({ method, path }: { method: string; path: string }) => {
     real.asked.push(`${method} ${path}`);
-    throw new Error('refused');
+    throw new EngineApiError(404, 'refused');
   };
   const realEngine = { label: 'prod', request: refuse, open: refuse, hijack: refuse, close() {} };
-  const client = (name = 'swarm-1') => new EngineClient(real.name ? realEngine : simulation.transportFor(name));
-  const present = (name?: string, options?: { present: boolean }) =>
-    past.isShown && !options?.present ? new EngineClient(realEngine) : client(name);
+  const present = (name = 'swarm-1', options: ClientOptions = {}) => {
+    const isOther = (past.isShown && !options.present) || (real.name && !options.simulated);
+    return new EngineClient(isOther ? realEngine : simulation.transportFor(name));
+  };
   const swarm = { transportFor: (name = 'swarm-1') => simulation.transportFor(name) };
   const app = {
-    client: client(),
+    client: present(),
     session: { client: present, clientForCommand: present, clock: simulation.clock, simulation: async () => swarm },
+    readOnly: true,
     start: async () => {},
     get real() {
       return real.name;
@@ -407,71 +411,45 @@ function show(name: string | undefined): void {
   real.name = name;
 }
 
-it("a simulated container's docker doesn't reach the real swarm", async () => {
+it('a terminal, its jobs and its containers stay with the simulation while the editor shows a real swarm', async () => {
   const loop = 'while :; do docker rm meant; sleep 1; done';
-  await terminal.run(
-    `docker run -d --name asker -v /var/run/docker.sock:/var/run/docker.sock docker:cli sh -c '${loop}'; sleep 3`,
-  );
+  await terminal.run(`docker run -d --name asker -v /var/run/docker.sock:/var/run/docker.sock docker:cli sh -c '${loop}'`);
+  await terminal.run(`${loop} &> /dev/null &`);
   show('prod');
-  await type('\r', /prod.*\$ $/);
-  await terminal.run('sleep 5');
-  expect(real.asked).toEqual([]);
-  show(undefined);
   await type('\r', /swarm-1.*\$ $/);
-  await terminal.run('docker rm -f asker');
-});
-
-it.each([
-  ['in the background', 'while :; do docker rm meant; sleep 1; done &> /dev/null & echo go$?'],
-  ['in front', 'echo go$?; while :; do docker rm meant; sleep 1; done &> /dev/null'],
-  ['that ignores Ctrl-C', `echo go$?; bash -c "trap '' INT; while :; do docker rm meant; sleep 1; done" &> /dev/null`],
-  ['that was typed ahead', 'echo go$?; sleep 1000\rdocker rm meant'],
-  ['of cron', `echo '* * * * * docker rm meant' | crontab -; sleep $((55 - $(date +%-S))) 2> /dev/null; echo go$?`],
-])('a job %s ends before the editor connects to a real swarm', async (_, command) => {
-  await type(`${command}\r`, /go\d/);
-  show('prod');
-  await type('\r', /prod.*\$ $/);
-  expect(await terminal.run('sleep 8; systemctl is-active docker')).toBe(126);
+  expect(await output('sleep 3; jobs -p | wc -l; docker rm -f asker; systemctl is-active docker')).toBe('1 asker active');
   expect(real.asked).toEqual([]);
-  show(undefined);
-  await type('\r', /swarm-1.*\$ $/);
 });
 
-it('a block that waits for the prompt does not run on the next swarm', async () => {
-  await type('echo go$?; sleep 1000\r', /go\d/);
-  const waiting = terminal.run('docker rm meant');
-  await new Promise(setImmediate);
-  show('prod');
-  expect({ status: await waiting, asked: real.asked }).toEqual({ status: 130, asked: [] });
-  await type('\r', /prod.*\$ $/);
-  // An idle terminal gets a prompt with the new name, too.
-  show(undefined);
-  await type('', /swarm-1.*\$ $/);
-});
-
-it("a context doesn't override the next real swarm, and the prompt shows it", async () => {
-  fs.mkdirSync(`${storage}/docker`);
+it("a real swarm's terminal has its own context, and no other engine gets past read only", async () => {
+  fs.mkdirSync(`${storage}/docker`, { recursive: true });
   fs.writeFileSync(`${storage}/docker/config.json`, '{"currentContext":"stored"}');
-  show('prod');
-  await type('\r', /prod.*\$ $/);
+  terminal.close();
+  terminal = another();
+  terminal.onDidWrite((text: string) => {
+    shown += text;
+  });
+  terminal.open({ columns: 200, rows: 30 });
   await type('docker context show\r', /default\r\n[\s\S]*prod.*\$ $/);
   await terminal.run('docker context create far --docker host=unix://$DOCKER_CONFIG/none.sock');
   await type('docker context use far; echo "<$(docker context show)>"\r', /<far>\r\n[\s\S]*far.*\$ $/);
   // Other settings keep their own context.
   await type('echo "<$(docker --config $DOCKER_CONFIG/other context show)>"\r', /<default>[\s\S]*\$ $/);
-  show('stage');
-  await type('\r', /stage.*\$ $/);
-  await terminal.run('docker ps');
-  expect(real.asked.splice(0)).not.toEqual([]);
+  expect(await output('docker rm meant')).toContain('is read only');
+  await terminal.run('docker context use default');
   expect(fs.readFileSync(`${storage}/docker/config.json`, 'utf8')).toBe('{"currentContext":"stored"}');
-  show(undefined);
-  await type('\r', /swarm-1.*\$ $/);
 });
 
-it('docker follows the editor to a real swarm, also where the user has set PS1', async () => {
-  await type("PS1='mine> '\r", /mine> $/);
+it.each(['stage', undefined])("a real swarm's terminal ends its commands and doesn't follow to %s", async (next) => {
+  await type('echo go$?; sleep 1000\rdocker rm meant\r', /go\d/);
+  const waiting = terminal.run('docker rm meant');
+  await new Promise(setImmediate);
+  real.asked.length = 0;
+  show(next);
+  expect(await waiting).toBe(130);
+  await type('docker ps\r', /docker ps[\s\S]*This terminal belongs to prod[\s\S]*\$ $/);
+  expect(real.asked).toEqual([]);
   show('prod');
-  await type('\r', /mine> $/);
   await terminal.run('docker ps');
   expect(real.asked).not.toEqual([]);
 });

@@ -5,7 +5,7 @@ import type { History } from '../../../unix/line-editor/history';
 import { t } from '../../../views/model/l10n';
 import type { App } from '../../app';
 import { showError } from '../../ui/errors';
-import { machineFor } from './machine';
+import { disconnectedText, machineFor } from './machine';
 
 export interface SwarmTerminalOptions {
   readonly app: App;
@@ -21,6 +21,8 @@ const gathering = 8;
 
 /** The editor's side of a terminal whose shell lives in this process. */
 export class SwarmTerminal implements vscode.Pseudoterminal {
+  /** The real swarm that the terminal was opened for; undefined for the simulated one. It stays with that swarm. */
+  readonly real: string | undefined;
   readonly #options: SwarmTerminalOptions;
   readonly #write = new vscode.EventEmitter<string>();
   readonly onDidWrite = this.#write.event;
@@ -46,13 +48,14 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
 
   constructor(options: SwarmTerminalOptions) {
     this.#options = options;
+    this.real = options.app.real;
   }
 
   open(size: vscode.TerminalDimensions | undefined): void {
     const { app, node } = this.#options;
     this.#size = size;
     this.#shown();
-    const place = app.real ?? t('{0} of the simulated swarm', node);
+    const place = this.real ? t('the real swarm {0}', this.real) : t('{0} of the simulated swarm', node);
     this.#show(`\x1b[2m${t('docker is connected to {0}. Type help for a list of commands.', place)}\x1b[0m\r\n`);
     this.#begin().catch((error: unknown) => showError(app.log, error));
     // The cluster is opened while the first command is typed.
@@ -64,10 +67,10 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
     const { app, node, cwd, history, aliases } = this.#options;
     const [{ complete, loadShellLibrary, Session }, machine] = await Promise.all([
       import('../../../cli/swarm-shell'),
-      machineFor(app, node, cwd),
+      machineFor(app, node, cwd, this.real),
     ]);
     // The machine's disk has its name. The first prompt doesn't wait for a swarm that isn't open yet.
-    if (app.session.isOpen && !app.real) await machine.syncAtPrompt?.().catch(() => {});
+    if (app.session.isOpen && !this.real) await machine.syncAtPrompt?.().catch(() => {});
     if (this.#closed) return;
     const library = loadShellLibrary();
     const session = new Session(machine, {
@@ -85,15 +88,20 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
       },
     });
     this.#session = session;
-    // A job that went on would reach the other swarm, and the real files in place of the simulated machine's.
+    const note = (text: string): void => this.#show(`\r\n\x1b[2m${text}\x1b[0m`);
+    // Ctrl-C brings a new prompt.
+    const prompt = (): void => queueMicrotask(() => session.type('\x03'));
+    // A job that went on would start to change the real swarm again with the next connection.
     const leave = (): void => {
-      if (session.endCommands())
-        this.#show(`\r\n\x1b[2m${t('The editor switched swarms, and ended the commands of this terminal.')}\x1b[0m`);
-      // Ctrl-C brings a prompt with the new swarm's name.
-      queueMicrotask(() => session.type('\x03'));
+      if (this.real === undefined || app.real !== this.real) return;
+      session.endCommands();
+      note(disconnectedText(this.real));
+      prompt();
     };
     const reset = (path: string): void => {
-      if (path === '/lab/reset' && !app.real) leave();
+      if (path !== '/lab/reset' || this.real) return;
+      if (session.endCommands()) note(t('The editor switched swarms, and ended the commands of this terminal.'));
+      prompt();
     };
     this.#listening = [app.onWillSwitch(leave), app.onDidChangeLab(reset)];
     if (this.#typed !== '') session.type(this.#typed);
