@@ -89,8 +89,10 @@ export function createApp(context: vscode.ExtensionContext): App {
     },
     showFile: (file) => shown.showFile(file),
     connect: (place, readOnly) => shown.connect(place, readOnly),
- get readOnly() { return shown.readOnly; },
- setReadOnly: (readOnly) => shown.setReadOnly(readOnly),
+    get readOnly() {
+      return shown.readOnly;
+    },
+    setReadOnly: (readOnly) => shown.setReadOnly(readOnly),
     disconnect: () => shown.disconnect(),
     reconnect: () => shown.reconnect(),
   };

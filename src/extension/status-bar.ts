@@ -20,7 +20,9 @@ export function registerStatusBar(app: App): void {
     const lines = [
       real === undefined
         ? t('**Swarmscope** simulates this swarm.')
-        : app.readOnly ? t('{0} is a real cluster.', code(real)) : t('This is a **real** cluster: {0}. Your changes affect it.', code(real)),
+        : app.readOnly
+          ? t('{0} is a real cluster.', code(real))
+          : t('This is a **real** cluster: {0}. Your changes affect it.', code(real)),
     ];
     const past = model.clock?.present;
     if (guest) lines.push(t('Another window has this swarm: change it there, or close that window.'));

@@ -208,7 +208,11 @@ export class Session {
   }
 
   /** What a request says besides: who asks, and about which moment. Another engine is told neither. */
-  headersFor(request: TransportRequest, moment: string | undefined, simulated = false): Readonly<Record<string, string>> {
+  headersFor(
+    request: TransportRequest,
+    moment: string | undefined,
+    simulated = false,
+  ): Readonly<Record<string, string>> {
     if (!simulated && this.#real && !this.#real.simulated) return {};
     const at = momentOf(moment, request.path);
     return { 'user-agent': userAgent, ...at, ...(at && this.glance && { [glanceHeader]: '1' }) };
@@ -251,7 +255,7 @@ class SessionTransport implements Transport {
   #current: string | undefined;
 
   constructor(session: Session, node: string | undefined, moment: () => string | undefined, simulated = false) {
- this.#simulated = simulated;
+    this.#simulated = simulated;
     this.#session = session;
     this.#node = node;
     this.#moment = moment;
@@ -305,7 +309,10 @@ class SessionTransport implements Transport {
   }
 
   #complete(request: TransportRequest): TransportRequest {
-    return { ...request, headers: { ...this.#session.headersFor(request, this.#moment(), this.#simulated), ...request.headers } };
+    return {
+      ...request,
+      headers: { ...this.#session.headersFor(request, this.#moment(), this.#simulated), ...request.headers },
+    };
   }
 
   close(): void {}

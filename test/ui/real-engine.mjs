@@ -15,8 +15,9 @@ export async function serve(socket) {
 }
 
 /** Shows the engine on a socket in place of the simulation. */
-export async function connect(workbench, socket) {
+export async function connect(workbench, socket, access = 'Allow changes') {
   await workbench.runCommand('Swarmscope: Connect to a Real Swarm…', /Enter an address/);
   await workbench.answer('Address of a manager', `unix://${socket}`);
+  await workbench.pick('Choose the access', access);
   await workbench.statusItem('REAL');
 }

@@ -15,7 +15,7 @@ export default async function walk(workbench, step) {
     await workbench.row('Nodes', 'swarm-1');
     await makeWeb(workbench);
     await workbench.clearNotifications();
-    await workbench.rowMenu('Services', 'web', 'Plan or Watch Update');
+    await workbench.rowMenu('Services', 'web', 'Plan or Watch Rolling Update');
     await shows('.verdict', /Done after .* at least 2 of 3 tasks run at any time/);
     await workbench.shot('plan');
   });

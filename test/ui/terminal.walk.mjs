@@ -133,7 +133,7 @@ export default async function walk(workbench, step) {
       await workbench.shot('stopped');
     });
 
-    await step('a real engine is shown as what it is, and changed', async () => {
+    await step('a real engine is shown as what it is, and an open terminal stays with the simulation', async () => {
       server = await serve(socket);
       await workbench.press('Mod+K', 'x');
       await workbench.terminalShows(/^swarm-1 .*\$$/m);
@@ -144,9 +144,11 @@ export default async function walk(workbench, step) {
       await workbench.shot('contexts');
       await workbench.quickRow(/Enter an address/).click();
       await workbench.answer('Address of a manager', `unix://${socket}`);
+      await workbench.pick('Choose the access', 'Read only');
       await workbench.statusItem('REAL');
       await rowLike(workbench, 'Nodes', /^swarm-1 0 tasks/);
-      await workbench.terminalShows('The editor switched swarms');
+      await workbench.terminalType('echo "jobs $(jobs -p | wc -l), services $(docker service ls -q | wc -l)"');
+      await workbench.terminalShows('jobs 1, services 1');
       await workbench.shot('real');
       assert.ok(!(await workbench.commands('Swarmscope: ')).includes('Swarmscope: Pause Time'));
     });

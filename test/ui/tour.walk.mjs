@@ -154,7 +154,7 @@ export default async function walk(workbench, step) {
   });
 
   await step('an update can be rolled back', async () => {
-    await workbench.rowAction('Services', /^other/, 'Update Image…');
+    await workbench.rowAction('Services', /^other/, 'Update Image');
     await workbench.answer('Image of the tasks', 'nginx:1.27');
     await rowLike(workbench, 'Services', /^other 1\/1 · nginx:1\.27/);
     assert.ok((await workbench.menuOf('Services', /^other/)).includes('Roll Back Service'));

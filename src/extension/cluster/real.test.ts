@@ -1,8 +1,8 @@
-import { Session } from '../../views/session';
 import { describe, expect, it } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../engine/listeners/host-timers';
+import { Session } from '../../views/session';
 import { withAccess, withoutLab } from './real';
 
 describe('a real engine', () => {
@@ -23,9 +23,17 @@ it('read only stops each change in the transport, and a client of the simulation
   const [own, far] = [await open(), await open()];
   const access = { readOnly: true };
   const nodeNames = () => ['swarm-1'];
-  const session = new Session(async () => ({ nodeNames, transportFor: () => own.transportFor('swarm-1'), close: () => own.close() }));
+  const session = new Session(async () => ({
+    nodeNames,
+    transportFor: () => own.transportFor('swarm-1'),
+    close: () => own.close(),
+  }));
   const simulated = session.clientForCommand(undefined, { simulated: true });
-  await session.show({ nodeNames, transportFor: () => withAccess(far.transportFor('swarm-1'), access), close: () => far.close() });
+  await session.show({
+    nodeNames,
+    transportFor: () => withAccess(far.transportFor('swarm-1'), access),
+    close: () => far.close(),
+  });
   const real = session.client();
   const config = { Name: 'a', Data: 'YQ==' };
   await expect(real.configs.create(config)).rejects.toThrow('read only');

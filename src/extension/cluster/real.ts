@@ -1,9 +1,9 @@
-import { ReadOnlyTransport } from '../../client/read-only-transport';
-import { t } from '../../views/model/l10n';
 import { DialTransport } from '../../client/dial-transport';
 import type { EngineEndpoint } from '../../client/node/endpoint';
+import { ReadOnlyTransport } from '../../client/read-only-transport';
 import type { Transport } from '../../client/transport';
 import { EngineApiError, refusalOf } from '../../client/transport';
+import { t } from '../../views/model/l10n';
 import type { OpenCluster } from '../../views/session';
 
 /** A real engine to connect to. */
@@ -22,13 +22,19 @@ export interface Access {
 export function withAccess(transport: Transport, access: Access): Transport {
   return new ReadOnlyTransport(transport, () => {
     if (!access.readOnly) return;
-    const text = t('The connection to {0} is read only. To allow changes, click READ ONLY in the status bar.', transport.label);
+    const text = t(
+      'The connection to {0} is read only. To allow changes, click READ ONLY in the status bar.',
+      transport.label,
+    );
     throw new EngineApiError(403, text);
   });
 }
 
 /** The way to a real engine. What it takes to get there is loaded now. */
-export async function openReal({ label, endpoint }: RealPlace, access: Access): Promise<OpenCluster> {
+export async function openReal(
+  { label, endpoint }: RealPlace,
+  access: Access = { readOnly: true },
+): Promise<OpenCluster> {
   const { realEngine } = await import('../../client/node/real-engine');
   const transport = withoutLab(withAccess(new DialTransport(label, realEngine(endpoint)), access));
   return {

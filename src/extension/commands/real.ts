@@ -1,13 +1,13 @@
-import { confirm } from '../ui/undo';
-import { disk } from '../../client/node/disk';
-import { describe } from '../../views/model/rows';
 import * as vscode from 'vscode';
+import { disk } from '../../client/node/disk';
 import { listDockerContexts } from '../../client/node/docker-contexts';
 import { parseHost } from '../../client/node/endpoint';
 import { t } from '../../views/model/l10n';
+import { describe } from '../../views/model/rows';
 import type { App } from '../app';
 import { hasMachine } from '../cluster/reach';
 import type { RealPlace } from '../cluster/real';
+import { confirm } from '../ui/undo';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { Command, Input } from './command';
@@ -81,7 +81,12 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
             const detail = problem ?? (host === item.label ? '' : host);
             return { ...item, value: String(index), detail, ...(problem && { icon: 'warning' }) };
           }),
-          { label: t('Enter an address…'), value: 'other', icon: 'edit', detail: 'unix:// · npipe:// · tcp:// · https:// · ssh://' },
+          {
+            label: t('Enter an address…'),
+            value: 'other',
+            icon: 'edit',
+            detail: 'unix:// · npipe:// · tcp:// · https:// · ssh://',
+          },
         ],
         value: () => [],
         check([index]) {
@@ -105,8 +110,18 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
         title: '',
         prompt: t('Choose the access. You can switch it later in the status bar.'),
         items: () => [
-          { label: t('Read only'), value: 'read', icon: 'lock', detail: t('Look, follow logs and plan. Swarmscope sends no change.') },
-          { label: t('Allow changes'), value: 'write', icon: 'unlock', detail: t('Also deploy, scale, update and remove.') },
+          {
+            label: t('Read only'),
+            value: 'read',
+            icon: 'lock',
+            detail: t('Look, follow logs and plan. Swarmscope sends no change.'),
+          },
+          {
+            label: t('Allow changes'),
+            value: 'write',
+            icon: 'unlock',
+            detail: t('Also deploy, scale, update and remove.'),
+          },
         ],
         value: () => [],
         write: ([value], answers) => ({ ...answers, readOnly: value !== 'write' }),
@@ -148,7 +163,9 @@ async function realActions(app: App): Promise<void> {
   const act = (icon: string, label: string, command: string) => ({ label: `$(${icon}) ${label}`, command });
   const picked = await vscode.window.showQuickPick(
     [
-      app.readOnly ? act('unlock', t('Allow changes'), 'swarmscope.allowChanges') : act('lock', t('Read only'), 'swarmscope.makeReadOnly'),
+      app.readOnly
+        ? act('unlock', t('Allow changes'), 'swarmscope.allowChanges')
+        : act('lock', t('Read only'), 'swarmscope.makeReadOnly'),
       act('debug-disconnect', t('Return to the simulation'), 'swarmscope.disconnectReal'),
       act('refresh', t('Reconnect'), 'swarmscope.reconnect'),
       act('plug', t('Connect to another cluster…'), 'swarmscope.connectReal'),

@@ -22,9 +22,11 @@ export function registerLessons(app: App): void {
       .catch((error: unknown) => showError(app.log, error));
   };
   const leave = async (): Promise<void> => {
-    if (await course.leave()) void vscode.window.showInformationMessage(t('You left the lesson. Your own swarm is back.'));
+    if (await course.leave())
+      void vscode.window.showInformationMessage(t('You left the lesson. Your own swarm is back.'));
   };
-  const isLesson = ({ input }: vscode.Tab) => input instanceof vscode.TabInputNotebook && input.uri.toString() === course.uri;
+  const isLesson = ({ input }: vscode.Tab) =>
+    input instanceof vscode.TabInputNotebook && input.uri.toString() === course.uri;
   const { tabGroups } = vscode.window;
   app.context.subscriptions.push(
     tabGroups.onDidChangeTabs(({ closed }) => {

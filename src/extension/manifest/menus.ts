@@ -78,6 +78,7 @@ const clusterTrees = 'view =~ /^swarmscope\\.(nodes|services|networks)$/';
 const nodes = 'view == swarmscope.nodes';
 const stackRow = 'view == swarmscope.stacks && viewItem =~ / stack /';
 const stackEditor = 'swarmscope.stackFile && resourceLangId =~ /^(yaml|dockercompose)$/';
+const dockerScript = 'swarmscope.dockerScript && resourceLangId == shellscript';
 const stackFileName = 'resourceFilename =~ /(stack|compose|swarm).*\\.ya?ml$/i';
 
 /** Menus by their places in VS Code. */
@@ -123,17 +124,18 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'runHere', when: stackEditor, group: '1_run@0' },
     { command: 'deployStack', when: stackEditor, group: '1_run@1' },
     { command: 'planStack', when: stackEditor, group: '1_run@2' },
-    { command: 'runScript', when: 'resourceLangId == shellscript && swarmscope.state == running', group: '1_run@9' },
+    { command: 'runScript', when: dockerScript, group: '1_run@9' },
   ],
   'notebook/toolbar': [
     { command: 'startLesson', when: "notebookType == 'swarmscope.lesson'", group: 'navigation/execute@9' },
+    { command: 'leaveLesson', when: "notebookType == 'swarmscope.lesson'", group: 'navigation/execute@10' },
   ],
   'explorer/context': [
     { command: 'runHere', when: stackFileName, group: '4_swarmscope@0' },
     { command: 'deployStack', when: stackFileName, group: '4_swarmscope@1' },
     { command: 'planStack', when: stackFileName, group: '4_swarmscope@2' },
     { command: 'removeStack', when: stackFileName, group: '4_swarmscope@3' },
-    { command: 'runScript', when: 'resourceLangId == shellscript', group: '4_search@9' },
+    { command: 'runScript', when: dockerScript, group: '4_search@9' },
   ],
   'editor/context': [
     { command: 'runHere', when: stackEditor, group: '1_swarmscope@2' },
@@ -141,11 +143,12 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'planStack', when: stackEditor, group: '1_swarmscope@4' },
     { command: 'showDifferences', when: stackEditor, group: '1_swarmscope@5' },
     { command: 'nameStack', when: stackEditor, group: '1_swarmscope@6' },
-    { command: 'runSelection', when: 'editorLangId == shellscript', group: '1_swarmscope@1' },
-    { command: 'runScript', when: 'editorLangId == shellscript', group: '1_swarmscope@2' },
+    { command: 'ignoreStackFile', when: stackEditor, group: '1_swarmscope@7' },
+    { command: 'runSelection', when: dockerScript, group: '1_swarmscope@1' },
+    { command: 'runScript', when: dockerScript, group: '1_swarmscope@2' },
     {
       command: 'insertAliases',
-      when: 'editorLangId =~ /^(shellscript|powershell|fish)$/ && !editorReadonly',
+      when: `${dockerScript} && !editorReadonly`,
       group: '1_modification@90',
     },
   ],

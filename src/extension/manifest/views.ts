@@ -33,7 +33,7 @@ export const containers: Readonly<Record<string, Container>> = {
   'swarmscope-panel': {
     place: 'panel',
     title: ['Swarm DNS', '集群 DNS'],
-    views: { dns: { title: ['DNS', 'DNS'], when: simulated, type: 'webview', alone: 'Swarmscope DNS' } },
+    views: { dns: { title: ['DNS', 'DNS'], type: 'webview', alone: 'Swarmscope DNS' } },
   },
   'swarmscope-history': {
     place: 'panel',

@@ -1,4 +1,3 @@
-import { confirm } from '../ui/undo';
 import * as vscode from 'vscode';
 import type { Block } from '../../cli/completion/blocks';
 import { blocksOf } from '../../cli/completion/blocks';
@@ -10,6 +9,7 @@ import type { Input } from '../commands/command';
 import { registerAll } from '../commands/command';
 import type { SwarmTerminals } from '../terminals/swarm';
 import { bringFiles } from '../terminals/swarm/folder-files';
+import { confirm } from '../ui/undo';
 import { shellScripts, usesDocker } from './context';
 
 /** What came of a block that was run: its exit status, or that it runs. */
@@ -28,10 +28,13 @@ class Scripts implements vscode.CodeLensProvider {
   readonly #outcomes = new Map<string, Outcome>();
 
   constructor(app: App, terminals: SwarmTerminals) {
- this.#app = app;
- app.context.subscriptions.push(app.onWillSwitch(() => {
-this.#outcomes.clear();
-this.#changed.fire();}));
+    this.#app = app;
+    app.context.subscriptions.push(
+      app.onWillSwitch(() => {
+        this.#outcomes.clear();
+        this.#changed.fire();
+      }),
+    );
     this.#terminals = terminals;
   }
 

@@ -1,12 +1,12 @@
-import { t } from '../../views/model/l10n';
-import { tellWithUndo } from '../ui/undo';
 import * as vscode from 'vscode';
 import { stackLabel } from '../../stack';
+import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { isExample } from '../examples/files';
 import type { StackDocuments } from '../stack-files/documents';
 import { ClusterTree } from '../trees/tree-view';
 import { showError } from '../ui/errors';
+import { tellWithUndo } from '../ui/undo';
 import type { StackCall } from './call';
 import { readCall } from './call';
 import { StackDifferences } from './differences';
@@ -43,14 +43,19 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     const file = await chooseFile(documents, call);
     if (file) await vscode.window.showTextDocument(file, { viewColumn: vscode.ViewColumn.One });
   };
-  const treat = (isStack: boolean) => async ({ file = vscode.window.activeTextEditor?.document.uri }: StackCall) => {
-    if (!file) return;
-    const before = documents.names.choiceFor(file);
-    await documents.names.choose(file, isStack);
-    if (isStack) return;
-    const text = t('Swarmscope leaves {0} alone in this workspace. "Treat as a Stack File" changes that.', baseName(file));
-    tellWithUndo(app.log, text, () => documents.names.choose(file, before));
-  };
+  const treat =
+    (isStack: boolean) =>
+    async ({ file = vscode.window.activeTextEditor?.document.uri }: StackCall) => {
+      if (!file) return;
+      const before = documents.names.choiceFor(file);
+      await documents.names.choose(file, isStack);
+      if (isStack) return;
+      const text = t(
+        'Swarmscope leaves {0} alone in this workspace. "Treat as a Stack File" changes that.',
+        baseName(file),
+      );
+      tellWithUndo(app.log, text, () => documents.names.choose(file, before));
+    };
   const fileOf = (stack: string) => {
     const file = documents.names.fileOf(stack);
     return file && baseName(file);

@@ -1,4 +1,3 @@
-import { changesSwarm } from '../manifest/commands';
 import * as vscode from 'vscode';
 import { stackLabel } from '../../stack';
 import type { StackView } from '../../stack/checks/stack-view';
@@ -7,6 +6,7 @@ import { t } from '../../views/model/l10n';
 import { replicasOf } from '../../views/model/service-rows';
 import { isGlobal } from '../../views/model/spec';
 import type { App } from '../app';
+import { changesSwarm } from '../manifest/commands';
 import type { StackDocuments } from '../stack-files/documents';
 import { eachSecond } from '../ui/each-second';
 import { stateOf } from './model/stack-rows';
@@ -41,7 +41,9 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
       const { command, range } = lens;
       if (!command || !changesSwarm(command.command.replace('swarmscope.', ''))) return lens;
       if (readOnly) return [];
-      return real ? new vscode.CodeLens(range, { ...command, title: t('{0} (real: {1})…', command.title, real) }) : lens;
+      return real
+        ? new vscode.CodeLens(range, { ...command, title: t('{0} (real: {1})…', command.title, real) })
+        : lens;
     });
   }
 

@@ -3,7 +3,10 @@ const key = (names: string, value = ''): RegExp =>
   new RegExp(String.raw`(?:^|[{,])[ \t]*["']?(?:${names})["']?[ \t]*:[ \t]*["']?${value}`, 'm');
 
 /** Settings below `deploy:` that only a swarm follows. */
-const swarmOnly = [key('placement|update_config|rollback_config|endpoint_mode'), key('mode', '(?:global|replicated-job)')];
+const swarmOnly = [
+  key('placement|update_config|rollback_config|endpoint_mode'),
+  key('mode', '(?:global|replicated-job)'),
+];
 /** Settings below `deploy:` that Compose follows too, but that its users seldom write. */
 const usualInSwarms = [key('replicas|restart_policy'), key('mode', 'replicated'), /deploy:\s+labels:/];
 /** Settings that a swarm refuses or ignores. */

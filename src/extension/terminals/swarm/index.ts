@@ -63,8 +63,9 @@ export class SwarmTerminals {
   /** The last used terminal of the swarm on show, or a new one; it is shown, and the keyboard stays where it is. */
   async latest(): Promise<SwarmTerminal> {
     const known = vscode.window.terminals.filter((terminal) => {
-const pty = ptyOf(terminal);
-return pty && pty.real === this.#app.real;});
+      const pty = ptyOf(terminal);
+      return pty && pty.real === this.#app.real;
+    });
     const terminal = known.find((one) => one === vscode.window.activeTerminal) ?? known.at(-1);
     if (!terminal) {
       const options = this.options(await this.firstNode());

@@ -1,14 +1,13 @@
-import { wallTime } from '../../../client/node/wall-time';
-import { withAccess } from '../../cluster/real';
 import path from 'node:path';
 import type { ShellMachine } from '../../../cli/shell/machine';
 import { shownPath } from '../../../client/node/disk';
-
 import { homeFolder, machineName, userName } from '../../../client/node/home';
 import { realTransport } from '../../../client/node/real-transport';
 import { terminalFiles } from '../../../client/node/terminal-files';
+import { wallTime } from '../../../client/node/wall-time';
 import { t } from '../../../views/model/l10n';
 import type { App } from '../../app';
+import { withAccess } from '../../cluster/real';
 import { setting } from '../../cluster/settings';
 import { timers } from '../../cluster/simulation';
 import { machineOfFiles, userFilesFor } from '../../cluster/user-files';
@@ -91,13 +90,20 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
       };
       const here = real ? app.session.clientForCommand() : machine(node);
       const way = () => t('To use that engine on purpose, run "Swarmscope: Connect to a Real Swarm".');
-      return engineAt({ here, machine, real: async (...to) => withAccess(await realTransport(...to), app), way }, address, tls);
+      return engineAt(
+        { here, machine, real: async (...to) => withAccess(await realTransport(...to), app), way },
+        address,
+        tls,
+      );
     },
   };
 }
 
 export const disconnectedText = (real: string): string =>
-  t('This terminal belongs to {0}, and the editor has left that swarm. Connect to it again, or open a new terminal.', real);
+  t(
+    'This terminal belongs to {0}, and the editor has left that swarm. Connect to it again, or open a new terminal.',
+    real,
+  );
 
 /**
  * The editor's own variables are nobody's business. Docker has settings of its own here: the context that the user works with

@@ -1,6 +1,5 @@
 // A person types into the Swarm terminal. The editor is the few functions that a terminal needs.
-import type { ClientOptions } from '../../../views/session';
-import { EngineApiError } from '../../../client/transport';
+
 import fs from 'node:fs';
 import os from 'node:os';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
@@ -8,8 +7,10 @@ import type { EditedFile } from '../../../cli/shell/machine';
 import { EngineClient } from '../../../client/engine-client';
 import type { OpenSimulation } from '../../../client/simulation';
 import { openSimulation } from '../../../client/simulation';
+import { EngineApiError } from '../../../client/transport';
 import { nodeTimers } from '../../../engine/listeners/host-timers';
 import { History } from '../../../unix/line-editor/history';
+import type { ClientOptions } from '../../../views/session';
 import type { App } from '../../app';
 
 const editor = vi.hoisted(() => ({
@@ -413,11 +414,15 @@ function show(name: string | undefined): void {
 
 it('a terminal, its jobs and its containers stay with the simulation while the editor shows a real swarm', async () => {
   const loop = 'while :; do docker rm meant; sleep 1; done';
-  await terminal.run(`docker run -d --name asker -v /var/run/docker.sock:/var/run/docker.sock docker:cli sh -c '${loop}'`);
+  await terminal.run(
+    `docker run -d --name asker -v /var/run/docker.sock:/var/run/docker.sock docker:cli sh -c '${loop}'`,
+  );
   await terminal.run(`${loop} &> /dev/null &`);
   show('prod');
   await type('\r', /swarm-1.*\$ $/);
-  expect(await output('sleep 3; jobs -p | wc -l; docker rm -f asker; systemctl is-active docker')).toBe('1 asker active');
+  expect(await output('sleep 3; jobs -p | wc -l; docker rm -f asker; systemctl is-active docker')).toBe(
+    '1 asker active',
+  );
   expect(real.asked).toEqual([]);
 });
 
