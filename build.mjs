@@ -39,8 +39,6 @@ const common = {
 /** The shell library is a file of its own. */
 const shellLibrary = ['./just-bash.js', '*/swarmscope/just-bash.cjs'];
 const node = { ...common, platform: 'node', format: 'cjs', target: 'node20' };
-/** Packages that others use where somebody has them. */
-const optional = ['supports-color'];
 
 /** Path of every `webview/main.ts`, by the name of the folder that contains `webview`. */
 function webviewEntries() {
@@ -155,9 +153,7 @@ function sharing(outdir, entryPoints) {
     chunkNames: 'part-[hash]',
     entryPoints,
     outdir: modules,
-    external: ['vscode', ...shellLibrary, ...optional],
-    // SSH is done by the user's own ssh program, so that docker-modem's client of it stays out.
-    alias: { ssh2: './scripts/no-ssh2.cjs' },
+    external: ['vscode', ...shellLibrary],
     plugins: [commonJs, report()],
   };
 }

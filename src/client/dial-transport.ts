@@ -1,3 +1,4 @@
+import { messageOf } from '../api/errors';
 import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 import { refusalOf } from './transport';
 
@@ -10,6 +11,8 @@ export interface DialRequest {
   readonly signal?: AbortSignal;
   /** Asks for a raw connection. */
   readonly hijack: boolean;
+  /** The request may hold its connection for a long time. */
+  readonly lasting: boolean;
 }
 
 /** An answer as bytes; `write` and `end` are there when the connection turned raw. */
@@ -24,61 +27,125 @@ export interface Dialled {
 
 /** The way to an engine. A rejection means that it cannot be reached. */
 export interface Dialler {
+  /** As DOCKER_HOST has it. */
+  readonly address: string;
   dial(request: DialRequest): Promise<Dialled>;
   close(): void;
 }
 
 const encoder = new TextEncoder();
 
+/** Seconds that an engine has for an answer. A manager without a leader takes 20 to say so. */
+const timeLimit = 25;
+/** Seconds between two pings while a slow request waits. */
+const pingPause = 3;
+
+/** Requests that wait for a container, or whose time grows with the data on a disk. */
+const slowRoutes =
+  /^(?:POST .*\/(?:wait|stop|restart|prune|commit|build|push|images\/(?:load|create)|plugins\/pull|exec\/[^/]+\/start|swarm\/leave|lab\/.*)|PUT .*\/archive|GET .*\/system\/df)$/;
+
+const isSlow = ({ method, path }: TransportRequest): boolean => slowRoutes.test(`${method} ${path.split('?')[0]}`);
+
 /** A transport over bytes: what turns requests into them and answers back. */
 export class DialTransport implements Transport {
+  readonly #waiting = new Set<AbortController>();
+
   constructor(
     readonly label: string,
     private readonly dialler: Dialler,
   ) {}
 
-  async request(request: TransportRequest): Promise<TransportResponse> {
-    const answer = await this.#dial(request, false);
-    return { status: answer.status, headers: answer.headers, body: await bodyOf(answer) };
+  request(request: TransportRequest): Promise<TransportResponse> {
+    return this.#exchange(request, { hijack: false, lasting: isSlow(request) }, async (answer) => ({
+      status: answer.status,
+      headers: answer.headers,
+      body: await this.#body(answer, request),
+    }));
   }
 
-  async open(request: TransportRequest): Promise<StreamedAnswer> {
-    const answer = await this.#dial(request, false);
-    const { status, headers } = answer;
-    if (status >= 400) throw refusalOf(request, status, await bodyOf(answer));
-    return { status, headers, chunks: untilAborted(answer, request.signal) };
+  open(request: TransportRequest): Promise<StreamedAnswer> {
+    return this.#exchange(request, { hijack: false, lasting: true }, async (answer) => {
+      const { status, headers } = answer;
+      if (status >= 400) throw refusalOf(request, status, await this.#body(answer, request));
+      return { status, headers, chunks: untilAborted(answer, request.signal) };
+    });
   }
 
-  async hijack(request: TransportRequest): Promise<RawLine> {
-    const answer = await this.#dial(request, true);
-    const { raw } = answer;
-    if (answer.status >= 400) throw refusalOf(request, answer.status, await bodyOf(answer));
-    if (!raw) {
-      answer.close();
-      throw refusalOf(request, answer.status, 'the engine did not open a raw connection');
-    }
-    return {
-      output: answer.chunks,
-      write: (chunk) => raw.write(typeof chunk === 'string' ? encoder.encode(chunk) : chunk),
-      end: () => raw.end(),
-      close: () => answer.close(),
-    };
+  hijack(request: TransportRequest): Promise<RawLine> {
+    return this.#exchange(request, { hijack: true, lasting: true }, async (answer) => {
+      const { raw } = answer;
+      if (answer.status >= 400) throw refusalOf(request, answer.status, await this.#body(answer, request));
+      if (!raw) {
+        answer.close();
+        throw refusalOf(request, answer.status, 'the engine did not open a raw connection');
+      }
+      return {
+        output: answer.chunks,
+        write: (chunk) => raw.write(typeof chunk === 'string' ? encoder.encode(chunk) : chunk),
+        end: () => raw.end(),
+        close: () => answer.close(),
+      };
+    });
   }
 
   close(): void {
+    for (const request of this.#waiting)
+      request.abort(new Error(`the connection to ${this.dialler.address} was closed`));
     this.dialler.close();
   }
 
-  #dial(request: TransportRequest, hijack: boolean): Promise<Dialled> {
-    const body = bytesOf(request.body);
-    return this.dialler.dial({
-      method: request.method,
-      path: request.path,
-      headers: { ...(body && { 'Content-Type': 'application/json' }), ...request.headers },
-      ...(body && { body }),
-      ...(request.signal && { signal: request.signal }),
-      hijack,
+  /** Sends a request and reads its answer within the time limit. A lasting request has time for as long as the engine answers pings. */
+  async #exchange<T>(
+    request: TransportRequest,
+    kind: Pick<DialRequest, 'hijack' | 'lasting'>,
+    read: (answer: Dialled) => Promise<T>,
+  ): Promise<T> {
+    const { method, path } = request;
+    const own = new AbortController();
+    const ended = new Promise<never>((_, reject) =>
+      own.signal.addEventListener('abort', () => reject(own.signal.reason)),
+    );
+    const giveUp = () => own.abort(new TimedOut(this.dialler.address, request));
+    const ping = async () => {
+      const failure = await this.request({ method: 'GET', path: '/_ping' }).catch((error: unknown) => error);
+      if (!this.#waiting.has(own)) return;
+      if (failure instanceof TimedOut) giveUp();
+      else if (failure instanceof Error) own.abort(failure);
+      else timer = setTimeout(ping, pingPause * 1_000);
+    };
+    let timer = kind.lasting ? setTimeout(ping, pingPause * 1_000) : setTimeout(giveUp, timeLimit * 1_000);
+    this.#waiting.add(own);
+    try {
+      const body = bytesOf(request.body);
+      const dialled = this.dialler.dial({
+        method,
+        path,
+        headers: { ...(body && { 'Content-Type': 'application/json' }), ...request.headers },
+        ...(body && { body }),
+        signal: request.signal ? AbortSignal.any([request.signal, own.signal]) : own.signal,
+        ...kind,
+      });
+      return await Promise.race([ended, dialled.then(read)]);
+    } finally {
+      clearTimeout(timer);
+      this.#waiting.delete(own);
+    }
+  }
+
+  #body(answer: Dialled, { signal }: TransportRequest): Promise<unknown> {
+    return bodyOf(answer).catch((error: unknown) => {
+      if (signal?.aborted) throw error;
+      throw new Error(`the Docker daemon at ${this.dialler.address} broke off its answer: ${messageOf(error)}`);
     });
+  }
+}
+
+class TimedOut extends Error {
+  constructor(address: string, { method, path }: TransportRequest) {
+    const doubt = method === 'GET' || method === 'HEAD' ? '' : '; it may still carry out the request';
+    super(
+      `timed out: the Docker daemon at ${address} did not answer ${method} ${path.split('?')[0]} within ${timeLimit} s${doubt}`,
+    );
   }
 }
 

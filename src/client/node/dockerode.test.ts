@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { HostTimers } from '../../engine/pacer';
 import type { OpenSimulation } from '../simulation';
 import { openSimulation } from '../simulation';
-import { modemOn } from './transport-modem';
+import { modemOn } from './testing/transport-modem';
 
 const host: HostTimers = {
   now: () => Math.floor(performance.now() * 1_000),

@@ -120,6 +120,18 @@ describe('real engines', () => {
     );
   });
 
+  it('answer over SSH while many streams are open', async () => {
+    const ssh = path.join(folder, 'ssh');
+    const reply = String.raw`case $url in /logs) n=9;; *) n=2;; esac; printf 'HTTP/1.1 200 OK\r\nContent-Length: %s\r\n\r\nOK' $n`;
+    await fs.writeFile(ssh, `#!/bin/sh\nread method url rest\n${reply}\nwhile read line; do :; done\n`, {
+      mode: 0o755,
+    });
+    const transport = new DialTransport('x', realEngine({ host: 'ssh://there' }, { ssh }));
+    await Promise.all(Array.from({ length: 20 }, () => transport.open({ method: 'GET', path: '/logs' })));
+    expect((await transport.request({ method: 'GET', path: '/info' })).body).toBe('OK');
+    transport.close();
+  });
+
   it('that do not answer are told in the words of the command line', async () => {
     const gone = new DialTransport('x', realEngine({ host: `unix://${folder}/none.sock` }));
     await expect(gone.request({ method: 'GET', path: '/info' })).rejects.toThrow(

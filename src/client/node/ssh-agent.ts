@@ -16,7 +16,7 @@ export class SshAgent extends http.Agent {
   readonly #program: string;
 
   constructor(host: Extract<ParsedHost, { kind: 'ssh' }>, program = 'ssh') {
-    super({ keepAlive: true, maxSockets: 8 });
+    super({ keepAlive: true, maxFreeSockets: 8 });
     this.#program = program;
     this.#args = [
       // Nobody could answer a question.
@@ -71,6 +71,8 @@ class ProcessStream extends Duplex {
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     this.#child.kill();
+    // A ProxyCommand may outlive ssh and hold the pipes open.
+    for (const pipe of this.#child.stdio) pipe?.destroy();
     done(error);
   }
 

@@ -1,7 +1,7 @@
 import { Duplex, Readable } from 'node:stream';
 import Modem from 'docker-modem';
-import type { RawLine, Transport, TransportRequest } from '../transport';
-import { EngineApiError } from '../transport';
+import type { RawLine, Transport, TransportRequest } from '../../transport';
+import { EngineApiError } from '../../transport';
 
 /** The parts of docker-modem between which the connection lies; its types hide them. */
 interface Inside {

@@ -1,0 +1,66 @@
+import http from 'node:http';
+import type { Duplex } from 'node:stream';
+import type { Dialled, DialRequest } from '../dial-transport';
+import type { ParsedHost } from './endpoint';
+
+function placeOf(to: ParsedHost): http.RequestOptions {
+  if (to.kind === 'socket') return { socketPath: to.path };
+  // The docker command sends the same name through SSH. It is never looked up.
+  if (to.kind === 'ssh') return { host: 'docker.example.com' };
+  return { protocol: to.secure ? 'https:' : 'http:', host: to.host.replace(/^\[|\]$/g, ''), port: to.port };
+}
+
+/** Sends a request over a connection of the agent. */
+export function dial(to: ParsedHost, agent: http.Agent, request: DialRequest): Promise<Dialled> {
+  const { method, path, headers, body, signal, hijack } = request;
+  return new Promise((resolve, reject) => {
+    const outgoing = http.request({
+      ...placeOf(to),
+      agent,
+      method,
+      path: to.kind === 'tcp' ? `${to.base}${path}` : path,
+      ...(signal && { signal }),
+      headers: {
+        ...(body && { 'Content-Length': body.length }),
+        ...(hijack && { Connection: 'Upgrade', Upgrade: 'tcp' }),
+        ...headers,
+      },
+    });
+    outgoing.on('response', (response) => resolve(answered(response)));
+    outgoing.on('upgrade', (_response, socket, head) => resolve(upgraded(socket, head)));
+    outgoing.on('error', reject);
+    outgoing.end(body);
+  });
+}
+
+/** An HTTP answer as a dialler gives it. */
+function answered(response: http.IncomingMessage): Dialled {
+  const headers: Record<string, string> = {};
+  for (const [name, value] of Object.entries(response.headers)) {
+    if (value !== undefined) headers[name] = Array.isArray(value) ? value.join(', ') : value;
+  }
+  return {
+    status: response.statusCode ?? 0,
+    headers,
+    chunks: response as AsyncIterable<Uint8Array>,
+    close: () => response.destroy(),
+  };
+}
+
+/** A connection that turned raw; `head` came with the answer. */
+function upgraded(socket: Duplex, head: Buffer): Dialled {
+  if (head.length > 0) socket.unshift(head);
+  socket.on('error', () => {}); // the end of the output tells it
+  return {
+    status: 101,
+    headers: {},
+    chunks: socket as AsyncIterable<Uint8Array>,
+    raw: {
+      write: (chunk) => {
+        if (socket.writable) socket.write(chunk);
+      },
+      end: () => socket.end(),
+    },
+    close: () => socket.destroy(),
+  };
+}
