@@ -36,6 +36,16 @@ describe('chaos', () => {
     );
   });
 
+  it.each([120_000, 7_000, 1_000.0004, 0])('ends after %d ms, wherever the clock stood at the start', async (lasts) => {
+    const loaded = loadStack({
+      files: [{ name: 'a.yml', text: 'services: {a: {image: nginx}}' }],
+      folder: '/a',
+      env: {},
+    });
+    const report = await tryChaos({ stack: { name: 'a', loaded, read }, host: nodeTimers }, { seed: 1, lasts });
+    expect(report.lasted).toBeCloseTo(lasts);
+  });
+
   it('what does not run by itself is told as such, and not as a victim', async () => {
     const [web, api] = [
       'web: {image: nginx}',

@@ -99,7 +99,7 @@ export async function runChaos(
     ]),
   );
   recorder.begin();
-  const now = () => trial.now - recorder.began;
+  const now = () => Math.round((trial.now - recorder.began) * 1_000) / 1_000;
   const [first] = await client.lab.nodes();
   const active: { id: string; until: number; what: Disturbance; index: number }[] = [];
   const faults: Happened[] = [];

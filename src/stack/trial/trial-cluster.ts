@@ -121,7 +121,8 @@ export class TrialCluster {
     pulse = Number.POSITIVE_INFINITY,
   ): Promise<boolean> {
     const { live, cluster } = this.#simulation;
-    const until = cluster.sim.now + Math.round(milliseconds * 1_000);
+    // A rest below a microsecond has to pass too, or a loop that waits for a deadline never ends.
+    const until = cluster.sim.now + Math.max(Math.round(milliseconds * 1_000), Math.sign(milliseconds));
     this.#changed = true;
     let look = cluster.sim.now;
     let changed = look;
