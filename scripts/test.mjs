@@ -8,7 +8,8 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { counts, files, node, root, runsLongTests } from './lib.mjs';
+import { condaNode } from './conda-node.mjs';
+import { counts, files, node, root, run, runsLongTests } from './lib.mjs';
 import { provideComparisons, provideEditor } from './needs.mjs';
 
 const filters = process.argv.slice(3);
@@ -38,11 +39,11 @@ async function countedBeside(args) {
 }
 const build = async () => asTest(await node(['build.mjs']));
 
-async function unit() {
+async function unit(program = process.execPath, chosen = filters) {
   const report = path.join(root, 'out/unit.json');
   fs.rmSync(report, { force: true });
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-  const { code } = await node(['node_modules/vitest/vitest.mjs', 'run', ...reporters, ...filters]);
+  const { code } = await run(program, ['node_modules/vitest/vitest.mjs', 'run', ...reporters, ...chosen]);
   if (!fs.existsSync(report)) return { passed: 0, failed: 1 };
   const { numPassedTests, numFailedTests, numPendingTests, testResults } = JSON.parse(fs.readFileSync(report, 'utf8'));
   // A file that could not even be loaded has failed without a test in it that did.
@@ -51,6 +52,22 @@ async function unit() {
   );
   const failed = numFailedTests + broken.length;
   return { passed: numPassedTests, failed: code !== 0 && failed === 0 ? 1 : failed, skipped: numPendingTests };
+}
+
+/** The tests of sockets on the newest Node, whose HTTP server differs from that of the oldest. */
+async function newest() {
+  const program = process.env.NEWEST_NODE ?? (await condaNode(26));
+  const sockets = [
+    'listeners/http-',
+    'listeners/dns-',
+    'listeners/udp',
+    'listeners/buildkit',
+    'node/real-engine',
+    'node/http-',
+  ];
+  if (program) return unit(program, filters.length > 0 ? filters : sockets);
+  console.log('This part needs micromamba to install Node 26, or the path of that program in NEWEST_NODE.');
+  return process.env.CI ? { passed: 0, failed: 1 } : { passed: 0, failed: 0, skipped: 1 };
 }
 
 async function install() {
@@ -88,6 +105,7 @@ const parts = {
   // The program as users install it, by a package and by a git address. It takes the time in which unit tests wait.
   install: { run: install, beside: true },
   unit: { run: unit, exists: () => files('src', (file) => file.endsWith('.test.ts')).length > 0 },
+  newest: { run: newest },
   build: { run: build },
   conformance: { run: conformance, exists: () => conformanceFiles().length > 0, needs: ['build'] },
   // Recordings of real engines, where a folder of them is named: those whose outcome hangs least on the machine's speed.

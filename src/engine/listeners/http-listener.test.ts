@@ -163,6 +163,29 @@ describe('the listener', () => {
     expect(back.split('\r\n\r\n')).toEqual([expect.stringMatching(/^HTTP\/1.1 200 OK\r\n/), 'GET ME.']);
   });
 
+  it.each([
+    ['with the head', '{"a":1}in', ''],
+    ['after the head', '', '{"a":1}in'],
+    ['in two parts', '{"a"', ':1}in'],
+  ])('API-60: an upgrade gets its body and the input behind it, when they come %s', async (_, first, later) => {
+    await listenUnix();
+    answer = async ({ input, body }) => ({
+      status: 101,
+      headers: {},
+      hijack: true,
+      stream: (sink) => {
+        sink.write(`${Buffer.from(body as Uint8Array)}|`);
+        input!.onData((chunk) => sink.write(chunk));
+        input!.onEnd(() => sink.end());
+      },
+    });
+    const line = net.connect({ path: socketPath() });
+    const head =
+      'POST /exec/1/start HTTP/1.1\r\nHost: docker\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Length: 7';
+    line.write(`${head}\r\n\r\n${first}`, () => setTimeout(() => line.end(`${later}put`), 10));
+    expect((await line.toArray()).join('')).toBe('HTTP/1.1 101 UPGRADED\r\n\r\n{"a":1}|input');
+  });
+
   it('a line becomes a WebSocket where it may turn raw; an answer stays one', async () => {
     await listenUnix();
     answer = async ({ path: asked, input }): Promise<EngineResponse> =>

@@ -310,12 +310,11 @@ async function answerUpgrade(
   socket.on('close', () => gone.abort());
   socket.on('error', () => socket.destroy());
   try {
-    const length = Number(request.headers['content-length'] ?? 0);
-    if (!(length <= limitOf(request))) {
-      sendOverSocket(tooLarge, socket);
-      return;
-    }
-    const { body, rest } = await bodyFromSocket(socket, head, length);
+    // From version 26 on, Node reads the body of an upgrade as that of any request. Earlier ones leave it on the socket.
+    const { body, rest } =
+      request.complete && request.readableLength === 0
+        ? await bodyFromSocket(request, socket, head)
+        : { body: await readBody(request), rest: head };
     const raw = new RawInput();
     if (!isWebSocket(request)) raw.open(socket, rest);
     const answer = await handle({
@@ -345,6 +344,10 @@ async function answerUpgrade(
       builder?.take(request, socket, rest, profile as ProfileName);
     }, headStart);
   } catch (error) {
+    if (error instanceof TooLarge) {
+      sendOverSocket(tooLarge, socket);
+      return;
+    }
     if (!isLost(error)) console.error(error);
     socket.destroy();
   }
@@ -364,10 +367,12 @@ function sendOverSocket(answer: EngineResponse, socket: net.Socket): void {
 }
 
 async function bodyFromSocket(
+  request: http.IncomingMessage,
   socket: net.Socket,
   head: Buffer,
-  length: number,
 ): Promise<{ readonly body: Uint8Array; readonly rest: Buffer }> {
+  const length = Number(request.headers['content-length'] ?? 0);
+  if (!(length <= limitOf(request))) throw new TooLarge();
   let have = head;
   while (have.length < length) {
     const chunk = await new Promise<Buffer | undefined>((resolve) => {

@@ -48,7 +48,8 @@ export class RawInput {
   }
 
   onEnd(listener: () => void): void {
-    if (this.#socket) this.#socket.once('end', listener);
+    if (this.#socket?.readableEnded) listener();
+    else if (this.#socket) this.#socket.once('end', listener);
     else this.#end.push(listener);
   }
 }
