@@ -1,12 +1,13 @@
 import type { EnginePlugin, Node } from '../../api';
 import { formatSize } from '../../formats/size';
+import { quoted } from '../../formats/words';
 import type { ClusterView } from '../checks';
 import type { ComposeConfig } from '../compose/types';
 import { defaultNetwork, joinedNetworks } from '../convert/objects';
 import { ownName } from '../trial/machines';
 import type { Reserved } from './demands';
 import { demandsOf, pluginsOf, reservedBy } from './demands';
-import { commandsFor, machinesFor, nodeOf, quoted } from './machines';
+import { commandsFor, machinesFor, nodeOf } from './machines';
 
 /** A cluster on which a stack can work, and what of it the stack's files do not make themselves. */
 export interface FittingCluster {

@@ -1,13 +1,14 @@
 import type { EnginePlugin, Node, NodeSpec, Task } from '../../api';
 import { architectureOf, assumedText } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import { quoted } from '../../formats/words';
 import { toBase64 } from '../../sim/base64';
 import type { ComposeConfig } from '../compose/types';
 import type { Demand, Reserved } from './demands';
 import { demandsOf, reservedBy } from './demands';
 import { fittingCluster, roomComment, withUsual } from './fitting-cluster';
 import type { Machine } from './machines';
-import { commandsFor, fits, made, plain, quoted } from './machines';
+import { commandsFor, fits, made, plain } from './machines';
 
 /** Something that a simulated swarm lacks for a stack. */
 export interface Addition {

@@ -1,5 +1,6 @@
 import type { Node } from '../../api';
 import { architectureOf, kernelName } from '../../api';
+import { quoted } from '../../formats/words';
 import type { Constraint } from '../../swarm/constraint';
 import { constraintHolds } from '../../swarm/constraint';
 import type { Demand } from './demands';
@@ -22,9 +23,6 @@ export interface Machine {
   /** It is in a swarm already: only its node's labels can change. */
   exists?: boolean;
 }
-
-/** A word as a shell reads it. */
-export const quoted = (text: string) => (/^[\w./:=@%+,-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`);
 
 /** A machine that nobody named is there in a usual swarm when it is one of the first three. */
 const isUsual = ({ hostname, named }: Machine): boolean => !named && /^swarm-[123]$/.test(hostname);

@@ -1,8 +1,8 @@
 import type { Service } from '../../api';
 import { closest } from '../../formats/spelling';
+import { quoted } from '../../formats/words';
 import type { ComposeConfig } from '../compose/types';
 import { scopedName } from '../convert/namespace';
-import { quoted } from './machines';
 
 /** A service of another stack, on a network that both join. */
 export interface Neighbour {

@@ -45,6 +45,15 @@ export function readAuthority(certificate: string, key: string, now: Micros): Re
   return { TrustRoot: certificate, CertIssuerSubject: root.subject, CertIssuerPublicKey: root.publicKey };
 }
 
+/** The end of the first certificate in a PEM text; undefined when it can't be read. */
+export function expiryOf(certificate: string): Micros | undefined {
+  try {
+    return readCertificate(pemBlocks(certificate)[0]?.bytes ?? new Uint8Array()).until;
+  } catch {
+    return undefined;
+  }
+}
+
 const refused = (text: string): StatusError => new StatusError('InvalidArgument', text);
 
 interface ReadCertificate {

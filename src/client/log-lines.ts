@@ -1,0 +1,37 @@
+/** Turns the multiplexed frames of the logs routes (API-61) into lines. */
+
+export interface LogLine {
+  readonly stream: 'stdout' | 'stderr';
+  readonly text: string;
+}
+
+const HEADER = 8;
+
+/** Lines as they come; a frame may span chunks, and a line frames of its stream. With `raw` there are no frames (TTY). */
+export async function* logLines(chunks: AsyncIterable<Uint8Array>, raw = false): AsyncGenerator<LogLine> {
+  const decoders = { stdout: new TextDecoder(), stderr: new TextDecoder() };
+  const rests = { stdout: '', stderr: '' };
+  function* take(stream: LogLine['stream'], bytes: Uint8Array): Generator<LogLine> {
+    const lines = (rests[stream] + decoders[stream].decode(bytes, { stream: true })).split('\n');
+    rests[stream] = lines.pop() ?? '';
+    for (const text of lines) yield { stream, text: text.replace(/\r$/, '') };
+  }
+  let buffer = new Uint8Array(0);
+  for await (const chunk of chunks) {
+    if (raw) {
+      yield* take('stdout', chunk);
+      continue;
+    }
+    const joined = new Uint8Array(buffer.length + chunk.length);
+    joined.set(buffer);
+    joined.set(chunk, buffer.length);
+    buffer = joined;
+    while (buffer.length >= HEADER) {
+      const length = new DataView(buffer.buffer, buffer.byteOffset).getUint32(4);
+      if (buffer.length < HEADER + length) break;
+      yield* take(buffer[0] === 2 ? 'stderr' : 'stdout', buffer.subarray(HEADER, HEADER + length));
+      buffer = buffer.subarray(HEADER + length);
+    }
+  }
+  for (const stream of ['stdout', 'stderr'] as const) if (rests[stream]) yield { stream, text: rests[stream] };
+}

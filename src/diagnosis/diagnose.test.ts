@@ -1,0 +1,286 @@
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { english } from '../formats/message';
+import { diagnose } from './diagnose';
+import { read } from './read';
+import type { TestSwarm, Wishes } from './testing/swarm';
+import { intercepted, testSwarm, troubles } from './testing/swarm';
+
+/** Expects these errors and warnings, and no others. */
+async function finds({ client }: Pick<TestSwarm, 'client'>, ...patterns: RegExp[]): Promise<void> {
+  expect(troubles(diagnose(await read(client)).findings)).toEqual(patterns.map((one) => expect.stringMatching(one)));
+}
+
+const global = { Mode: { Global: {} } };
+const Healthcheck = { Test: ['CMD', 'false'], Interval: 2e9, Retries: 2 };
+const hostPort = { EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 8080, PublishMode: 'host' }] } } as const;
+
+describe('a healthy swarm', () => {
+  it('has no trouble with jobs, one-shots, timers, old failures, a rollback and a drained node', async () => {
+    const swarm = await testSwarm();
+    await swarm.network('front');
+    await swarm.create('agent', { ...global, network: 'front' });
+    await swarm.create('job', { script: 'true', Mode: { ReplicatedJob: { TotalCompletions: 2 } } });
+    await swarm.create('once', { script: 'true', task: { RestartPolicy: { Condition: 'on-failure' } } });
+    await swarm.create('timer', { script: 'true', task: { RestartPolicy: { Delay: 40e9 } } });
+    await swarm.create('zero', { replicas: 0 });
+    await swarm.create('late', {
+      on: 'swarm-2',
+      script: 'echo >> /v/n; [ $(wc -l < /v/n) -gt 3 ] && sleep 9999',
+      container: { Mounts: [{ Type: 'volume', Source: 'data', Target: '/v' }] },
+    });
+    await swarm.create('web', { replicas: 3 });
+    await swarm.pass(30);
+    await swarm.update('web', {
+      replicas: 3,
+      script: 'exit 1',
+      UpdateConfig: { Parallelism: 1, FailureAction: 'rollback' },
+    });
+    await swarm.changeNode('swarm-3', { Availability: 'drain' });
+    await swarm.pass(120);
+    await finds(swarm);
+    expect(diagnose(await read(swarm.client)).findings.map(({ severity, code }) => `${severity} ${code}`)).toEqual([
+      'note single-manager',
+      'note rolled-back',
+    ]);
+    await swarm.client.lab.power('swarm-3', 'off');
+    await swarm.pass(60);
+    await finds(swarm);
+  });
+
+  it('has none at any moment of a start and an update', async () => {
+    const swarm = await testSwarm();
+    await swarm.network('front');
+    const web = { replicas: 3, network: 'front', script: 'sleep 9999', ...hostPort };
+    await swarm.create('web', web);
+    for (let second = 0; second < 60; second++) {
+      if (second === 15) await swarm.update('web', { ...web, script: 'sleep 8888' });
+      await finds(swarm);
+      await swarm.pass(1);
+    }
+  });
+});
+
+describe('a sick service', () => {
+  it.each<[string, Wishes, RegExp]>([
+    ['a command that ends', { script: 'true' }, /^error exit-loop/],
+    ['a command that ends before its health check', { script: 'true', container: { Healthcheck } }, /^error exit-loop/],
+    [
+      'no restart',
+      { script: 'exit 2', task: { RestartPolicy: { Condition: 'none' } } },
+      /^error task-failed.*no further task/,
+    ],
+    ['a job that fails', { script: 'exit 2', Mode: { ReplicatedJob: {} } }, /^error crash-loop/],
+    [
+      'a constraint',
+      { task: { Placement: { Constraints: ['node.role==worker', 'node.labels.disk==ssd'] } } },
+      /^error no-suitable-node.*meets node.labels.disk==ssd\..*--label-add disk=ssd/,
+    ],
+    ['a global constraint', { ...global, on: 'nowhere' }, /^warning runs-nowhere/],
+    [
+      'replicas per node',
+      { replicas: 4, task: { Placement: { MaxReplicas: 1 } } },
+      /^error no-suitable-node.*at most 1 per node/,
+    ],
+    [
+      'a health check',
+      { script: 'sleep 9999', container: { Healthcheck } },
+      /^error unhealthy.*app fails.*Health check: false/,
+    ],
+    ['a health check and exit 0', { container: { Healthcheck } }, /^error unhealthy.*probably/],
+    [
+      'a bind path',
+      { ...global, container: { Mounts: [{ Type: 'bind', Source: '/no such', Target: '/x' }] } },
+      /^error bind-path-missing.*swarm-1, swarm-2, swarm-3.*mkdir -p '\/no such'/,
+    ],
+  ])('%s', async (_, wishes, pattern) => {
+    const swarm = await testSwarm();
+    await swarm.create('app', wishes);
+    await swarm.pass(70);
+    await finds(swarm, pattern);
+  });
+
+  it('a crash loop shows at every moment, with its error line and without the password', async () => {
+    const swarm = await testSwarm();
+    await swarm.create('app', { script: 'echo "FATAL: no postgres://app:hunter2@db/x"; echo bye; sleep 3; exit 3' });
+    await swarm.pass(40);
+    for (let second = 0; second < 10; second++) {
+      await finds(swarm, /^error crash-loop app.*exited with 3.*Log: FATAL: no postgres:\/\/app:\(hidden\)@db/);
+      await swarm.pass(1);
+    }
+  });
+
+  it('a missing image is one finding for all of its services', async () => {
+    const swarm = await testSwarm();
+    await swarm.client.lab.addFault({ kind: 'failing pull', image: 'shop:9' });
+    for (const name of ['a', 'b']) await swarm.create(name, { container: { Image: 'shop:9' } });
+    await swarm.pass(30);
+    await finds(swarm, /^error image-missing a.*shop:9 of b/);
+  });
+
+  it('too little memory comes with the numbers of the scheduler', async () => {
+    const swarm = await testSwarm();
+    const all = (await swarm.client.nodes.list())[0]!.Description.Resources!.MemoryBytes!;
+    const reserve = (MemoryBytes: number) => ({ task: { Resources: { Reservations: { MemoryBytes } } } });
+    for (const [index, free] of [100, 300, 200].entries())
+      await swarm.create(`big${index}`, { on: `swarm-${index + 1}`, ...reserve(all - free * 2 ** 20) });
+    await swarm.pass(20);
+    await swarm.create('app', reserve(2 ** 30));
+    await swarm.pass(20);
+    await finds(swarm, /^error no-suitable-node.*needs 1GiB; swarm-2 has the most, 300MiB free/);
+  });
+
+  it.each<[string, Wishes, RegExp]>([
+    ['paused', { script: 'echo bad flag; exit 1' }, /^error update-paused.*Log: bad flag.*service rollback app/],
+    [
+      'stuck',
+      { container: { Env: ['A=1'] }, UpdateConfig: { Parallelism: 1, Order: 'start-first' } },
+      /^error update-stuck.*8080 in use.*--update-order stop-first/,
+    ],
+  ])('an update is %s', async (_, change, pattern) => {
+    const swarm = await testSwarm();
+    await swarm.create('app', { replicas: 3, ...hostPort });
+    await swarm.pass(30);
+    await swarm.update('app', { replicas: 3, ...hostPort, ...change });
+    await swarm.pass(60);
+    await finds(swarm, pattern);
+  });
+
+  it('a drain stops a task that may not restart, and one that may run nowhere else', async () => {
+    const swarm = await testSwarm();
+    await swarm.create('a', { on: 'swarm-2', task: { RestartPolicy: { Condition: 'none' } } });
+    await swarm.create('b', { on: 'swarm-2' });
+    await swarm.pass(30);
+    await swarm.changeNode('swarm-2', { Availability: 'drain' });
+    await swarm.pass(30);
+    await finds(swarm, /^error tasks-missing a/, /^error no-suitable-node b.*--availability active swarm-2/);
+  });
+
+  it('a pull that takes long is first unchecked, then a warning', async () => {
+    const swarm = await testSwarm();
+    await swarm.client.lab.addFault({ kind: 'slow pulls', factor: 1000 });
+    await swarm.create('app', { container: { Image: 'postgres:16' } });
+    await swarm.pass(30);
+    expect(
+      diagnose(await read(swarm.client))
+        .unchecked.map(english)
+        .join(),
+    ).toContain('still starting or updating: app');
+    await swarm.pass(600);
+    await finds(swarm, /^warning start-stalled.*preparing/);
+  });
+});
+
+describe('a sick network', () => {
+  it('a subnet fills up', async () => {
+    const swarm = await testSwarm();
+    await swarm.network('tiny', '10.20.0.0/28');
+    await swarm.create('app', { network: 'tiny', replicas: 8 });
+    await swarm.pass(30);
+    await finds(swarm, /^warning subnet-nearly-full tiny.*12 of 13/);
+    await swarm.update('app', { network: 'tiny', replicas: 14 });
+    await swarm.pass(30);
+    await swarm.create('later', { network: 'tiny' });
+    await swarm.pass(30);
+    await finds(swarm, /^error subnet-full tiny.*app gets no network address for 5.*later gets/);
+  });
+
+  it('a subnet covers the nodes', async () => {
+    const swarm = await testSwarm();
+    await swarm.network('lan', '192.168.99.0/24');
+    await swarm.pass(1);
+    await finds(swarm, /^warning subnet-overlap lan.*swarm-1 192.168.99.101/);
+  });
+
+  it('two stacks have one name', async () => {
+    const swarm = await testSwarm();
+    await swarm.network('shared');
+    for (const [stack, name, alias] of [
+      ['shop', 'db', 'db'],
+      ['blog', 'db', 'db'],
+      ['shop', 'blue', 'web'],
+      ['shop', 'green', 'web'],
+    ] as const) {
+      await swarm.create(`${stack}_${name}`, {
+        Labels: { 'com.docker.stack.namespace': stack },
+        task: { Networks: [{ Target: 'shared', Aliases: [alias] }] },
+      });
+    }
+    await swarm.pass(30);
+    await finds(swarm, /^warning ambiguous-name shared.*blog_db, shop_db/);
+  });
+
+  it.each(['swarm-3', 'swarm-1'])('the gossip of %s is blocked', async (node) => {
+    const swarm = await testSwarm();
+    await swarm.network('front');
+    await swarm.create('app', { ...global, network: 'front' });
+    await swarm.pass(30);
+    const before = await read(swarm.client);
+    await swarm.client.lab.addFault({ kind: 'cut', node, plane: 'gossip' });
+    await swarm.pass(60);
+    const pattern = new RegExp(`^error gossip-blocked ${node}.*7946`);
+    await finds(swarm, pattern);
+    // With only one direction blocked, the node is among the peers now and then.
+    const seen = await read(swarm.client);
+    const networks = seen.networks!.map((one, index) => ({ ...one, Peers: before.networks![index]!.Peers }));
+    expect(troubles(diagnose({ ...seen, networks }).findings)).toEqual([expect.stringMatching(pattern)]);
+  });
+});
+
+describe('sick nodes', () => {
+  it('a dead worker is one finding, with the services that wait for it', async () => {
+    const swarm = await testSwarm();
+    await swarm.network('front');
+    await swarm.create('agent', { ...global, network: 'front' });
+    for (const name of 'abcde') await swarm.create(name, { on: 'swarm-3', ...(name === 'a' && hostPort) });
+    await swarm.pass(30);
+    await swarm.client.lab.power('swarm-3', 'off');
+    await swarm.pass(40);
+    await finds(swarm, /^error node-down swarm-3.*heartbeat failure.*a is pending.*Also affected: d, e/);
+  });
+
+  it('managers go, until the quorum is lost', async () => {
+    const swarm = await testSwarm({ managers: 3 });
+    await swarm.client.lab.power('swarm-3', 'off');
+    await swarm.pass(40);
+    await finds(swarm, /^error manager-down swarm-3.*2 of 3/);
+    await swarm.client.lab.power('swarm-2', 'off');
+    await swarm.pass(60);
+    await finds(swarm, /^error quorum-lost.*--force-new-cluster/);
+  });
+
+  it('two managers are a warning, and a worker gives no all-clear', async () => {
+    const swarm = await testSwarm({ managers: 2 });
+    await finds(swarm, /^warning two-managers/);
+    await finds({ client: swarm.clientOf('swarm-3') }, /^error no-manager.*192.168.99.101/);
+  });
+});
+
+describe('reading', () => {
+  it('sends only GET, and no more requests for more tasks', async () => {
+    const swarm = await testSwarm();
+    await swarm.create('well', { replicas: 20 });
+    await swarm.create('sick', { replicas: 10, script: 'exit 1' });
+    await swarm.pass(30);
+    const methods: string[] = [];
+    await read(intercepted(swarm.client, ({ method }) => methods.push(method)));
+    expect(methods).toEqual(Array(8).fill('GET'));
+  });
+
+  it.each([
+    ['/logs', 'docker service logs'],
+    ['/nodes', 'docker node ls'],
+    ['/info', 'docker info'],
+  ])('goes on when %s hangs', async (part, command) => {
+    const swarm = await testSwarm();
+    await swarm.create('sick', { script: 'exit 1' });
+    await swarm.pass(30);
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const hang = () => new Promise(() => setImmediate(() => vi.advanceTimersByTime(15_000)));
+    const { findings, unchecked } = diagnose(
+      await read(intercepted(swarm.client, ({ path }) => path.includes(part) && hang())),
+    );
+    expect(troubles(findings)).toEqual([expect.stringMatching(/^error crash-loop/)]);
+    expect(english(unchecked[0]!)).toMatch(new RegExp(`no answer within.*${command}`));
+  });
+});

@@ -1,0 +1,74 @@
+import type { Service } from '../api';
+import { say } from '../formats/message';
+import { compareNatural } from '../formats/natural';
+import type { Diagnosis, Finding } from './finding';
+import { bySeverity, someOf } from './finding';
+import type { Observation } from './observation';
+import { groupBy, tasksByService } from './observation';
+import { ambiguousName } from './rules/ambiguous-name';
+import { certificate } from './rules/certificate';
+import { gossip } from './rules/gossip';
+import { managerCount } from './rules/manager-count';
+import { noManager } from './rules/no-manager';
+import { nodeDown } from './rules/node-down';
+import { quorum } from './rules/quorum';
+import { staleName } from './rules/stale-name';
+import { subnetFull } from './rules/subnet-full';
+import { subnetOverlap } from './rules/subnet-overlap';
+import { diagnoseService } from './service-rules';
+import { uncheckedOf } from './unchecked';
+
+/** Causes come before their effects. */
+const rules: readonly ((swarm: Observation) => Finding[])[] = [
+  quorum,
+  noManager,
+  nodeDown,
+  gossip,
+  certificate,
+  managerCount,
+  subnetFull,
+  subnetOverlap,
+  ambiguousName,
+  staleName,
+];
+
+/** Finds what is wrong with a swarm. With `counts`, it leaves out the findings that affect only other services. */
+export function diagnose(swarm: Observation, counts?: (service: Service) => boolean): Diagnosis {
+  const services = (swarm.services ?? [])
+    .filter(counts ?? (() => true))
+    .sort((a, b) => compareNatural(a.Spec.Name, b.Spec.Name));
+  // The list of tasks leaves out those of plugins.
+  const judged = swarm.tasks ? services.filter(({ Spec }) => !Spec.TaskTemplate.PluginSpec) : [];
+  const ids = new Set(services.map(({ ID }) => ID));
+  const findings = folded([
+    ...rules.flatMap((rule) => rule(swarm)),
+    ...judged.flatMap((service) => diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm)),
+  ]).filter((finding) => !counts || (finding.services?.some((id) => ids.has(id)) ?? true));
+  return { findings, unchecked: uncheckedOf(swarm, services, findings) };
+}
+
+/** Makes one finding of each cause: the later ones become evidence of the first. The worst findings come first. */
+export function folded(findings: readonly Finding[]): Finding[] {
+  return [...groupBy(findings, (finding) => finding.cause || finding).values()]
+    .map((group): Finding => {
+      const [first, ...effects] = group as [Finding, ...Finding[]];
+      if (effects.length === 0) return first;
+      const more = effects.slice(3).map(({ subject }) => subject.name);
+      const shown = effects
+        .slice(0, 3)
+        .flatMap((one) =>
+          one.code === first.code && one.subject.id === first.subject.id ? one.evidence : [one.message],
+        );
+      return {
+        ...first,
+        severity: group.toSorted(bySeverity)[0]!.severity,
+        evidence: [
+          ...first.evidence,
+          ...shown,
+          ...(more.length > 0 ? [say('Also affected: {0}', someOf(more, 20))] : []),
+        ],
+        services: first.services && [...new Set(group.flatMap(({ services = [] }) => services))],
+      };
+    })
+    .sort(bySeverity);
+}

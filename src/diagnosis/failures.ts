@@ -1,0 +1,93 @@
+import type { Task } from '../api';
+import { shownText } from '../formats/credentials';
+import type { Message } from '../formats/message';
+import { say } from '../formats/message';
+import type { Severity } from './finding';
+import { someOf } from './finding';
+import type { Observation } from './observation';
+import { byID, isDown, isJob, nodeNameOf, since } from './observation';
+import type { ServiceView } from './slots';
+import { lifeOf, minute, restartDelayOf } from './slots';
+
+/** The way in which a task ended. */
+export type End = 'rejected' | 'unhealthy' | 'crashed' | 'completed';
+
+export interface Failures {
+  /** The latest task that failed, on a node that can still show its log if there is one. */
+  readonly last: Task;
+  /** The swarm keeps only the last few tasks of a slot, so there may have been more. */
+  readonly count: number;
+  readonly nodes: string;
+  /** A single failure is a warning while the swarm tries again. */
+  readonly severity: Severity;
+  readonly evidence: readonly Message[];
+}
+
+function endOf(task: Task): End {
+  const { State, Err = '' } = task.Status;
+  if (State === 'complete') return outlivedHealthCheck(task, restartDelayOf(task)) ? 'unhealthy' : 'completed';
+  if (Err.includes('unhealthy container')) return 'unhealthy';
+  return Err.includes('non-zero exit') ? 'crashed' : 'rejected';
+}
+
+/**
+ * Whether a task has a health check that had the time to fail. A program that exits with 0 when it is stopped as
+ * unhealthy leaves no other trace.
+ */
+export function outlivedHealthCheck(task: Task, waited: number): boolean {
+  const check = task.Spec.ContainerSpec?.Healthcheck;
+  if (!check || check.Test?.[0] === 'NONE' || !(check.Test?.length || check.Interval)) return false;
+  return lifeOf(task) - waited >= (0.8 * (check.Interval || 30e9) * (check.Retries || 3)) / 1e6;
+}
+
+/** The failures of the slots whose last task ended in this way. */
+export function failuresBy(end: End, { service, slots, swarm }: ServiceView): Failures | undefined {
+  const failing = slots.filter(({ failures: [last] }) => last && endOf(last) === end);
+  const age = (task: Task) => since(swarm, task.Status.Timestamp);
+  const all = failing.flatMap(({ failures }) =>
+    failures.filter((task) => task.Status.State === failures[0]!.Status.State),
+  );
+  const alike = all.filter((task) => endOf(task) === end).sort((a, b) => age(a) - age(b));
+  const last = alike.find((task) => !isDown(byID(swarm.nodes, task.NodeID))) ?? alike[0];
+  if (!last) return undefined;
+  const isGivenUp = failing.some(({ current }) => current.DesiredState === 'shutdown');
+  const isSure = isGivenUp || all.length > failing.length || last.Status.State === 'rejected';
+  const isHistory = isJob(service) && age(last) > 24 * 60 * minute;
+  return {
+    last,
+    count: all.length,
+    nodes: someOf(all.map((task) => nodeNameOf(swarm, task)).sort()),
+    severity: isHistory ? 'note' : isSure ? 'error' : 'warning',
+    evidence: [...evidenceOf(last, swarm), ...(isGivenUp ? [say('The restart policy starts no further task.')] : [])],
+  };
+}
+
+/** The error line of a task's log, and the engine's words about its end. */
+export function evidenceOf(task: Task, swarm: Observation): Message[] {
+  const log = swarm.logs?.get(task.ID);
+  const line = log && errorLine(log);
+  const end = say(
+    'Task {0} on {1}: {2}',
+    task.ID.slice(0, 12),
+    nodeNameOf(swarm, task),
+    shownText(task.Status.Err || task.Status.State),
+  );
+  return log ? [line ? say('Log: {0}', line) : say('The log is empty.'), end] : [end];
+}
+
+/** Signs of an error, the surest first. */
+const signs = [
+  /\b(fatal|panic|emerg)\b/i,
+  /error\b|exception\b/i,
+  /fail|denied|refused|cannot|can't|not found|required|must/i,
+];
+
+function errorLine(log: readonly string[]): string | undefined {
+  // Frames of a stack trace often have "Error" in a name.
+  const lines = log
+    .filter((line) => !/^\s+(at|File) /.test(line))
+    .map((line) => line.trim())
+    .filter(Boolean);
+  const line = signs.map((sign) => lines.findLast((one) => sign.test(one))).find(Boolean) ?? lines.at(-1);
+  return line && line.length > 300 ? `${line.slice(0, 300)}…` : line;
+}

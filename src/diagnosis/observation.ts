@@ -1,0 +1,77 @@
+import type { NetworkResource, Node, Service, SwarmInfo, Task } from '../api';
+import type { Message } from '../formats/message';
+import { once } from '../sim/once';
+import { hostnameOf } from './finding';
+
+/** A swarm as one manager shows it. A list is absent when it couldn't be read. */
+export interface Observation {
+  /** The engine's time, in milliseconds since 1970. */
+  readonly now: number;
+  /** `Swarm` of the asked engine's `/info`. */
+  readonly self?: SwarmInfo | undefined;
+  /** The root certificate, in PEM. */
+  readonly trustRoot?: string | undefined;
+  readonly nodes?: readonly Node[] | undefined;
+  readonly services?: readonly Service[] | undefined;
+  /** The tasks of all services, with those that have ended. */
+  readonly tasks?: readonly Task[] | undefined;
+  /** The swarm's networks. One has `Peers` only when its `Services` were read too. */
+  readonly networks?: readonly NetworkResource[] | undefined;
+  /** The last lines of some tasks' logs, by task ID. */
+  readonly logs?: ReadonlyMap<string, readonly string[]> | undefined;
+  readonly unread?: readonly Unread[] | undefined;
+}
+
+/** A request that failed. */
+export interface Unread {
+  /** The docker command that sends the same request. */
+  readonly command: string;
+  readonly why: Message;
+}
+
+export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
+  const groups = new Map<K, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group) group.push(item);
+    else groups.set(key, [item]);
+  }
+  return groups;
+}
+
+const indexOf = once((list: readonly { readonly ID: string }[]) => new Map(list.map((one) => [one.ID, one])));
+
+/** Finds an object in a list that never changes; the list is indexed once. */
+export const byID = <T extends { readonly ID: string }>(list: readonly T[] | undefined, id = ''): T | undefined =>
+  list && (indexOf(list).get(id) as T | undefined);
+
+export const tasksByService = once(({ tasks = [] }: Observation) => groupBy(tasks, (task) => task.ServiceID));
+export const tasksByNode = once(({ tasks = [] }: Observation) => groupBy(tasks, (task) => task.NodeID));
+
+export const isDown = (node: Node | undefined): boolean =>
+  node?.Status.State === 'down' || node?.Status.State === 'disconnected';
+export const takesTasks = ({ Status, Spec }: Node): boolean =>
+  Status.State === 'ready' && Spec.Availability === 'active';
+
+/** A task on a dead node stays `running`, so the desired state counts too. */
+export const isRunning = (task: Task): boolean => task.Status.State === 'running' && task.DesiredState === 'running';
+
+/** Milliseconds since a time of the engine. */
+export const since = ({ now }: Observation, time: string | undefined): number => now - Date.parse(time ?? '');
+
+export function nodeNameOf({ nodes }: Observation, { NodeID = '' }: Task): string {
+  const node = byID(nodes, NodeID);
+  return node ? hostnameOf(node) : NodeID;
+}
+
+/** A manager's `Status.Addr` can be 0.0.0.0, so its Raft address comes first. */
+export function addressesOf({ Status, ManagerStatus }: Node): string[] {
+  const raft = ManagerStatus?.Addr?.replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
+  return [...new Set([raft, Status.Addr])].flatMap((address) => (address && address !== '0.0.0.0' ? [address] : []));
+}
+
+export const attachmentsOf = ({ Spec }: Service) => Spec.TaskTemplate.Networks ?? Spec.Networks ?? [];
+export const stackOf = ({ Spec }: Service): string | undefined => Spec.Labels?.['com.docker.stack.namespace'];
+export const isJob = ({ Spec: { Mode } }: Service): boolean => Boolean(Mode?.ReplicatedJob || Mode?.GlobalJob);
+export const isGlobal = ({ Spec: { Mode } }: Service): boolean => Boolean(Mode?.Global || Mode?.GlobalJob);

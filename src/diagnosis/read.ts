@@ -1,0 +1,118 @@
+import type { NetworkResource, Node, Service, Swarm, SystemInfo, Task } from '../api';
+import type { EngineClient } from '../client/engine-client';
+import { refusalOf } from '../client/transport';
+import { say } from '../formats/message';
+import { quoted } from '../formats/words';
+import { verbatim } from './finding';
+import type { Observation, Unread } from './observation';
+import { byID, isDown, tasksByService } from './observation';
+import { inLanes, lanes, logOf, NoAnswer, within } from './requests';
+import { diagnoseService } from './service-rules';
+import { isInfo, isNetwork, isNode, isObject, isService, isTask, listOf } from './shapes';
+
+export interface ReadOptions {
+  /** Logs are read only for the services that count. */
+  readonly counts?: ((service: Service) => boolean) | undefined;
+  /** False saves one request for each network; the rules about gossip then find nothing. */
+  readonly gossip?: boolean;
+  /** Milliseconds that a list may take. A log or a network may take a third of that. */
+  readonly patience?: number | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/**
+ * Reads a swarm with GET requests: six, one for each overlay network, and one for each service that crashes. A request
+ * that fails or hangs goes into `unread`. Throws only when the engine answers none.
+ */
+export async function read(
+  client: EngineClient,
+  { counts, gossip = true, patience = 15_000, signal }: ReadOptions = {},
+): Promise<Observation> {
+  const unread: Unread[] = [];
+  let firstError: Error | undefined;
+  let date: string | undefined;
+  let hung = 0;
+
+  async function attempt<T>(
+    command: string,
+    request: (signal: AbortSignal) => Promise<T>,
+    limit = patience,
+  ): Promise<T | undefined> {
+    try {
+      return await within(limit, request, signal);
+    } catch (error) {
+      signal?.throwIfAborted();
+      firstError ??= error as Error;
+      if (error instanceof NoAnswer) hung++;
+      unread.push({
+        command,
+        why:
+          error instanceof NoAnswer ? say('no answer within {0} s', error.seconds) : verbatim((error as Error).message),
+      });
+      return undefined;
+    }
+  }
+  /** Hundreds of details that all hang must not hold the report up. */
+  async function detail<T>(command: string, request: (signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
+    if (hung <= lanes) return attempt(command, request, patience / 3);
+    unread.push({ command, why: say('not sent, because too many others hung') });
+    return undefined;
+  }
+  const get =
+    <T>(path: string, fits: (body: unknown) => boolean) =>
+    async (signal: AbortSignal) => {
+      const request = { method: 'GET', path, signal } as const;
+      const { status, headers, body } = await client.transport.request(request);
+      if (status >= 400) throw refusalOf(request, status, body);
+      if (!fits(body)) throw new Error(`the answer to GET ${path} isn't that of a Docker engine`);
+      date ??= headers.date;
+      return body as T;
+    };
+
+  const [info, cluster, nodes, services, listed] = await Promise.all([
+    attempt('docker info', get<SystemInfo>('/info', isInfo)),
+    attempt('docker swarm ca', get<Swarm>('/swarm', isObject)),
+    attempt('docker node ls', get<Node[]>('/nodes', listOf(isNode))),
+    attempt('docker service ls', get<Service[]>('/services', listOf(isService))),
+    attempt('docker network ls', get<NetworkResource[]>('/networks', listOf(isNetwork))),
+  ]);
+  if (!info && !nodes && !services && !listed) {
+    const { label } = client.transport;
+    const why = firstError?.message ?? '';
+    throw new Error(why.includes(label) ? why : `${label}: ${why}`, { cause: firstError });
+  }
+  const self = info?.Swarm;
+  const time = Date.parse(String(info?.SystemTime)) || Date.parse(date ?? '');
+  if (self && !self.ControlAvailable) return { now: time, self };
+
+  // Records are read before tasks: a task that starts in between must not look like one that has gone.
+  const networks = listed
+    ?.filter(({ Scope }) => Scope === 'swarm')
+    .map(({ Peers: _, ...network }): NetworkResource => network);
+  await inLanes(gossip && services && networks ? [...networks.entries()] : [], async ([index, network]) => {
+    if (network.Driver !== 'overlay') return;
+    const request = get<NetworkResource>(`/networks/${encodeURIComponent(network.Id)}?verbose=true`, isNetwork);
+    networks![index] = (await detail(`docker network inspect -v ${quoted(network.Name)}`, request)) ?? network;
+  });
+  const tasks = services && (await attempt('docker service ps SERVICE', get<Task[]>('/tasks', listOf(isTask))));
+
+  const logs = new Map<string, readonly string[]>();
+  const trustRoot = cluster?.TLSInfo?.TrustRoot ?? self?.Cluster?.TLSInfo?.TrustRoot;
+  const now = time || latestChange([...(nodes ?? []), ...(tasks ?? [])]);
+  const swarm: Observation = { now, self, trustRoot, nodes, services, tasks, networks, logs, unread };
+  const crashed = (services ?? [])
+    .filter(counts ?? (() => true))
+    .flatMap((service) => diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm))
+    .flatMap(({ task }) => (task && byID(tasks, task)) || [])
+    .filter((task) => !isDown(byID(nodes, task.NodeID)));
+  hung = 0;
+  await inLanes(crashed, async (task) => {
+    const lines = await detail(`docker service logs ${task.ID}`, (signal) => logOf(client, task, 50, signal));
+    if (lines) logs.set(task.ID, lines);
+  });
+  return swarm;
+}
+
+/** Stands in for the engine's time where that isn't known. */
+export const latestChange = (objects: readonly { readonly UpdatedAt: string }[]): number =>
+  objects.reduce((latest, { UpdatedAt }) => Math.max(latest, Date.parse(UpdatedAt) || 0), 0);

@@ -1,0 +1,29 @@
+import type { NetworkResource, Task } from '../api';
+import { once } from '../sim/once';
+import type { Observation } from './observation';
+import { isRunning, since, tasksByNode } from './observation';
+
+/** Milliseconds in which the gossip normally brings a change to every node. */
+export const gossipTime = 5_000;
+
+export const isAnnounced = (task: Task, swarm: Observation): boolean =>
+  isRunning(task) && since(swarm, task.Status.Timestamp) > gossipTime;
+
+/** The names of services that the asked manager knows on a network, each with the task that it points to. */
+export const recordsOf = ({ Services }: NetworkResource) =>
+  Object.entries(Services ?? {}).flatMap(([service, { Tasks }]) =>
+    service === ''
+      ? []
+      : (Tasks ?? []).map((record) => ({
+          ...record,
+          service,
+          taskID: record.Name.slice(record.Name.lastIndexOf('.') + 1),
+        })),
+  );
+
+/** The networks whose records the asked manager has. A node hears only of ingress, and of the networks of its own tasks. */
+export const heardNetworks = once((swarm: Observation): NetworkResource[] => {
+  const local = (tasksByNode(swarm).get(swarm.self?.NodeID ?? '') ?? []).filter((task) => isAnnounced(task, swarm));
+  const joined = new Set(local.flatMap((task) => (task.NetworksAttachments ?? []).map(({ Network }) => Network.ID)));
+  return (swarm.networks ?? []).filter(({ Id, Ingress, Peers }) => Peers?.length && (Ingress || joined.has(Id)));
+});

@@ -1,0 +1,56 @@
+import type { Task } from '../api';
+import type { EngineClient } from '../client/engine-client';
+import { logLines } from '../client/log-lines';
+import { shownText } from '../formats/credentials';
+
+export class NoAnswer extends Error {
+  constructor(readonly seconds: number) {
+    super(`no answer within ${seconds} s`);
+  }
+}
+
+/** Waits for a request, at most so many milliseconds. Then it aborts the request and throws `NoAnswer`. */
+export async function within<T>(
+  patience: number,
+  request: (signal: AbortSignal) => Promise<T>,
+  stop?: AbortSignal,
+): Promise<T> {
+  stop?.throwIfAborted();
+  const controller = new AbortController();
+  const { signal } = controller;
+  const timer = setTimeout(() => controller.abort(new NoAnswer(patience / 1_000)), patience);
+  const cancel = () => controller.abort(stop?.reason);
+  stop?.addEventListener('abort', cancel);
+  try {
+    const aborted = new Promise<never>((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)));
+    return await Promise.race([aborted, request(signal)]);
+  } finally {
+    clearTimeout(timer);
+    stop?.removeEventListener('abort', cancel);
+  }
+}
+
+/** Requests that run at once. An SSH server refuses more than ten new connections at a time. */
+export const lanes = 6;
+
+export async function inLanes<T>(items: readonly T[], work: (item: T) => Promise<unknown>): Promise<void> {
+  const queue = items.values();
+  await Promise.all(
+    Array.from({ length: lanes }, async () => {
+      for (const item of queue) await work(item);
+    }),
+  );
+}
+
+/** The last lines of a task's log, without credentials. The log of a whole service would hang when one of its nodes has gone silent. */
+export async function logOf(client: EngineClient, task: Task, tail: number, signal: AbortSignal): Promise<string[]> {
+  const lines: string[] = [];
+  for await (const { text } of logLines(
+    client.tasks.logs(task.ID, { tail: String(tail), signal }),
+    task.Spec.ContainerSpec?.TTY,
+  )) {
+    if (/^Error grabbing logs: |incomplete log stream/.test(text)) throw new Error(text);
+    if (lines.push(shownText(text)) > tail) lines.shift();
+  }
+  return lines;
+}

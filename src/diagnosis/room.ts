@@ -1,0 +1,73 @@
+import type { FilterName, Node, Service, Task } from '../api';
+import { isTerminal } from '../api';
+import { once } from '../sim/once';
+import type { StoredTask } from '../swarm/objects';
+import { filters } from '../swarm/scheduler/filters';
+import { NodeInfo } from '../swarm/scheduler/node-info';
+import type { Requirements } from '../swarm/scheduler/requirements';
+import { footprintOf, requirementsOf } from '../swarm/scheduler/requirements';
+import { VolumeSet } from '../swarm/scheduler/volumes';
+import type { Observation } from './observation';
+import { byID, groupBy, isDown } from './observation';
+import type { ServiceView } from './slots';
+import { isLive } from './slots';
+
+/** A node as the scheduler sees it for one task. */
+export interface Candidate {
+  readonly node: Node;
+  readonly info: NodeInfo;
+  /** The filters that turn the node down, each with the values that it looked at. */
+  readonly failed: ReadonlyMap<FilterName, string>;
+}
+
+const stored = (task: Task, Endpoint: Service['Endpoint']): StoredTask => ({
+  ...task,
+  Endpoint,
+  ServiceAnnotations: { Name: '', Labels: {} },
+});
+
+/** A copy of the scheduler's books: the reservations and host ports on each node. A dead node will come back empty. */
+const booksOf = once(({ nodes = [], tasks = [] }: Observation) => {
+  const volumes = new VolumeSet();
+  const books = new Map(
+    nodes.map((node, index) => [node.ID, new NodeInfo(index, { ...node, Role: node.Spec.Role }, volumes)]),
+  );
+  for (const task of tasks) {
+    const { State, PortStatus } = task.Status;
+    if (isTerminal(State) || State === 'new' || State === 'pending' || isDown(byID(nodes, task.NodeID))) continue;
+    books.get(task.NodeID ?? '')?.apply(footprintOf(stored(task, { Ports: PortStatus?.Ports ?? [] })), 1);
+  }
+  return books;
+});
+
+/** Runs the scheduler's own filters for a pending task. The nodes that fail the fewest come first. */
+export function candidatesFor(
+  task: Task,
+  { service, slots, swarm }: ServiceView,
+): { needs: Requirements; candidates: Candidate[] } {
+  const needs = requirementsOf(stored(task, { Ports: service.Spec.EndpointSpec?.Ports ?? [] }));
+  const placed = groupBy(
+    slots.flatMap(({ tasks }) => tasks.filter(isLive)),
+    ({ NodeID }) => NodeID,
+  );
+  // Cluster volumes aren't read.
+  const asked = filters.filter((filter) => filter.name !== 'Volumes' && filter.enabled(needs));
+  const nodes = (swarm.nodes ?? []).filter(({ ID }) => !task.NodeID || ID === task.NodeID);
+  const candidates = nodes.map((node) => {
+    const info = booksOf(swarm).get(node.ID)!;
+    const own = placed.get(node.ID)?.length ?? 0;
+    const failed = asked.filter((filter) => !filter.check(needs, info, own));
+    return { node, info, failed: new Map(failed.map((filter) => [filter.name, filter.value(needs, info, own)])) };
+  });
+  // Constraints are meant: a node that meets them is nearer than one that doesn't.
+  const distance = ({ failed }: Candidate) =>
+    failed.size +
+    (failed.has('Constraint') ? filters.length : 0) -
+    (failed.has('Ready') && failed.size === 1 ? 0.5 : 0);
+  return { needs, candidates: candidates.sort((a, b) => distance(a) - distance(b)) };
+}
+
+export function suitsWhenEmpty(needs: Requirements, { index, node, volumes }: NodeInfo): boolean {
+  const empty = new NodeInfo(index, node, volumes);
+  return filters.every((filter) => !filter.enabled(needs) || filter.check(needs, empty, 0));
+}

@@ -1,0 +1,41 @@
+import { say } from '../../formats/message';
+import { quoted } from '../../formats/words';
+import type { Finding } from '../finding';
+import { aboutNetwork, someOf } from '../finding';
+import type { Observation } from '../observation';
+import { attachmentsOf, groupBy, isJob, stackOf } from '../observation';
+import { replicasOf } from '../slots';
+
+/** Services of different stacks answer to one name on a network. Within a stack, a shared alias is meant. */
+export function ambiguousName({ services = [], networks = [] }: Observation): Finding[] {
+  const overlays = new Map(networks.filter(({ Driver }) => Driver === 'overlay').map((one) => [one.Id, one]));
+  const records = services
+    .filter((service) => !isJob(service) && replicasOf(service) > 0)
+    .flatMap((service) =>
+      attachmentsOf(service).flatMap(({ Target = '', Aliases }) => {
+        const network = overlays.get(Target);
+        const names = new Set([service.Spec.Name, ...(Aliases ?? [])].map((name) => name.toLowerCase()));
+        return network ? [...names].map((name) => ({ name, network, service })) : [];
+      }),
+    );
+  return [...groupBy(records, ({ name, network }) => `${network.Id} ${name}`).values()].flatMap((group): Finding[] => {
+    if (new Set(group.map(({ service }) => stackOf(service))).size < 2) return [];
+    const { name, network } = group[0]!;
+    const owners = group.map(({ service }) => service.Spec.Name).sort();
+    return [
+      {
+        code: 'ambiguous-name',
+        severity: 'warning',
+        subject: aboutNetwork(network),
+        message: say('The name {0} is ambiguous on {1}: a client gets any of {2}.', name, network.Name, someOf(owners)),
+        evidence: [say('Each of them has the name or alias {0} on that network.', name)],
+        fix: say(
+          "Let clients use a full name such as {0}, or take a service off the network if it isn't needed there.",
+          owners.find((one) => one !== name) ?? name,
+        ),
+        command: `docker service update --network-rm ${quoted(network.Name)} SERVICE`,
+        services: group.map(({ service }) => service.ID),
+      },
+    ];
+  });
+}

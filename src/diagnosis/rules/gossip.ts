@@ -1,0 +1,106 @@
+import type { Node } from '../../api';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { Finding } from '../finding';
+import { aboutNode, hostnameOf, someOf } from '../finding';
+import type { Observation } from '../observation';
+import { addressesOf, byID, since, tasksByNode } from '../observation';
+import { gossipTime, heardNetworks, isAnnounced, recordsOf } from '../records';
+
+/** A node is ready, but the gossip doesn't bring the names of its tasks. Peers come and go then, so records count too. */
+export function gossip(swarm: Observation): Finding[] {
+  const self = byID(swarm.nodes, swarm.self?.NodeID);
+  if (!self) return [];
+  const others = (swarm.nodes ?? []).filter(
+    (node) =>
+      node !== self &&
+      node.Status.State === 'ready' &&
+      node.ManagerStatus?.Reachability !== 'unreachable' &&
+      since(swarm, node.UpdatedAt) > gossipTime,
+  );
+  const absent = absentPeers(others, swarm);
+  const known = new Map(
+    heardNetworks(swarm).map((network) => [network.Id, new Set(recordsOf(network).map(({ taskID }) => taskID))]),
+  );
+  const findings = others.flatMap((node): Finding[] => {
+    const tasks = (tasksByNode(swarm).get(node.ID) ?? []).filter((task) => isAnnounced(task, swarm));
+    const expected = tasks.flatMap((task) =>
+      (task.NetworksAttachments ?? [])
+        .filter(({ Network }) => known.has(Network.ID))
+        .map(({ Network }) => ({ task, Network })),
+    );
+    const missing = expected.filter(({ task, Network }) => !known.get(Network.ID)!.has(task.ID));
+    const evidence: Message[] = [];
+    if (absent.has(node))
+      evidence.push(
+        say(
+          "{0} ({1}) is ready, but isn't a peer of the ingress network.",
+          hostnameOf(node),
+          addressesOf(node).join(', '),
+        ),
+      );
+    if (missing.length > 0) {
+      const names = missing.map(
+        ({ task, Network }) => `${byID(swarm.services, task.ServiceID)?.Spec.Name ?? task.ID} (${Network.Spec.Name})`,
+      );
+      evidence.push(
+        say('{0} has no record of tasks that run on {1}: {2}.', hostnameOf(self), hostnameOf(node), someOf(names)),
+      );
+    }
+    if (evidence.length === 0) return [];
+    const finding = gossipBlocked(node, evidence);
+    if (absent.has(node) || missing.length === expected.length) return [finding];
+    const message = say("The gossip hasn't brought the names of some tasks on {0}.", hostnameOf(node));
+    return [
+      {
+        ...finding,
+        code: 'name-missing',
+        severity: 'warning',
+        message,
+        services: missing.flatMap(({ task }) => task.ServiceID ?? []),
+      },
+    ];
+  });
+  if (others.length < 2 || findings.filter(({ severity }) => severity === 'error').length < others.length)
+    return findings;
+  return [
+    gossipBlocked(self, [
+      say(
+        '{0} hears from none of the other nodes: {1}. They may be cut off from each other too.',
+        hostnameOf(self),
+        someOf(others.map(hostnameOf).sort()),
+      ),
+    ]),
+  ];
+}
+
+function absentPeers(nodes: readonly Node[], swarm: Observation): Set<Node> {
+  const peers = new Set(
+    heardNetworks(swarm)
+      .find(({ Ingress }) => Ingress)
+      ?.Peers?.map(({ IP }) => IP),
+  );
+  const addresses = new Set((swarm.nodes ?? []).flatMap(addressesOf));
+  // A worker can advertise another address than the managers see. A peer without a node may then be any of them.
+  if (peers.size === 0 || [...peers].some((peer) => !addresses.has(peer))) return new Set();
+  return new Set(nodes.filter((node) => !addressesOf(node).some((address) => peers.has(address))));
+}
+
+export function gossipBlocked(node: Node, evidence: readonly Message[]): Finding {
+  return {
+    code: 'gossip-blocked',
+    severity: 'error',
+    subject: aboutNode(node),
+    message: say(
+      "{0} is cut off from the gossip, so its tasks and those of other nodes can't find each other.",
+      hostnameOf(node),
+    ),
+    evidence,
+    fix: say(
+      'Open 7946/tcp and 7946/udp between {0} and the other nodes, both ways. Test it from another node.',
+      hostnameOf(node),
+    ),
+    command: `nc -zv ${addressesOf(node)[0] ?? 'ADDRESS'} 7946`,
+    cause: node.ID,
+  };
+}

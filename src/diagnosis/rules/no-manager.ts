@@ -1,0 +1,55 @@
+import { say } from '../../formats/message';
+import type { Finding } from '../finding';
+import { someOf, theSwarm, verbatim } from '../finding';
+import type { Observation } from '../observation';
+
+/** The asked engine can't show a swarm. */
+export function noManager({ self }: Observation): Finding[] {
+  if (!self || self.ControlAvailable) return [];
+  const common = {
+    code: 'no-manager',
+    severity: 'error',
+    subject: theSwarm,
+    evidence: [verbatim(self.Error || `Swarm: ${self.LocalNodeState}`)],
+  } as const;
+  switch (self.LocalNodeState) {
+    case 'locked':
+      return [
+        {
+          ...common,
+          code: 'swarm-locked',
+          message: say('This manager is locked.'),
+          fix: say('Unlock it with the unlock key.'),
+          command: 'docker swarm unlock',
+        },
+      ];
+    case 'active': {
+      const managers = someOf((self.RemoteManagers ?? []).map(({ Addr }) => Addr.replace(/:\d+$/, '')));
+      return [
+        {
+          ...common,
+          message: say("This node is a worker, and workers can't show the swarm."),
+          fix: say('Ask a manager: {0}', managers),
+        },
+      ];
+    }
+    case 'inactive':
+      return [
+        {
+          ...common,
+          message: say("This engine isn't part of a swarm."),
+          fix: say('Choose the engine of a manager.'),
+          command: 'docker context ls',
+        },
+      ];
+    default:
+      return [
+        {
+          ...common,
+          message: say('This node has no connection to its swarm.'),
+          fix: say("Check that the managers run, and read this engine's log."),
+          command: 'journalctl -u docker -n 100',
+        },
+      ];
+  }
+}

@@ -1,0 +1,40 @@
+import { isTerminal } from '../../api';
+import { say } from '../../formats/message';
+import type { Finding } from '../finding';
+import { aboutNetwork, someOf } from '../finding';
+import type { Observation } from '../observation';
+import { addressesOf, byID, isDown, since } from '../observation';
+import { gossipTime, recordsOf } from '../records';
+
+/** A name still points to a task that has gone. */
+export function staleName(swarm: Observation): Finding[] {
+  if (!swarm.tasks) return [];
+  return (swarm.networks ?? []).flatMap((network): Finding[] => {
+    const stale = recordsOf(network).filter(({ taskID }) => {
+      const task = byID(swarm.tasks, taskID);
+      return !task || (isTerminal(task.Status.State) && since(swarm, task.Status.Timestamp) > gossipTime);
+    });
+    if (stale.length === 0) return [];
+    const names = new Set(stale.map(({ service }) => service));
+    const hosts = stale.map(({ Info }) => Info?.['Host IP'] ?? '?');
+    return [
+      {
+        code: 'stale-name',
+        severity: 'error',
+        subject: aboutNetwork(network),
+        message: say(
+          'On {0}, a stale record of {1} points to a task that has gone, so some connections fail.',
+          network.Name,
+          someOf(names),
+        ),
+        evidence: stale
+          .slice(0, 5)
+          .map(({ EndpointIP, Name }, index) => say('{0} belonged to {1} on {2}.', EndpointIP, Name, hosts[index]!)),
+        fix: say('If the record stays for minutes, drain the node {0} and restart its engine.', someOf(hosts)),
+        command: 'sudo systemctl restart docker',
+        services: (swarm.services ?? []).filter(({ Spec }) => names.has(Spec.Name)).map(({ ID }) => ID),
+        cause: swarm.nodes?.find((node) => isDown(node) && hosts.every((host) => addressesOf(node).includes(host)))?.ID,
+      },
+    ];
+  });
+}

@@ -1,0 +1,37 @@
+import { say } from '../../formats/message';
+import type { Finding } from '../finding';
+import { aboutNetwork } from '../finding';
+import type { Observation } from '../observation';
+import { isNearlyFull, replacementOf, servicesOn, subnetsOf, subnetUses } from '../subnets';
+
+/** A network has few addresses left, or none. It becomes an error with the first task that waits for one. */
+export function subnetFull(swarm: Observation): Finding[] {
+  return [...subnetUses(swarm).values()]
+    .filter(isNearlyFull)
+    .map(({ network, size, used, tasks, virtualIPs, nodes }) => {
+      const subnets = subnetsOf(network).join(', ');
+      return {
+        code: used >= size ? 'subnet-full' : 'subnet-nearly-full',
+        severity: 'warning',
+        subject: aboutNetwork(network),
+        message:
+          used >= size
+            ? say('The subnet {0} of {1} is full.', subnets, network.Name)
+            : say('The subnet {0} of {1} is nearly full.', subnets, network.Name),
+        evidence: [
+          say(
+            '{0} of {1} addresses are taken (tasks: {2}, virtual IPs: {3}, nodes: {4}).',
+            Math.min(used, size),
+            size,
+            tasks,
+            virtualIPs,
+            nodes,
+          ),
+        ],
+        fix: say("A subnet can't grow. Run fewer tasks on it, or replace the network with a larger one."),
+        command: replacementOf(network),
+        services: servicesOn(network, swarm),
+        cause: network.Id,
+      };
+    });
+}

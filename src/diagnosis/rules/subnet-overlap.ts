@@ -1,0 +1,39 @@
+import { say } from '../../formats/message';
+import { holds, parseAddress, parsePrefix } from '../../network/ipam/prefix';
+import type { Finding } from '../finding';
+import { aboutNetwork, hostnameOf, someOf } from '../finding';
+import type { Observation } from '../observation';
+import { addressesOf } from '../observation';
+import { replacementOf, servicesOn, subnetsOf } from '../subnets';
+
+/** An overlay's subnet covers addresses of the nodes. Other drivers, such as macvlan, do that on purpose. */
+export function subnetOverlap(swarm: Observation): Finding[] {
+  const addresses = (swarm.nodes ?? []).flatMap((node) =>
+    addressesOf(node).map((text) => ({ label: `${hostnameOf(node)} ${text}`, address: parseAddress(text) })),
+  );
+  return (swarm.networks ?? [])
+    .filter(({ Driver }) => Driver === 'overlay')
+    .flatMap((network) =>
+      subnetsOf(network).flatMap((subnet): Finding[] => {
+        const prefix = parsePrefix(subnet);
+        const covered = addresses.filter(({ address }) => prefix && holds(prefix, address));
+        if (covered.length === 0) return [];
+        return [
+          {
+            code: 'subnet-overlap',
+            severity: 'warning',
+            subject: aboutNetwork(network),
+            message: say(
+              "The subnet {0} of {1} overlaps the nodes' own network, so its tasks can't reach the machines there.",
+              subnet,
+              network.Name,
+            ),
+            evidence: [say('It covers {0}.', someOf(covered.map(({ label }) => label).sort(), 3))],
+            fix: say("Replace the network with one whose subnet your machines don't use."),
+            command: replacementOf(network),
+            services: servicesOn(network, swarm),
+          },
+        ];
+      }),
+    );
+}

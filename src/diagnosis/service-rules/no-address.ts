@@ -1,0 +1,23 @@
+import { say } from '../../formats/message';
+import { since } from '../observation';
+import type { ServiceRule } from '../slots';
+import { isLive } from '../slots';
+import { fullNetworkOf } from '../subnets';
+
+/** Tasks get no address. They stay `new`, without an error. */
+export const noAddress: ServiceRule = ({ service, name, slots, swarm }) => {
+  const waiting = slots.filter(({ current }) => current.Status.State === 'new' && isLive(current));
+  if (waiting.length === 0) return undefined;
+  const cause = fullNetworkOf(service, swarm);
+  if (waiting.every(({ current }) => since(swarm, current.CreatedAt) < (cause ? 1_000 : 10_000))) return undefined;
+  return {
+    code: 'no-address',
+    severity: 'error',
+    reason: cause ? say('no free address in {0}', cause.Name) : say('gets no address'),
+    message: say('{0} gets no network address for {1} of its tasks.', name, waiting.length),
+    evidence: [say('The tasks stay in the state "new", without an error.')],
+    fix: say("Look for a full or overlapping subnet. The leader's engine logs the allocator's error."),
+    command: 'journalctl -u docker --grep allocat',
+    cause: cause?.Id,
+  };
+};

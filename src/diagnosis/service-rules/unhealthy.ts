@@ -1,0 +1,51 @@
+import type { Task } from '../../api';
+import { shownWords } from '../../formats/credentials';
+import { say } from '../../formats/message';
+import { evidenceOf, failuresBy, outlivedHealthCheck } from '../failures';
+import { isJob } from '../observation';
+import type { ServiceRule, ServiceView } from '../slots';
+
+/** The health check fails, so the engine stops the tasks. */
+export const unhealthy: ServiceRule = (view) => {
+  const found = failuresBy('unhealthy', view) ?? stoppedForGood(view);
+  if (!found) return undefined;
+  const { last, severity, evidence } = found;
+  const isInferred = last.Status.State === 'complete';
+  return {
+    code: 'unhealthy',
+    severity,
+    reason: isInferred ? say('probably unhealthy') : say('unhealthy'),
+    message: isInferred
+      ? say(
+          'The health check of {0} probably fails: its tasks end with 0 once the check has had time to fail.',
+          view.name,
+        )
+      : say('The health check of {0} fails, so the engine stops its tasks.', view.name),
+    evidence: [checkOf(last), ...evidence],
+    task: last.ID,
+    fix: say("Read the check's output on the task's node. Correct the check, or give it a longer start period."),
+    command: `docker inspect --format '{{json .State.Health}}' ${last.Status.ContainerStatus?.ContainerID?.slice(0, 12) || 'CONTAINER'}`,
+  };
+};
+
+/** With the restart condition `on-failure`, a server that exits with 0 when it is stopped never comes back. */
+function stoppedForGood({ service, slots, swarm }: ServiceView) {
+  if (isJob(service)) return undefined;
+  const last = slots.find(
+    ({ current }) => current.Status.State === 'complete' && outlivedHealthCheck(current, 0),
+  )?.current;
+  return (
+    last && {
+      last,
+      severity: 'warning' as const,
+      evidence: [...evidenceOf(last, swarm), say('The restart policy starts no further task.')],
+    }
+  );
+}
+
+function checkOf({ Spec }: Task) {
+  const test = shownWords(Spec.ContainerSpec?.Healthcheck?.Test ?? [])
+    .slice(1)
+    .join(' ');
+  return test ? say('Health check: {0}', test) : say('The health check comes from the image.');
+}

@@ -1,0 +1,95 @@
+import type { Node, Service, Task } from '../api';
+import { compareTaskStates, isTerminal } from '../api';
+import { nodeMatches, parseConstraints } from '../swarm/constraint';
+import { sameSpec } from '../swarm/orchestrator/spec-equality';
+import type { ServiceFinding } from './finding';
+import type { Observation } from './observation';
+import { byID, groupBy, isDown, isGlobal, isJob, since } from './observation';
+
+/** The tasks of one replica, or those of a global service on one node. */
+export interface Slot {
+  /** The newest task that is meant to run; without one, the last that was. */
+  readonly current: Task;
+  /** Newest first. */
+  readonly tasks: readonly Task[];
+  /** The tasks whose ends show that the slot is failing now, newest first. Old failures aren't among them. */
+  readonly failures: readonly Task[];
+}
+
+/** One service, as its rules see it. */
+export interface ServiceView {
+  readonly service: Service;
+  readonly name: string;
+  readonly slots: readonly Slot[];
+  readonly swarm: Observation;
+}
+
+export interface Symptom extends Omit<ServiceFinding, 'subject' | 'services'> {
+  /** The task could run if other tasks made room for it. */
+  readonly needsRoom?: boolean;
+}
+
+export type ServiceRule = (view: ServiceView) => Symptom | undefined;
+
+export const minute = 60_000;
+
+export const isLive = ({ Status, DesiredState }: Task): boolean =>
+  !isTerminal(Status.State) && compareTaskStates(DesiredState, 'complete') <= 0;
+
+/** Milliseconds from a task's creation to its end, with the restart delay that it waited. */
+export const lifeOf = ({ CreatedAt, Status }: Task): number => Date.parse(Status.Timestamp) - Date.parse(CreatedAt);
+export const restartDelayOf = ({ Spec }: Task): number => (Spec.RestartPolicy?.Delay ?? 5e9) / 1e6;
+
+export function meets(constraints: readonly string[] | undefined, node: Node): boolean {
+  try {
+    return nodeMatches(parseConstraints(constraints ?? []), { ...node, Role: node.Spec.Role });
+  } catch {
+    return true; // SCHED-14: the scheduler ignores constraints that it can't read.
+  }
+}
+
+/** The slots that a service still wants. */
+export function slotsOf(service: Service, tasks: readonly Task[], swarm: Observation): Slot[] {
+  const iteration = service.JobStatus?.JobIteration?.Index ?? 0;
+  const own = tasks.filter((task) => task.DesiredState !== 'remove' && (task.JobIteration?.Index ?? 0) === iteration);
+  const groups = groupBy(own, (task) => (isGlobal(service) ? task.NodeID : (task.Slot ?? 0)));
+  const slots = [...groups.values()].map((group): Slot => {
+    group.sort((a, b) => Date.parse(b.CreatedAt) - Date.parse(a.CreatedAt));
+    const current = group.find(isLive) ?? group[0]!;
+    return { current, tasks: group, failures: failuresOf(service, current, group, swarm) };
+  });
+  if (isGlobal(service)) {
+    return slots.filter(({ current }) => {
+      const node = byID(swarm.nodes, current.NodeID);
+      if (isDown(node)) return false;
+      return (
+        isLive(current) ||
+        (node?.Spec.Availability === 'active' && meets(service.Spec.TaskTemplate.Placement?.Constraints, node))
+      );
+    });
+  }
+  const filled = slots.filter(({ current }) => isLive(current) || current.Status.State === 'complete');
+  return !isJob(service) && filled.length >= replicasOf(service) ? filled : slots;
+}
+
+export const replicasOf = ({ Spec }: Service): number => Spec.Mode?.Replicated?.Replicas ?? 1;
+
+function failuresOf(service: Service, current: Task, tasks: readonly Task[], swarm: Observation): Task[] {
+  const mayComplete = isJob(service) || (current.Spec.RestartPolicy?.Condition || 'any') !== 'any';
+  const ends: Task[] = [];
+  for (const task of tasks.slice(tasks.indexOf(current) + (isLive(current) ? 1 : 0))) {
+    const { State } = task.Status;
+    const hasFailed = State === 'failed' || State === 'rejected' || (State === 'complete' && !mayComplete);
+    if (!hasFailed || !sameSpec(task.Spec, current.Spec)) break;
+    ends.push(task);
+  }
+  const recent = ends.filter((task) => since(swarm, task.Status.Timestamp) < 60 * minute);
+  if (current.Status.State === 'pending' && current.Status.Err) return [];
+  if (current.Status.State !== 'running') return recent.length > 0 ? recent : ends.slice(0, 1);
+  // A task of a crash loop runs for a while too. It is trusted once it has clearly outlived those before it.
+  const crashes = recent.filter((task) => task.Status.State !== 'rejected');
+  const isLoop = crashes.length > 2 || (crashes.length === 2 && crashes.every((task) => lifeOf(task) < 2 * minute));
+  if (!isLoop) return [];
+  const proof = Math.max(10_000, 1.5 * lifeOf(crashes[0]!), 1.5 * lifeOf(crashes[1]!));
+  return since(swarm, current.Status.Timestamp) < proof ? crashes : [];
+}

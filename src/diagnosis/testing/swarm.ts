@@ -1,0 +1,88 @@
+import { onTestFinished } from 'vitest';
+import type { ContainerSpec, NetworkCreateRequest, NodeSpec, ServiceSpec, TaskSpec } from '../../api';
+import { EngineClient } from '../../client/engine-client';
+import { openSimulation } from '../../client/simulation';
+import type { Transport, TransportRequest } from '../../client/transport';
+import type { ClusterConfig } from '../../engine/config';
+import { nodeTimers } from '../../engine/listeners/host-timers';
+import { english } from '../../formats/message';
+import type { Finding } from '../finding';
+
+export interface Wishes extends Partial<ServiceSpec> {
+  readonly replicas?: number;
+  readonly script?: string;
+  readonly container?: Partial<ContainerSpec>;
+  readonly task?: TaskSpec;
+  readonly on?: string;
+  readonly network?: string;
+}
+
+const specOf = (
+  Name: string,
+  { replicas = 1, script, container, task, on, network, ...rest }: Wishes,
+): ServiceSpec => ({
+  Name,
+  Mode: { Replicated: { Replicas: replicas } },
+  TaskTemplate: {
+    ContainerSpec: {
+      ...(script ? { Image: 'alpine', Command: ['sh', '-c', script] } : { Image: 'nginx' }),
+      ...container,
+    },
+    ...(on && { Placement: { Constraints: [`node.hostname==${on}`] } }),
+    ...(network && { Networks: [{ Target: network }] }),
+    ...task,
+  },
+  ...rest,
+});
+
+/** A simulated swarm of three nodes for one test. Its time passes only when the test says so. */
+export async function testSwarm(config: Partial<ClusterConfig> = {}) {
+  const simulation = await openSimulation({ host: nodeTimers, config, paused: true });
+  onTestFinished(() => simulation.close());
+  const clientOf = (node: string) => new EngineClient(simulation.transportFor(node));
+  const client = clientOf('swarm-1');
+  return {
+    client,
+    clientOf,
+    pass: (seconds: number) => client.lab.step({ milliseconds: seconds * 1_000 }),
+    create: (name: string, wishes: Wishes = {}) => client.services.create(specOf(name, wishes)),
+    async update(name: string, wishes: Wishes) {
+      await client.services.update(name, (await client.services.inspect(name)).Version.Index, specOf(name, wishes));
+    },
+    network: (Name: string, Subnet?: string, more?: Partial<NetworkCreateRequest>) =>
+      client.networks.create({ Name, Driver: 'overlay', ...(Subnet && { IPAM: { Config: [{ Subnet }] } }), ...more }),
+    async changeNode(name: string, change: Partial<NodeSpec>) {
+      const { ID, Version, Spec } = await client.nodes.inspect(name);
+      await client.nodes.update(ID, Version.Index, { ...Spec, ...change });
+    },
+  };
+}
+
+export type TestSwarm = Awaited<ReturnType<typeof testSwarm>>;
+
+/** A client whose requests wait for `before` first. */
+export function intercepted({ transport }: EngineClient, before: (request: TransportRequest) => unknown): EngineClient {
+  const after =
+    <T>(send: (request: TransportRequest) => Promise<T>) =>
+    async (request: TransportRequest) => {
+      await before(request);
+      return send.call(transport, request);
+    };
+  const watched: Transport = {
+    label: transport.label,
+    request: after(transport.request),
+    open: after(transport.open),
+    hijack: after(transport.hijack),
+    close() {},
+  };
+  return new EngineClient(watched);
+}
+
+/** Errors and warnings, each as one text. */
+export const troubles = (findings: readonly Finding[]): string[] =>
+  findings
+    .filter(({ severity }) => severity !== 'note')
+    .map(
+      ({ severity, code, subject, message, evidence, fix, command }) =>
+        `${severity} ${code} ${subject.name}: ${[message, ...evidence, fix].map(english).join(' ')} $ ${command}`,
+    );

@@ -1,0 +1,63 @@
+import type { Service } from '../api';
+import type { Message } from '../formats/message';
+import { english, say } from '../formats/message';
+import { expiryOf } from '../swarm/ca/authority';
+import type { Finding } from './finding';
+import { hostnameOf, someOf } from './finding';
+import type { Observation } from './observation';
+import { attachmentsOf, groupBy, isDown, tasksByService } from './observation';
+import { heardNetworks } from './records';
+import { isLive } from './slots';
+
+/** The questions about these services and their swarm that the observation leaves open. */
+export function uncheckedOf(swarm: Observation, services: readonly Service[], findings: readonly Finding[]): Message[] {
+  const open = [...groupBy(swarm.unread ?? [], ({ why }) => english(why)).values()].map((group) =>
+    say(
+      'Requests that failed ({0}). Try them by hand: {1}',
+      [group[0]!.why],
+      someOf(group.map(({ command }) => command)),
+    ),
+  );
+  if (!swarm.services || !swarm.tasks)
+    return [say('Services and their tasks. Ask again when a manager can list them.'), ...open];
+  const list = (names: readonly string[], text: (names: string) => Message) =>
+    names.length > 0 && open.push(text(someOf(names.toSorted())));
+
+  const sick = new Set(findings.flatMap((finding) => (finding.severity === 'error' && finding.services) || []));
+  const isMoving = ({ ID, UpdateStatus }: Service) =>
+    UpdateStatus?.State === 'updating' ||
+    UpdateStatus?.State === 'rollback_started' ||
+    tasksByService(swarm)
+      .get(ID)
+      ?.some((task) => isLive(task) && task.Status.State !== 'running');
+  list(
+    services.filter((one) => !sick.has(one.ID) && isMoving(one)).map(({ Spec }) => Spec.Name),
+    (names) => say('Services that are still starting or updating: {0}. Ask again in a minute.', names),
+  );
+  list((swarm.nodes ?? []).filter((node) => node.Status.State !== 'ready' && !isDown(node)).map(hostnameOf), (names) =>
+    say("Nodes that haven't reported to the leader yet: {0}. Ask again in a minute.", names),
+  );
+
+  const used = new Set(services.flatMap(attachmentsOf).map(({ Target }) => Target));
+  const heard = new Set(heardNetworks(swarm));
+  const unheard = (swarm.networks ?? []).filter(
+    (one) => one.Driver === 'overlay' && used.has(one.Id) && !heard.has(one),
+  );
+  list(
+    unheard.map(({ Name }) => Name),
+    (names) =>
+      say(
+        'Names on {0}. Ask a manager that runs a task there, or run "docker network inspect -v" on such a node.',
+        names,
+      ),
+  );
+
+  const history = swarm.self?.Cluster?.Spec?.Orchestration?.TaskHistoryRetentionLimit ?? 5;
+  if (history >= 0 && history < 3)
+    open.push(say('Crash loops: the swarm keeps too few old tasks. Run "docker swarm update --task-history-limit 5".'));
+  if (expiryOf(swarm.trustRoot ?? '') === undefined)
+    open.push(
+      say('The end of the root certificate. On a real swarm, run "docker swarm ca | openssl x509 -noout -enddate".'),
+    );
+  return open;
+}
