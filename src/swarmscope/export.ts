@@ -20,6 +20,7 @@ Options:
 
 Without STACK, the file has the only stack of the swarm, or the services of a swarm without stacks. Deploying it changes nothing.
 The command lists settings that a stack file can't have. The swarm is only read.
+The file has the services' credentials, so only its owner can read it.
 `;
 
 const options = {
@@ -39,11 +40,23 @@ export async function exportCommand(args: readonly string[]): Promise<number> {
   try {
     const cluster = (await clusterOf(values)) ?? (await withSwarm({}, readCluster));
     const stack = chosenStack(cluster, positionals);
-    const { config, lost } = exportStack(cluster, stack);
+    const { config, lost, unpinned, withCredentials } = exportStack(cluster, stack);
     const text = stackText(config);
     if (output === undefined || output === '-') process.stdout.write(text);
-    else await writeWhole(output, text, 0o666);
+    else await writeWhole(output, text, 0o600);
     for (const { service, member } of lost) complain(withoutCommands(`${service}: no stack file can say ${member}`));
+    for (const { service, digest } of unpinned)
+      complain(
+        withoutCommands(
+          `${service}: the file leaves out the pinned digest ${digest}, so a deployment may get a newer image`,
+        ),
+      );
+    if (withCredentials.length > 0)
+      complain(
+        withoutCommands(
+          `the file has credentials, or values that may be some: see ${withCredentials.join(', ')}. Keep it private`,
+        ),
+      );
     return 0;
   } catch (error) {
     if (isUsageError(error)) throw error;

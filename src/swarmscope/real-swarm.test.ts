@@ -99,8 +99,8 @@ describe('a running swarm', () => {
     expect(await test(['--host', host, scenario])).toBe(0);
     expect(await snapshot(['--host', host, '-o', path.join(folder, 'prod.json')])).toBe(0);
     expect(await diff(['--host', host, stack])).toBe(1);
-    expect(await exportCommand(['--host', host, 'shop'])).toBe(0);
     expect(err).toBe('');
+    expect(await exportCommand(['--host', host, 'shop'])).toBe(0);
     expect(asked.length).toBeGreaterThan(25);
     expect(asked.filter((one) => !one.startsWith('GET '))).toEqual([]);
   });

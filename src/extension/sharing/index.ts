@@ -50,7 +50,7 @@ async function exportCluster(app: App, input: Input): Promise<string | undefined
   if (!input.form) {
     const look = t('Open the File');
     const told = t(
-      'Saved as {0}. The file has names, commands, configs, files of your images and what containers wrote, but no secrets, no passwords from the environment and no contents of files that you mounted.',
+      'Saved as {0}. Secrets, mounted files and the credentials that Swarmscope recognizes are left out. Configs, files of your images and the output of containers stay, and may have others.',
       path.posix.basename(uri.path),
     );
     void vscode.window.showInformationMessage(told, look).then((chosen) => {

@@ -3,7 +3,7 @@
 const simple = [
   /^[-+]?\d{1,12}(?:\.\d{1,6})?(?:%| ?[kmgt]i?b?|b)?$/i,
   /^(?:\d{1,9}(?:\.\d{1,6})?(?:[num]?s|[mhdw])){1,4}$/,
-  /^v?\d{1,4}(?:\.\d{1,4}){0,3}(?:\/\d\d?)?$/,
+  /^v?\d{1,4}(?:\.\d{1,4}){0,3}(?:\/\d\d?|(?:-[a-z]{2,10}[\d.]{0,5}){1,2})?$/,
   /^(?:|\*|y|n|yes|no|true|false|on|off|none|trace|debug|info|warn|warning|error|utc|utf-?8|production|development)$/i,
   /^(?:C|[a-z]{2}_[A-Z]{2})(?:\.(?:UTF-8|utf8))?$/,
   /^(?:Africa|America|Asia|Atlantic|Australia|Etc|Europe|Pacific)\/[A-Za-z_]{1,20}$/,

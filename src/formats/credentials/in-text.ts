@@ -36,7 +36,7 @@ const cues = [
 
 /** `name=`, `"name": `, `Header: Bearer ` and `--name `. */
 const named =
-  /(?<![\w.-])(?:([\w.-]{1,200})(?:\\?["'])?(?:=| = |: +|(?<=["']|-[Kk]ey|-[Tt]oken|ization):)(?:(?:Bearer|Basic|[Tt]oken) )?|(--?(?!-|no-|skip-|enable-|disable-|with-)[\w.-]{2,200})(?: +|\0)(?!--))/g;
+  /(?<![\w.-])(?:([\w.-]{1,200})(?:\\?["'])?(?:=| = |: +|(?<=["']|-[Kk]ey|-[Tt]oken|ization):)(?:(?:Bearer|Basic|[Tt]oken) )?|(--?(?!-|no-|skip-|enable-|disable-|with-)[\w.-]{2,200})(?: +|\0|", ?(?="))(?!"?--))/g;
 
 const quoted = /\\"([^"\0]*)\\"|"((?:[^"\\\0]|\\.)*)"|'([^'\0]*)'/dy;
 const wholeWord = /[^\0]*/y;
@@ -56,7 +56,9 @@ function valueAt(text: string, start: number, form: RegExp): Span {
 
 /** Whether a value comes from a variable, a command or a template. */
 export const isComputed = (value: string): boolean =>
-  /^\$\$?(?:[A-Z_][A-Z\d_]*$|[a-z_]+$|\d$|\{\w+(?:\}|:?\?)|\()|^`|^\{\{/.test(value);
+  /^\$\$?(?:[A-Z_][A-Z\d_]*$|[a-z_]+$|\d$|\{\w+(?:\}|:?\?)|\()|^`|^\{\{|^(?:os\.(?:environ|getenv)|process\.env|(?:open|getenv)\()/.test(
+    value,
+  );
 
 function* namedValues(text: string): Generator<Span> {
   let end = 0;

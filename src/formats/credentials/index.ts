@@ -8,7 +8,7 @@ import { isCredentialOption, isNamedCredential } from './names';
 export const hiddenValue = '(hidden)';
 
 /** Gives the text that replaces a credential. */
-export type Hide = (credential: string) => string;
+export type Hide = (credential: string, isInUrl?: boolean) => string;
 
 const hidden: Hide = () => hiddenValue;
 
@@ -28,12 +28,30 @@ export const shownVariable = (variable: string, hide = hidden): string =>
     isHiddenVariable(name, value) ? `${name}=${hide(value)}` : all,
   );
 
+/** Values with parts that a program needs: URLs, options, JSON, settings, references to variables, schedules, lists of ports. */
+const structured =
+  /:\/\/|@tcp\(|^--?[a-z]{2,}[ =-]|^--[a-z]+$|^-[DX]|^[{[]\s*["{]|\$\{?[A-Z_]{3,}\b|^[a-z_ .]{2,}=[^=]+[ ;,][\w .]+=|^(?:Server|Host|Data Source)=|^[\d*/,-]+(?: [\d*/,-]+){4,5}$|^(?:[\w.-]*:\d{2,5}(?:[ ,]+|$))+$/;
+
+/** Variables that choose code, an image or a place. */
+const choosing = /(?:^|_)(?:app|module|class|image|base|tag|version|dir|folder|file|path|email|hosts|args|opts)$/i;
+
+/** The value of a variable for a swarm that must still run: a value with a structure keeps that and its plain words. */
+export function runnableValue(name: string, value: string, hide: Hide): string {
+  if (!isHiddenVariable(name, value)) return value;
+  const isNamed = isNamedCredential(name, value);
+  const hasParts = isNamed ? /dsn$/i.test(name) : structured.test(value) || choosing.test(name);
+  if (!hasParts) return hide(value);
+  return shownText(value, hide).replace(/[\w+%~!#^-]{6,}(?![\w+%~!#^-]|[\w.-]*=[^=]|":)/g, (word) =>
+    isWordy(word) || /^-Xm[sx]\d+[kmg]$/i.test(word) ? word : hide(word),
+  );
+}
+
 /** A command line, a message or a line of a log without its credentials. */
 export function shownText(text: string, hide = hidden): string {
   let shown = '';
   let at = 0;
   for (const [start, end] of credentialsIn(text)) {
-    shown += text.slice(at, start) + hide(text.slice(start, end));
+    shown += text.slice(at, start) + hide(text.slice(start, end), text[end] === '@');
     at = end;
   }
   return shown + text.slice(at);

@@ -1,4 +1,5 @@
 import type { Mount, NetworkResource, Service, ServiceSpec } from '../../api';
+import { hiddenValue, withoutCredentials } from '../../formats/credentials';
 import type { ClusterView } from '../checks';
 import { adapted, comparable } from '../compare/comparable';
 import { differingMembers } from '../compare/differing';
@@ -8,7 +9,6 @@ import { defined } from '../convert/container';
 import { scopedName, shortName, stackLabel } from '../convert/namespace';
 import { defaultNetwork } from '../convert/objects';
 import { wantedSpec } from '../convert/wanted';
-import { hiddenValue } from '../snapshot/credentials';
 import { some } from './compose-deploy';
 import { composeService } from './compose-service';
 
@@ -17,6 +17,10 @@ export interface ExportedStack {
   readonly config: ComposeConfig;
   /** What no stack file can say, by the name of its service: members of the spec. */
   readonly lost: readonly { readonly service: string; readonly member: string }[];
+  /** Services that run an image by a digest which the file leaves out. */
+  readonly unpinned: readonly { readonly service: string; readonly digest: string }[];
+  /** Services with values that a plan would hide. */
+  readonly withCredentials: readonly string[];
 }
 
 type Writable<T> = Record<string, T>;
@@ -90,7 +94,15 @@ export function exportStack({ services = [], networks = [], configs = [] }: Clus
   const lost = own.flatMap(({ Spec }) =>
     lostOf(Spec, config, stack, ids).map((member) => ({ service: names.service(Spec.Name), member })),
   );
-  return { config: tidied(config), lost };
+  const unpinned = own.flatMap(({ Spec }) => {
+    const service = names.service(Spec.Name);
+    const digest = Spec.TaskTemplate.ContainerSpec?.Image?.split('@')[1];
+    return digest && !file.services[service]!.image?.includes(digest) ? [{ service, digest }] : [];
+  });
+  const withCredentials = own
+    .filter(({ Spec }) => JSON.stringify(withoutCredentials(Spec)) !== JSON.stringify(Spec))
+    .map(({ Spec }) => names.service(Spec.Name));
+  return { config: tidied(config), lost, unpinned, withCredentials };
 }
 
 const alphabetically = (a: Service, b: Service) => (a.Spec.Name < b.Spec.Name ? -1 : 1);
@@ -176,7 +188,10 @@ function tidied(config: ComposeConfig): ComposeConfig {
 export function stackText(config: ComposeConfig): string {
   const text = printConfig(escaped(config));
   const hidden = new RegExp(`^( +)(\\w+): ${hiddenValue.replace(/[()]/g, '\\$&')}$`, 'gm');
-  return text.replace(hidden, (_, indent: string, name: string) => `${indent}${name}: \${${name}:?}`);
+  let count = 0;
+  return text
+    .replace(hidden, (_, indent: string, name: string) => `${indent}${name}: \${${name}:?}`)
+    .replaceAll(hiddenValue, () => `\${HIDDEN_${++count}:?}`);
 }
 
 /** The same data with dollar signs doubled. */

@@ -72,7 +72,7 @@ export class Value {
   }
 
   whole(low = 0, high = Number.MAX_SAFE_INTEGER): number {
-    const { value } = this;
+    const value = /^\d+$/.test(this.#plain) ? Number(this.value) : this.value;
     if (typeof value === 'number' && Number.isInteger(value) && value >= low && value <= high) return value;
     return this.fail(`must be a whole number from ${low}${high === Number.MAX_SAFE_INTEGER ? '' : ` to ${high}`}`);
   }

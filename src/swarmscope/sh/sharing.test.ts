@@ -58,6 +58,8 @@ docker service create -d --name cache --config c -e REDIS_PASSWORD=canaryword re
 printf Canary_removed | docker secret create old -
 docker service create -d --name rotated --secret source=old,target=/key nginx
 docker exec web sleep 30; docker service update -d --secret-rm old rotated; docker exec web sleep 20; docker secret rm old
+docker service create -d --name plain -e ANY=Canary_any -l a.basicauth.users=me:Canary_label --container-label token=Canary_own \\
+  --health-cmd 'redis-cli -a Canary_flag ping | grep PONG' --health-interval 2s redis --requirepass Canary_flag
 docker run -d --name open -e ALLOW_EMPTY_PASSWORD=yes bitnami/redis
 docker run -d --name usual -e PASSWORD=redis redis --requirepass redis
 docker run -e MYSQL_PWD=canarylog alpine sh -c 'echo $MYSQL_PWD; echo a line that is long enough to be shared has $MYSQL_PWD'
@@ -87,9 +89,12 @@ beforeAll(async () => {
 describe.each([
   [
     'requests',
-    'argument build commit compose dotenv file git image log login old removed swarm unused url volume word',
+    'any argument build commit compose dotenv file flag git image label log login old own removed swarm unused url volume word',
   ],
-  ['state', 'argument commit compose dotenv file git image log login old removed swarm url volume word'],
+  [
+    'state',
+    'any argument commit compose dotenv file flag git image label log login old own removed swarm url volume word',
+  ],
 ])('a shared journal with its %s', (form, secrets) => {
   it('has no secrets', () => {
     expect(secretsIn(journals[form]!).join(' ')).toBe(secrets);
@@ -99,7 +104,9 @@ describe.each([
   it('has servers that run and accept their passwords', async () => {
     fs.writeFileSync(`${stored}/${form}`, `${withoutSecrets(journals[form]!).join('\n')}\n`);
     const { out, err } = await session(form, questions);
-    expect(out, err).toBe('cache db open own rotated usual web\nhello\n1 15m\n1\n20001\nNOAUTH\nPONG\n15m\nPONG\n7\n');
+    expect(out, err).toBe(
+      'cache db open own plain rotated usual web\nhello\n1 15m\n1\n20001\nNOAUTH\nPONG\n15m\nPONG\n7\n',
+    );
   });
 
   it('stays the same when its reader shares it', () => {

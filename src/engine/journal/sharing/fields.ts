@@ -1,8 +1,9 @@
+import { shownMember, shownText } from '../../../formats/credentials';
 import { bytesOf, contentOf } from '../../../formats/octets';
 import { fromBase64, toBase64 } from '../../../sim/base64';
 import { digestForm } from '../blobs';
 import type { LeftOut } from './left-out';
-import { fileWithout, pairsWithout, valueWithout, variableWithout } from './passwords';
+import { fileWithout, pairsWithout, variableWithout } from './passwords';
 
 /** The place of a text in a request's body or a state's record. The members of a list have the list's name. */
 export interface Field {
@@ -19,13 +20,16 @@ export interface Field {
 const free =
   /^(?:action|args|body|checkLogs|cmd|command|createdBy|entrypoint|env|err|error|headers|labels|linkVariables|logs|output|server|siteMemory|test|url)$/i;
 const naming = /(?:name|image|user|id|source|target|aliases)$/i;
-const options = /^(?:config|driverOpts|options)$/i;
 
 /** A private key of zeros that does not tell its public part, so it is taken with any certificate. */
 const silentKey = `-----BEGIN EC PRIVATE KEY-----\nMCUCAQEEI${'A'.repeat(43)}\n-----END EC PRIVATE KEY-----\n`;
 
-/** Copies a value, and lets `change` replace each text. `apart` does that for the digest of a large content. */
+/**
+ * Copies a value without the credentials in its commands, labels and options, and lets `change` replace each text. `apart` does that
+ * for the digest of a large content.
+ */
 export function mapFields(
+  left: LeftOut,
   value: unknown,
   change: (text: string, field: Field) => string,
   apart?: (digest: string, field: Field) => string,
@@ -42,7 +46,12 @@ export function mapFields(
       return { ...owner, blob: apart(owner.blob, field) };
     const result = { ...owner };
     for (const name in owner)
-      result[name] = copy(owner[name], { name, owner, above: field.name, isFree: field.isFree || free.test(name) });
+      result[name] = copy(shownMember(owner, name, left.hide) ?? owner[name], {
+        name,
+        owner,
+        above: field.name,
+        isFree: field.isFree || free.test(name),
+      });
     return result;
   };
   return copy(value, { name: '', owner: {}, above: '', isFree: false });
@@ -61,10 +70,10 @@ export function fieldWithout(left: LeftOut, text: string, field: Field, isOfSecr
   const rest = (shown: string) => left.within(shown, isFree, before);
   left.name(name);
   if (above === 'files') return fileWithout(left, name, text);
-  if (options.test(above) && !isFree && !naming.test(name)) return rest(valueWithout(left, name, text));
   if (/^(?:spec)?$/i.test(above) && /^data$/i.test(name))
     return inBase64(text, (content) => (isOfSecret ? left.secret(content) : left.within(content)));
   if (/^env$/i.test(name)) return rest(variableWithout(left, text));
+  if (/^action$/i.test(name) && text.startsWith('exec_')) return rest(shownText(text, left.hide));
   if (name === 'createdBy') return rest(pairsWithout(left, text));
   if (/^signingCAKey$/i.test(name)) return text.includes('PRIVATE KEY') ? silentKey : text;
   if (!isFree && naming.test(name)) left.name(text);

@@ -1,4 +1,6 @@
+import type { Hide } from '../../../formats/credentials';
 import { bytesOf } from '../../../formats/octets';
+import { decoded } from '../../../formats/percent';
 import { toBase64 } from '../../../sim/base64';
 
 /** Default passwords that are also words of commands, paths and programs. */
@@ -46,6 +48,10 @@ export class LeftOut {
     }
     return text.replace(secret, standIn);
   }
+
+  /** Replaces a credential. The swarm needs its own tokens and keys. */
+  readonly hide: Hide = (credential, isInUrl) =>
+    /^SWM(?:TKN|KEY)-/.test(credential) ? credential : this.secret(isInUrl ? decoded(credential) : credential);
 
   /** Notes a name. A password that is a word of it stays there: the swarm would break without that name. */
   name(text: string): void {

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import { LeftOut } from './left-out';
-import { fileWithout } from './passwords';
+import { fileWithout, valueWithout } from './passwords';
 
 it.each([
   ['/Dockerfile', '\uFEFFarg A_TOKEN=@\r\nENV B=1 \\\r\n# why\r\n  C_PASS="@"\r\nENV D_TOKEN=$A_TOKEN\r\n'],
   ['/.env.local', "\uFEFFdb_password = '@'\r\n# OLD_SECRET=@ # why\nTOKEN_FILE=/t\nURL=redis://:@@cache\n"],
+  ['/Dockerfile', 'ARG BASE=node:20-alpine\nENV PATH=bin:$PATH A=@\nCMD ["redis-server", "--requirepass", "@"]\n'],
   ['/root/.npmrc', '//registry.test/:_authToken=@\n'],
 ])('%s loses its passwords, and nothing else', (path, text) => {
   const filled = (password: string) => text.replace(/(?<!@)@/g, password);
@@ -33,4 +34,17 @@ it.each([
 
 it('a secret that is too large for the engine stays too large', () => {
   expect(new LeftOut().secret('é'.repeat(300_000)).length).toBe(600_000);
+});
+
+it.each([
+  ['ANY', '§'],
+  ['JAVA_OPTS', '-Xmx512m -Dshop.licence=§'],
+  ['SENTRY_DSN', 'https://§@errors.test/1'],
+  ['FEED', 'http://feed:8080/items?k=§&page=2'],
+  ['SETTINGS', '{"server": true, "x": "§"}'],
+  ['DB', 'Server=db;User Id=sa;Password=§'],
+  ['FLASK_APP', 'main:app'],
+  ['SCHEDULE', '*/5 * * * *'],
+])('the variable %s keeps the parts that its program needs', (name, value) => {
+  expect(valueWithout(new LeftOut(), name, value.replace('§', 'Zx81kQp0'))).toBe(value.replace('§', 'left-out-1'));
 });

@@ -1,32 +1,19 @@
 // Finds passwords in variables, and in the files that set variables.
 
-import { decoded } from '../../../formats/percent';
+import { isNaming, runnableValue, shownText } from '../../../formats/credentials';
+import { isNamedCredential } from '../../../formats/credentials/names';
 import type { LeftOut } from './left-out';
-
-/** A variable with such a name holds a secret. */
-const secretName =
-  /PASS(?:WORD|WD|PHRASE)?(?:[\d_.-]|$)|_PWD$|SECRET|TOKEN|CREDENTIAL|(?:ACCESS|API|APP|ENCRYPTION|LICENSE|MASTER|PRIVATE|SIGNING)[_-]?KEY/i;
-
-/** Whether such a variable has a switch, a length or the place of a secret. Containers don't start with a stand-in for those. */
-const isSetting = (name: string, value: string): boolean =>
-  /^(?:yes|no|true|false|on|off|[01]|\/run\/secrets\/\S+)$/i.test(value) ||
-  /_(?:DIR|FILE|PATH)$/i.test(name) ||
-  (/EXPIR|LENGTH|LIFETIME|TIMEOUT|TTL/i.test(name) && /^\d+[a-z]{0,3}$/.test(value));
-
-/** The password in an address, and in a list such as `user=me,password=x`. */
-const inAddress = /(:\/\/[^\s/:@]*:)([^\s/]+)(?=@)/g;
-const inList = /((?:password|\bpass|\bpwd)=)([^\s"'&,;]+)/gi;
 
 /** Whether a value of a file comes from a variable or a command. */
 const isComputed = (value: string): boolean => /^\$\w+$|^`|\$[{(]/.test(value);
 
-/** The value of a variable or an option without its passwords. */
+/** The value of a variable without its passwords. */
 export function valueWithout(left: LeftOut, name: string, value: string): string {
-  if (secretName.test(name) && !isSetting(name, value)) return left.secret(value);
-  if (/(?:DATABASE|DB|HOST|NAME|USER)$/i.test(name) && /^[\w.-]+$/.test(value)) left.name(value);
-  return value
-    .replace(inAddress, (all, start, password) => (isComputed(password) ? all : start + left.secret(decoded(password))))
-    .replace(inList, (all, start, password) => (isComputed(password) ? all : start + left.secret(password)));
+  if (/^left-out-\d+$/.test(value)) return left.secret(value);
+  // A word such as `Hello` leaves its variable, but programs and pages keep it.
+  if (!isNamedCredential(name, value) && (isNaming(name, value) || /^[A-Z][A-Za-z]{0,6}$/.test(value)))
+    left.name(value);
+  return runnableValue(name, value, left.hide);
 }
 
 /** `NAME=value` without its passwords. */
@@ -44,17 +31,19 @@ const written = (left: LeftOut, text: string, pattern: RegExp): string =>
 export const pairsWithout = (left: LeftOut, line: string): string =>
   written(left, line, /(?<!\S)([\w.-]+)(=)("(?:[^"\\]|\\.)*"|'[^']*'|(?:\\.|[^\s\\])+)/g);
 
-/** A Dockerfile without the passwords of its ENV and ARG. */
+/** A Dockerfile without the passwords of its variables, commands and labels. */
 export const dockerfileWithout = (left: LeftOut, text: string): string =>
-  text.replace(
-    /^([ \t\uFEFF]*(?:ONBUILD +)?(?:ENV|ARG)\s)((?:.*\\[ \t]*\r?\n(?:\s*#.*\r?\n)*)*.*)/gim,
-    (_, start, rest) => {
-      const oldForm = /^(\s*[\w.-]+)([ \t]+)([^\s\\].*)/;
-      return (
-        start + (/env/i.test(start) && oldForm.test(rest) ? written(left, rest, oldForm) : pairsWithout(left, rest))
-      );
-    },
-  );
+  text
+    .replace(/^[ \t]*(?:CMD|ENTRYPOINT|HEALTHCHECK|LABEL)\s(?:.*\\\r?\n)*.*/gim, (line) => shownText(line, left.hide))
+    .replace(
+      /^([ \t\uFEFF]*(?:ONBUILD +)?(?:ENV|ARG)\s)((?:.*\\[ \t]*\r?\n(?:\s*#.*\r?\n)*)*.*)/gim,
+      (_, start, rest) => {
+        const oldForm = /^(\s*[\w.-]+)([ \t]+)([^\s\\].*)/;
+        return (
+          start + (/env/i.test(start) && oldForm.test(rest) ? written(left, rest, oldForm) : pairsWithout(left, rest))
+        );
+      },
+    );
 
 export const isSecretFile = (path: string): boolean => /^(?:\/var)?\/run\/secrets\//.test(path);
 

@@ -1,4 +1,5 @@
 import type { StoredDisk } from '../../../daemon/host-disk';
+import { shownMember } from '../../../formats/credentials';
 import { FarBytes } from '../../../formats/far-bytes';
 import { parsed } from '../../../formats/json';
 import { bytesOf, contentOf } from '../../../formats/octets';
@@ -91,7 +92,10 @@ class Cleaner {
       const shown = change(text, field);
       return shown === text ? digest : this.#put(bytesOf(shown));
     };
-    const cleaned = mapFields(record, change, apart) as object;
+    // The attributes of a container's events have its labels.
+    const isLabels = record.kind === 'shared' && Object.hasOwn(Object(record.value), 'image');
+    const value = isLabels && shownMember({ Labels: record.value }, 'Labels', left.hide);
+    const cleaned = mapFields(left, value ? { ...record, value } : record, change, apart) as object;
     return hostFiles ? { ...cleaned, hostFiles: this.#disk(hostFiles) } : cleaned;
   }
 
@@ -144,7 +148,7 @@ class Cleaner {
     const argument = (value: string, { name }: Field) => left.within(valueWithout(left, name, value));
     const shown = new URLSearchParams();
     for (const [name, value] of query) {
-      if (name === 'buildargs') shown.append(name, JSON.stringify(mapFields(parsed(value), argument)) ?? value);
+      if (name === 'buildargs') shown.append(name, JSON.stringify(mapFields(left, parsed(value), argument)) ?? value);
       else if (name === 'changes') shown.append(name, left.within(dockerfileWithout(left, value)));
       else shown.append(name, left.within(value, false));
       if (/^(?:name|t|repo|fromImage)$/.test(name)) left.name(value);
@@ -164,7 +168,7 @@ class Cleaner {
 
   #json(path: string, body: unknown): unknown {
     const isDisk = /^\/lab\/nodes\/[^/]+\/files$/.test(path);
-    return mapFields(body, (text, field) => {
+    return mapFields(this.#left, body, (text, field) => {
       if (isDisk) return this.#machineFile(field.above || field.name, text);
       const isLogin = path === '/auth' && /^(?:password|identitytoken|registrytoken|auth)$/i.test(field.name);
       return isLogin ? this.#left.secret(text) : this.#field(text, field, path.startsWith('/secrets/'));
