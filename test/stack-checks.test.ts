@@ -15,6 +15,8 @@ const defended: Readonly<Record<string, readonly string[]>> = {
   // GitLab needs more shared memory than a container of a swarm gets by this entry.
   'gitlab.yml': ['9 ignored-key'],
   'jenkins.yml': ['6 kept-quotes'],
+  // Its nginx has no settings, so it listens on 80 alone.
+  'minio.yml': ['22 port-not-served', '22 port-not-served'],
   // Docker Hub had these images until 2025.
   'redis-sentinel.yml': ['4 gone-image', '10 gone-image', '19 gone-image'],
   'spark.yml': ['4 gone-image', '8 gone-image'],

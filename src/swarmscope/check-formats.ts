@@ -1,6 +1,6 @@
 import { oneLine, withoutCommands } from '../formats/one-line';
 import type { Diagnostic, Fix } from '../stack/checks';
-import { english, pages, pageText } from '../stack/checks';
+import { english, grouped, pages, pageText } from '../stack/checks';
 import type { SourceDocument } from '../stack/yaml/source';
 
 type Documents = ReadonlyMap<string, SourceDocument>;
@@ -22,7 +22,8 @@ function region(files: Documents, file: string, range: { readonly start: number;
 }
 
 /** One line for each, as compilers print them, and what can be done about it. */
-function text(found: readonly Diagnostic[], files: Documents): string {
+function text(all: readonly Diagnostic[], files: Documents): string {
+  const found = grouped(all);
   const lines = found.map((one) => {
     const { line, column } = region(files, one.file, one.range);
     const fix = one.fixes[0] ? `\n    fix: ${oneLine(english(one.fixes[0].title))}` : '';

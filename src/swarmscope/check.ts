@@ -4,7 +4,7 @@ import { profileFor } from '../api';
 import { textOf } from '../formats/text';
 import { loadStack, readDotEnv } from '../stack';
 import type { ClusterView, StackToCheck } from '../stack/checks';
-import { checkStacks, readContents } from '../stack/checks';
+import { checkStacks, pages, readContents } from '../stack/checks';
 import type { StackFile } from '../stack/compose/load';
 import { lookupIn } from '../stack/compose/template';
 import { readArguments } from './arguments';
@@ -25,6 +25,7 @@ Options:
       --host ADDRESS    Address of that swarm, instead of a context
       --engine VERSION  Docker's version there, such as 29 (default: that of the cluster, else 28). Use it before an upgrade
       --format FORMAT   text, json or sarif (default text)
+      --ignore CODE     Leave out the messages with this code, as the comment '# swarmscope-ignore CODE' does for its file
       --stack NAME      Name of the stack
 
 Each STACK.yml is a separate stack. 'swarmscope snapshot' writes the description of a cluster; or write it by hand, with the
@@ -38,6 +39,7 @@ const options = {
   ...clusterOptions,
   engine: { type: 'string' },
   format: { type: 'string' },
+  ignore: { type: 'string', multiple: true },
   stack: { type: 'string' },
   help: { type: 'boolean', short: 'h' },
 } as const;
@@ -54,6 +56,10 @@ export async function check(args: readonly string[]): Promise<number> {
   if (values.engine !== undefined && !/^v?\d+(\.\d+)*$/.test(values.engine))
     throw new UsageError(`--engine must be a version of Docker such as 29, not '${values.engine}'`);
   const engine = values.engine === undefined ? {} : { engine: profileFor(values.engine.replace(/^v/, '')) };
+  const ignore = values.ignore?.flatMap((codes) => codes.split(','));
+  const unknown = ignore?.find((code) => !Object.hasOwn(pages, code));
+  if (unknown !== undefined)
+    throw new UsageError(`--ignore: '${unknown}' isn't a code. Each message ends with its code in brackets`);
   const parts = values['compose-file'] ?? [];
   if (positionals.length + parts.length === 0)
     throw new UsageError("give at least one stack file: 'swarmscope check STACK.yml'");
@@ -73,7 +79,7 @@ export async function check(args: readonly string[]): Promise<number> {
       (one) => [...one],
     ),
   );
-  const found = checkStacks(stacks, { cluster, contents, ...engine });
+  const found = checkStacks(stacks, { cluster, contents, ignore, ...engine });
   const documents = new Map(
     stacks.flatMap(({ stack }) => stack.sources.map((one) => [one.name, one.document] as const)),
   );

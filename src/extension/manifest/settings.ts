@@ -42,6 +42,7 @@ export const settings = {
   writeFiles: { type: 'boolean', default: false, scope: 'application' },
   'stackFiles.check': { type: 'boolean', default: true },
   'stackFiles.compareWithCluster': { type: 'boolean', default: true },
+  'stackFiles.ignore': { type: 'texts', default: [] },
   'stackFiles.patterns': { type: 'texts', default: [] },
   saveCluster: { type: 'boolean', default: true },
   memoryLimit: { type: 'integer', default: null, minimum: 64, maximum: 65_536 },
@@ -183,6 +184,13 @@ export const settingTexts: {
     text: [
       'Compare stack files with the nodes and services of the current cluster.',
       '将堆栈文件与当前集群的节点和服务进行比较。',
+    ],
+  },
+  'stackFiles.ignore': {
+    group: 'stack',
+    text: [
+      'Codes of messages to leave out, such as `local-data`. The comment `# swarmscope-ignore local-data` does the same for one file.',
+      '要略去的消息代码，例如 `local-data`。注释 `# swarmscope-ignore local-data` 对单个文件有同样的效果。',
     ],
   },
   'stackFiles.patterns': {

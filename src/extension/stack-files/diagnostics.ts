@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { Diagnostic, Fix, Message } from '../../stack/checks';
-import { checkingStacks, inWords } from '../../stack/checks';
+import { checkingStacks, grouped, inWords } from '../../stack/checks';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
@@ -116,7 +116,11 @@ export class StackDiagnostics implements vscode.Disposable {
       : undefined;
     const contents = await contentsOf(stack, document);
     const found = await inSlices(
-      checkingStacks([{ stack, name, ...(dotEnv && { dotEnv }) }], { cluster, contents }),
+      checkingStacks([{ stack, name, ...(dotEnv && { dotEnv }) }], {
+        cluster,
+        contents,
+        ignore: setting('stackFiles.ignore', document),
+      }),
       isWanted,
     );
     if (found && isWanted() && this.#documents.isMeant(document)) this.#show(document, found);
@@ -124,7 +128,7 @@ export class StackDiagnostics implements vscode.Disposable {
 
   #show(document: vscode.TextDocument, found: readonly Diagnostic[]): void {
     const isDoubled = general.some((id) => vscode.extensions.getExtension(id) !== undefined);
-    const offers = found
+    const offers = grouped(found)
       .filter((one) => !(isDoubled && one.isGeneral))
       .map((one) => ({ diagnostic: this.#toEditor(document, one), fixes: one.fixes }));
     this.#offers.set(document.uri.toString(), { version: document.version, offers });

@@ -1,13 +1,13 @@
 import type { Path } from '../yaml/values';
 import type { Fix } from './diagnostic';
 import { say } from './diagnostic';
-import { replacement } from './edits';
+import { replacement, scalar } from './edits';
 import { fix } from './report';
 import type { StackView } from './stack-view';
 
 /** Puts another value in the place of the one at a path. */
 export function changeTo(view: StackView, path: Path, text: string): Fix {
-  return fix(view, path, say('Change to "{0}"', text), (file) => replacement(file, path, text));
+  return fix(view, path, say('Change to "{0}"', text), (file) => replacement(file, path, scalar(text)));
 }
 
 /** Puts other words in the place of a part of a value; no fix where the file writes that part in another way, as with escapes. */

@@ -5,6 +5,7 @@ import { lookupIn } from '../compose/template';
 import { checkStacks } from './check';
 import { readCluster } from './cluster/read-cluster';
 import { english } from './diagnostic';
+import { grouped } from './fewer';
 import type { PageCode } from './pages';
 import { pages, pageText } from './pages';
 import type { Case } from './testing/case';
@@ -102,24 +103,45 @@ describe('checks of stack files', () => {
     ]);
   });
 
-  it('offer changes after which the fault is gone', () => {
-    const left = Object.entries(cases).flatMap(([code, ofCode]) =>
-      ofCode.flatMap(({ bad, cluster }) =>
-        diagnose(bad, cluster)
-          .filter((one) => one.code === code)
-          .flatMap(({ fixes }) => fixes)
-          .filter((fix) => {
-            let text = bad;
-            for (const edit of [...fix.edits].sort((a, b) => b.start - a.start)) {
-              text = text.slice(0, edit.start) + edit.text + text.slice(edit.end);
-            }
-            const codes = diagnose(text, cluster).map((one) => one.code);
-            return codes.includes(code) || codes.includes('yaml-syntax');
-          })
-          .map((fix) => `${code}: ${english(fix.title)}`),
-      ),
-    );
-    expect(left).toEqual([]);
+  it.each([
+    ['```yaml\nservices:\n  a: {image: x}\n```\n', 'Markdown fence'],
+    ['services:\n\u00a0 a:\n\u00a0 \u00a0 image: x\n', 'no-break space'],
+    ['services:\n  a:\n    image:\u00a0x\n', 'no-break space'],
+    ['services:\n\ta:\n\t\timage: x\n', 'with a tab'],
+    ['services:\n  a:\n    image: x\n  \tuser: me\n', 'with a tab'],
+    ['services: {a: {image: x}}\nnetworks: {default: {ipam: {config: [{subnet: 172.18.4.0/24}]}}}', 'docker_gwbridge'],
+    ['services: {a: {image: x, environment: {A: "Zx81$"}}}', ': (hidden)'],
+    ['services: {a: {image: x, healthcheck: {test: [CMD, redis-cli -a Zx81 ping]}}}', '-a (hidden) ping'],
+  ])('have one message for %j', (text, words) => {
+    expect(diagnose(text).map(({ message }) => english(message))).toEqual([expect.stringContaining(words)]);
+  });
+
+  it('are one message for unset variables and for each ignored key', () => {
+    const one = (name: string) => `  ${name}: {image: x, user: $${name}, build: ., restart: always}\n`;
+    const found = diagnose(`services:\n${one('a')}${one('b')}`);
+    expect(found).toHaveLength(6);
+    expect(grouped(found).map(({ message, fixes }) => [english(message), fixes[0]?.edits.length])).toEqual([
+      [expect.stringMatching(/empty: a, b\.$/), undefined],
+      [expect.stringMatching(/"build".*1 more: b\.$/), undefined],
+      [expect.stringMatching(/"restart".*1 more: b\.$/), 2],
+    ]);
+  });
+
+  it('are silenced by a comment, unless Docker refuses the file', () => {
+    const text =
+      'services: {a: {image: x, user: $A, restart: always, odd: 1}} # swarmscope-ignore ignored-key, unknown-key\r\n';
+    expect(diagnose(text).map(({ code }) => code)).toEqual(['unset-variable', 'unknown-key']);
+  });
+
+  it('only warn of a name that a service may just write into a file', () => {
+    const severity = (command: string) =>
+      diagnose(
+        `services: {a: {image: x, command: "sh -c '${command}'"}, db: {image: x, networks: [b]}}\nnetworks: {b: {}}`,
+      )[0]?.severity;
+    expect([severity('echo http://db > /a/conf'), severity('curl http://db >/dev/null 2>&1')]).toEqual([
+      'warning',
+      'error',
+    ]);
   });
 
   it('say what they find in words with all values filled in', () => {

@@ -8,6 +8,7 @@ import type { Diagnostic } from './diagnostic';
 import { checkDiscovery } from './discovery/check';
 import { StackNames } from './discovery/names';
 import { Neighbours } from './discovery/neighbours';
+import { silencedIn } from './fewer';
 import { Report } from './report';
 import { checkConstraints, checkPreferences } from './rules/constraints';
 import { checkEngine } from './rules/engine';
@@ -16,6 +17,7 @@ import type { FileContents } from './rules/files';
 import { checkFiles } from './rules/files';
 import { checkHealth } from './rules/health';
 import { checkHealthCommands } from './rules/health-command';
+import { checkHiddenAddresses } from './rules/hidden-addresses';
 import { checkIgnored } from './rules/ignored';
 import { checkLabelPlaces, checkNetworkLabels } from './rules/labels';
 import { checkLocalData } from './rules/local-data';
@@ -26,10 +28,12 @@ import { checkObjects } from './rules/objects';
 import { checkOldClients } from './rules/old-clients';
 import { checkOldForms } from './rules/old-forms';
 import { checkPlacement } from './rules/placement';
-import { checkPortConflicts, checkRoundRobin } from './rules/ports';
+import { checkPortConflicts, checkRoundRobin, checkTargetPorts } from './rules/ports';
 import { checkProxies } from './rules/proxies';
+import { checkAllowLists, checkProxyNetworks, checkUpstreams } from './rules/proxy-paths';
 import { checkReferences } from './rules/references';
 import { checkRefusals } from './rules/refusals';
+import { checkSlips } from './rules/slips';
 import { checkSubnets } from './rules/subnets';
 import { checkUpdates } from './rules/updates';
 import { checkVariables } from './rules/variables';
@@ -53,6 +57,8 @@ export interface Surroundings {
   readonly contents?: FileContents;
   /** The engine that the stacks are for; without it that of the cluster's nodes. */
   readonly engine?: ProfileName;
+  /** Codes to leave out. */
+  readonly ignore?: readonly string[];
 }
 
 /**
@@ -68,7 +74,7 @@ type Rule = (view: StackView, report: Report) => void;
 /** The same in small steps, for an editor that has other things to do in between. */
 export function* checkingStacks(
   stacks: readonly StackToCheck[],
-  { cluster, contents = new Map(), engine = newestOf(cluster) }: Surroundings = {},
+  { cluster, contents = new Map(), engine = newestOf(cluster), ignore = [] }: Surroundings = {},
 ): Generator<void, Diagnostic[]> {
   const views = stacks.map(({ stack, name }) => new StackView(stack, name));
   const neighbours = new Neighbours(views, cluster);
@@ -76,9 +82,12 @@ export function* checkingStacks(
   for (const [index, view] of views.entries()) {
     if (view.loaded.sources.length === 0) continue;
     const report = new Report();
-    checkRefusals(view, report);
+    const hasSlip = checkSlips(view, report);
+    if (!hasSlip) checkRefusals(view, report);
+    // No comment silences these: Docker doesn't read such a file.
+    const refusals = report.found.length;
     // Half a file says little about the whole: a mistake in its form is mended first.
-    const isReadable = view.loaded.problems.every(({ kind }) => kind !== 'syntax');
+    const isReadable = !hasSlip && view.loaded.problems.every(({ kind }) => kind !== 'syntax');
     const names = new StackNames(view);
     const rules: readonly Rule[] = [
       () => checkVariables(view, report, stacks[index]!.dotEnv),
@@ -89,6 +98,7 @@ export function* checkingStacks(
       checkObjectNames,
       checkNameServers,
       checkRoundRobin,
+      checkTargetPorts,
       () => checkPortConflicts(view, report, cluster),
       checkConstraints,
       checkPreferences,
@@ -96,6 +106,7 @@ export function* checkingStacks(
       () => checkUpdates(view, report, cluster),
       checkNetworkDrivers,
       () => checkSubnets(view, report, cluster),
+      () => checkHiddenAddresses(view, report, cluster),
       checkVolumes,
       checkMovedData,
       () => checkLocalData(view, report, cluster),
@@ -110,6 +121,9 @@ export function* checkingStacks(
       checkNetworkLabels,
       () => checkLabelPlaces(view, report, cluster),
       checkProxies,
+      () => checkProxyNetworks(view, report, cluster),
+      () => checkUpstreams(view, report, names, contents),
+      () => checkAllowLists(view, report, cluster, contents),
       () => checkSharedNames(view, report, neighbours),
       // Last: it leaves out what the others have found wrong.
       () => checkEngine(view, report, engine),
@@ -118,7 +132,12 @@ export function* checkingStacks(
       rule(view, report);
       yield;
     }
-    found.push(...sorted(report.found));
+    const silenced = new Map(
+      view.loaded.sources.map(({ name, document }) => [name, [...ignore, ...silencedIn(document.text)]]),
+    );
+    found.push(
+      ...sorted(report.found.filter(({ file, code }, at) => at < refusals || !silenced.get(file)!.includes(code))),
+    );
   }
   return found;
 }

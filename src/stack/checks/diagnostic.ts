@@ -33,6 +33,12 @@ export interface Diagnostic {
   readonly fixes: readonly Fix[];
   /** Other places that belong to it. */
   readonly related: readonly { readonly file: string; readonly range: TextRange; readonly message: Message }[];
+  /** Findings of one code with the same `key` are one message for people. `sum` makes that of their names. */
+  readonly group?: {
+    readonly key: string;
+    readonly name: string;
+    readonly sum?: (names: readonly string[]) => Message;
+  };
   /** Whether an editor's own help for YAML and Compose files tells the same. */
   readonly isGeneral: boolean;
   /** Whether it holds for this cluster, and may not for another. */

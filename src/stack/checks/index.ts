@@ -5,5 +5,6 @@ export type { ClusterView } from './cluster/cluster-view';
 export { readCluster } from './cluster/read-cluster';
 export type { Diagnostic, Fix, Message } from './diagnostic';
 export { english, inWords } from './diagnostic';
+export { grouped } from './fewer';
 export { pages, pageText, pageTexts } from './pages';
 export { readContents } from './rules/files';

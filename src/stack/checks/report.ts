@@ -1,8 +1,11 @@
+import { shownText } from '../../formats/credentials';
 import { unsetText } from '../compose/interpolate';
+import type { StackSource } from '../compose/load';
 import type { SourceDocument } from '../yaml/source';
 import type { Path } from '../yaml/values';
-import type { Diagnostic, Fix, Message, Severity, TextEdit, TextRange } from './diagnostic';
+import type { Diagnostic, Fix, Message, MessageValue, Severity, TextEdit, TextRange } from './diagnostic';
 import { english } from './diagnostic';
+import { fitted } from './edits';
 import type { PageCode } from './pages';
 import type { StackView } from './stack-view';
 
@@ -12,11 +15,18 @@ export interface Details {
   /** Marks a part of a text. */
   readonly part?: { readonly offset: number; readonly length: number };
   readonly range?: TextRange;
+  /** The file, where the path doesn't show it. */
+  readonly source?: StackSource;
   readonly fixes?: readonly Fix[];
   readonly related?: readonly { readonly view?: StackView; readonly path: Path; readonly message: Message }[];
+  readonly group?: Diagnostic['group'];
   readonly isGeneral?: boolean;
   readonly isAboutCluster?: boolean;
 }
+
+/** A message may quote a command, but not its credentials. */
+const shown = (value: MessageValue): MessageValue =>
+  typeof value === 'string' && /[ =@]/.test(value) ? shownText(value) : value;
 
 /** Collects what the rules find. */
 export class Report {
@@ -29,13 +39,17 @@ export class Report {
     // Nobody knows what the value of an unset variable would be.
     if (english(message).includes(unsetText)) return;
     const range = details.range ?? (details.key ? view.keyRange(path) : view.rangeOf(path, details.part));
+    const { name: file, document } = details.source ?? view.sourceOf(path);
     this.found.push({
-      file: view.sourceOf(path).name,
+      file,
       range,
       severity,
       code,
-      message,
-      fixes: (details.fixes ?? []).filter((fix) => fix.edits.length > 0),
+      message: { ...message, values: message.values.map(shown) },
+      ...(details.group && { group: details.group }),
+      fixes: (details.fixes ?? [])
+        .map(({ title, edits }) => ({ title, edits: fitted(document, edits) }))
+        .filter((fix) => fix.edits.length > 0),
       related: (details.related ?? []).map(({ view: other = view, path: where, message: note }) => ({
         file: other.sourceOf(where).name,
         range: other.keyRange(where),

@@ -20,6 +20,12 @@ export interface Located {
   readonly verbatim?: { readonly start: number; readonly text: string };
 }
 
+interface Child {
+  readonly key?: Node;
+  readonly value: Node | null;
+  readonly siblings: number;
+}
+
 /** The entries of a mapping by name, and those that bring others. */
 interface MapIndex {
   readonly entries: ReadonlyMap<string, Entry>;
@@ -139,16 +145,23 @@ export class SourceDocument {
     return true;
   }
 
-  #child(parent: Node | null, part: string | number): { key?: Node; value: Node | null } | undefined {
+  /** Whether an entry or item is the only one of the mapping or list in which it is written. */
+  isAlone(path: Path): boolean {
+    let found: Child | undefined = { value: this.#root, siblings: 0 };
+    for (const part of path) found = found && this.#child(found.value, part);
+    return found?.siblings === 0;
+  }
+
+  #child(parent: Node | null, part: string | number): Child | undefined {
     const node = this.#target(parent);
     if (node?.kind === 'list') {
       const item = node.items[Number(part)];
-      return item && { value: item };
+      return item && { value: item, siblings: node.items.length - 1 };
     }
     if (node?.kind !== 'mapping') return undefined;
     const { entries, merges } = this.#indexOf(node);
-    const own = entries.get(String(part));
-    if (own) return own;
+    const own = part === '<<' ? merges[0] : entries.get(String(part));
+    if (own) return { key: own.key, value: own.value, siblings: node.entries.length - 1 };
     for (const { value } of merges) {
       const merged = this.#target(value);
       for (const source of merged?.kind === 'list' ? merged.items : [merged]) {

@@ -1,12 +1,14 @@
 import type { ComposeService } from '../../compose/types';
 import type { Path } from '../../yaml/values';
-import { isList, isMap } from '../../yaml/values';
+import { isList } from '../../yaml/values';
 import { changePartTo } from '../change-to';
-import type { Fix, Severity } from '../diagnostic';
+import type { Fix, Severity, TextEdit } from '../diagnostic';
 import { say } from '../diagnostic';
+import { entryBefore, itemBefore, replacement } from '../edits';
 import type { Details, Report } from '../report';
 import type { StackView } from '../stack-view';
 import { entriesAt } from '../stack-view';
+import { checkIdle } from './idle';
 import { checkLogin } from './logins';
 import { checkMembers } from './members';
 import type { NetworkName, StackNames } from './names';
@@ -15,7 +17,7 @@ import type { Neighbours } from './neighbours';
 import { checkOwnHost } from './own-host';
 import type { Reference } from './references';
 import { referencesIn } from './references';
-import { isServed } from './served-ports';
+import { describedImage, isServed } from './served-ports';
 import { textsOf } from './texts';
 
 /** Names that every container knows by itself, and the names of Docker's own machines. */
@@ -77,7 +79,14 @@ class ServiceCheck {
     if (reachable.length > 0) {
       this.#checkPort(reference, reachable[0]!);
       checkMembers(this.view, this.report, this.name, reference, reachable[0]!);
+      checkIdle(this.view, this.report, this.name, reference, reachable[0]!);
       checkLogin(this.view, this.report, this.name, reference, reachable[0]!.service);
+    } else if (
+      this.#searched(reference.host).some((name) =>
+        this.names.find(name).some(({ network }) => this.#networks.includes(network)),
+      )
+    ) {
+      this.#checkSearch(reference);
     } else if (this.neighbours.mayResolve(this.view, this.#networks, reference.host)) {
       // A service of another stack has the name, or may have it.
       if (found.length === 0) this.#checkSpelling(reference, host, 'warning');
@@ -111,11 +120,11 @@ class ServiceCheck {
   #reportUnreachable(reference: Reference, found: readonly NetworkName[], isDoubtful = false): void {
     const target = found[0]!;
     const theirs = [...new Set(found.map((one) => one.network))];
-    const severity = reference.certainty === 'sure' && !isDoubtful ? 'error' : 'warning';
+    const severity = reference.certainty === 'sure' && !isDoubtful && !this.#writesFile() ? 'error' : 'warning';
     const related = [{ path: ['services', target.service], message: say('"{0}" is here', target.service) }];
     const fixes = theirs.map((network) => ({
       title: say('Join the network "{0}" with "{1}"', network, this.name),
-      edits: joining(this.view, this.name, this.service, network),
+      edits: joining(this.view, this.name, network),
     }));
     const own = this.#networks.join(', ');
     const bothPublish = this.service.ports?.length && this.view.config.services[target.service]?.ports?.length;
@@ -164,12 +173,44 @@ class ServiceCheck {
       this.#add(reference, 'error', 'ignored-name', message, { fixes });
       return;
     }
-    if (this.#checkSpelling(reference, host, 'error')) return;
+    const isSearched = this.#searched(reference.host).length > 0;
+    if (this.#checkSpelling(reference, host, isSearched ? 'warning' : 'error')) return;
+    if (isSearched) {
+      if (!host.includes('.') && reference.certainty === 'sure') this.#checkSearch(reference);
+      return;
+    }
     // A dotted name is the world's, and a name on a host's network is the host's business.
     if (host.includes('.') || reference.certainty !== 'sure' || this.#isOnHost()) return;
     if (this.#networks.some((key) => this.view.config.networks[key]?.attachable) || this.names.mayBeTask(host)) return;
     const message = say('No service on the networks of "{0}" has the name "{1}".', this.name, host);
     this.#add(reference, 'warning', 'unknown-name', message);
+  }
+
+  /** The names that `dns_search` makes of a host. */
+  #searched(host: string): string[] {
+    if (host.endsWith('.')) return [];
+    return (this.service.dns_search ?? []).filter((domain) => domain !== '.').map((domain) => `${host}.${domain}`);
+  }
+
+  /** The engine sets `ndots:0`, and with that musl never tries a search domain. */
+  #checkSearch(reference: Reference): void {
+    if (!/alpine/.test(this.service.image ?? '') && describedImage(this.service)?.base !== 'alpine') return;
+    const names = this.#searched(reference.host);
+    const whole = names.find((name) => this.names.isKnown(name)) ?? names[0]!;
+    const message = say(
+      '"{0}" doesn’t resolve, because Alpine skips "dns_search" with the engine’s ndots:0. Use the whole name, such as "{1}".',
+      reference.host,
+      whole,
+    );
+    this.#add(reference, 'warning', 'search-domain', message, { fixes: this.#rename(reference, whole) });
+  }
+
+  /** A service that writes a file may only pass the name on to another one. */
+  #writesFile(): boolean {
+    const { entrypoint = [], command = [] } = this.service;
+    return /(?<![2&=-])>\s*(?!\/dev\/)["']?[\w./$]|\btee\s|\b(?:sed|yq)\s+-i/.test(
+      [...entrypoint, ...command].join(' '),
+    );
   }
 
   #isOnHost(): boolean {
@@ -224,28 +265,16 @@ type ReportArguments = [
 ];
 
 /** Edits that let a service join one more network. A service without networks stays on the default one. */
-function joining(view: StackView, name: string, service: ComposeService, network: string) {
+function joining(view: StackView, name: string, network: string): TextEdit[] {
   const path: Path = ['services', name, 'networks'];
   const { document } = view.sourceOf(path);
   const value = view.at(path);
-  if (value === undefined || value === null) {
-    const first = entriesAt(view, ['services', name])[0]?.[0];
-    if (first === undefined) return [];
-    const { key } = document.locate(['services', name, first]);
-    const indent = document.text.slice(document.text.lastIndexOf('\n', key!.start - 1) + 1, key!.start);
-    if (!/^\s+$/.test(indent)) return [];
-    const keepsDefault = view.networksOf(service).includes('default') && network !== 'default';
-    const list = keepsDefault ? `[default, ${network}]` : `[${network}]`;
-    return [{ start: key!.start, end: key!.start, text: `networks: ${list}\n${indent}` }];
-  }
-  const { value: range } = document.locate(path);
-  const text = document.text.slice(range.start, range.end);
-  if (/^[[{]/.test(text)) {
-    const entry = isMap(value) ? `${network}: {}` : network;
-    const at = range.start + text.slice(0, -1).trimEnd().length;
-    return [{ start: at, end: at, text: text.length > 2 ? `, ${entry}` : entry }];
-  }
-  const indent = document.text.slice(document.text.lastIndexOf('\n', range.start - 1) + 1, range.start);
-  const entry = isList(value) ? `- ${network}` : `${network}:`;
-  return [{ start: range.start, end: range.start, text: `${entry}\n${indent}` }];
+  const [first] = Object.keys(value ?? {});
+  if (first !== undefined)
+    return isList(value)
+      ? itemBefore(document, [...path, 0], network)
+      : entryBefore(document, [...path, first], `${network}: {}`);
+  const list = `[default, ${network}]`;
+  if (value !== undefined) return replacement(document, path, list);
+  return entryBefore(document, ['services', name, entriesAt(view, ['services', name])[0]![0]], `networks: ${list}`);
 }

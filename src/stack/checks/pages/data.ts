@@ -93,4 +93,10 @@ export const dataPages = {
     mend: 'Write `$$` for a dollar sign that belongs to a password hash, a shell or a program in the container.',
     example: 'command: sh -c "run; echo $$?"',
   },
+  'no-volume': {
+    title: 'The server saves its data, but no volume keeps it',
+    what: 'The data is gone after each update and each crash.',
+    rule: 'A swarm never starts a container again. Each new task gets a new container with empty folders.',
+    mend: 'Mount a named volume at the folder of the data, and keep the service on its node.',
+  },
 } as const satisfies Record<string, Page>;

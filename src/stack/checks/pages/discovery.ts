@@ -96,4 +96,40 @@ export const discoveryPages = {
     mend: 'Rename the service, or give it an alias that is a valid host name.',
     example: 'networks:\n  default:\n    aliases: [order-api]',
   },
+  'idle-connection': {
+    title: 'A silent connection through a virtual address dies',
+    what: 'The first query after a quiet quarter of an hour hangs or fails with "connection reset".',
+    rule: 'The balancer behind a virtual address forgets a connection after 900 s of silence. Linux sends its first keep-alive packet after two hours.',
+    mend: 'Use `endpoint_mode: dnsrr` or `tasks.NAME`, or set `net.ipv4.tcp_keepalive_time` to 600 in `sysctls`.',
+  },
+  'proxy-network': {
+    title: 'Traefik may pick a network that it isn’t on',
+    what: 'Some requests end with "Gateway Timeout", and an update may change which.',
+    rule: 'A task has an address on each of its networks. Without a label or a default, Traefik takes any of them.',
+    mend: 'Name the shared network in the label `traefik.swarm.network` (`traefik.docker.network` before Traefik 3.2.2), or start Traefik with `--providers.swarm.network`.',
+  },
+  'stale-upstream': {
+    title: 'nginx keeps the address of a task that has gone',
+    what: 'After an update or a crash of the service behind it, nginx answers 502 or 504 until it starts again.',
+    rule: 'nginx looks up the names in its settings once. `tasks.NAME` and `dnsrr` give addresses of tasks, and each new task has another one.',
+    mend: 'Use the virtual address of the service, or add `resolver 127.0.0.11 valid=5s` and put the name into a variable.',
+  },
+  'hidden-client': {
+    title: 'The allow list doesn’t see the client’s address',
+    what: 'The list refuses all clients. If it allows private addresses, it lets the whole internet in.',
+    rule: 'The routing mesh replaces the address of each client with one of the `ingress` network.',
+    mend: 'Publish the ports of the proxy with `mode: host`, and run it on each node that gets requests.',
+  },
+  'hidden-address': {
+    title: 'The network hides machines with the same addresses',
+    what: 'Tasks reach each other, but a connection to a machine of the LAN fails with "No route to host".',
+    rule: 'A container looks for each address of its subnets on the overlay. Networks without a subnet get 10.0.1.0/24, 10.0.2.0/24 and so on.',
+    mend: 'Give the network a subnet that your LAN doesn’t use, or create the swarm with `--default-addr-pool`.',
+  },
+  'search-domain': {
+    title: 'Alpine skips the search domains',
+    what: 'A short name that works in a Debian image is unknown in an Alpine image.',
+    rule: 'The engine sets `ndots:0`. Alpine then tries only the name itself, while Debian goes on with the search domains.',
+    mend: 'Use the whole name, or an image that isn’t based on Alpine. A stack file can’t set `ndots`.',
+  },
 } as const satisfies Record<string, Page>;

@@ -3,6 +3,7 @@ import { utf8Of } from '../../../formats/text';
 import { fromBase64, toBase64 } from '../../../sim/base64';
 import type { LoadedStack } from '../../compose/load';
 import { absolute } from '../../compose/paths';
+import type { ComposeService } from '../../compose/types';
 import type { Path } from '../../yaml/values';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
@@ -37,12 +38,25 @@ function filesOf({ config, folder }: Pick<LoadedStack, 'config' | 'folder'>): Na
   return found;
 }
 
-/** Reads them for the checks. `read` rejects when there is no such file. */
+/** The files of settings that a proxy mounts. */
+export const mountedSettings = ({ image = '', volumes = [] }: ComposeService): string[] =>
+  /nginx|openresty|haproxy|caddy|httpd/.test(image)
+    ? volumes.flatMap(({ type, source = '' }) =>
+        type === 'bind' && /\.(?:conf|cfg)$|Caddyfile$/.test(source) ? source : [],
+      )
+    : [];
+
+/** Reads both kinds for the checks. `read` rejects when there is no such file. */
 export async function readContents(
   stack: Pick<LoadedStack, 'config' | 'folder'>,
   read: (file: string) => Promise<Uint8Array>,
 ): Promise<FileContents> {
-  const files = [...new Set(filesOf(stack).map(({ file }) => file))];
+  const files = [
+    ...new Set([
+      ...filesOf(stack).map(({ file }) => file),
+      ...Object.values(stack.config.services).flatMap(mountedSettings),
+    ]),
+  ];
   return new Map(
     await Promise.all(files.map(async (file) => [file, await read(file).then(toBase64, () => null)] as const)),
   );

@@ -51,8 +51,13 @@ export function checkIgnored(view: StackView, report: Report): void {
         key === 'restart' ? restartMessage(service) : (instead[key] ?? say('docker stack deploy ignores "{0}".', key));
       if (!message) continue;
       const remove = fix(view, path, say('Remove "{0}"', key), (file) => removal(file, path));
-      const fixes = key === 'tmpfs' ? [asVolumes(view, name), remove] : [remove];
-      report.add(view, path, severityOf(key, service.restart), 'ignored-key', message, { key: true, fixes });
+      // People build their images from the same file.
+      const fixes = key === 'build' ? [] : key === 'tmpfs' ? [asVolumes(view, name), remove] : [remove];
+      report.add(view, path, severityOf(key, service.restart), 'ignored-key', message, {
+        key: true,
+        fixes,
+        group: { key, name },
+      });
     }
     checkAddresses(view, report, name);
   }
@@ -70,8 +75,11 @@ function asVolumes(view: StackView, name: string): Fix {
     return `{type: tmpfs, target: ${target}${size ? `, tmpfs: {size: ${parseSize(size)}}` : ''}}`;
   });
   return fix(view, path, say('Mount as a volume of the type tmpfs'), (file) => {
-    if (file.has([...volumes, 0]))
-      return [...mounts.flatMap((mount) => itemBefore(file, [...volumes, 0], mount)), ...removal(file, path)];
+    if (file.has([...volumes, 0])) {
+      const added = mounts.flatMap((mount) => itemBefore(file, [...volumes, 0], mount));
+      return added.length > 0 ? [...added, ...removal(file, path)] : [];
+    }
+    if (file.has(volumes)) return [];
     const items = isList(value)
       ? mounts.flatMap((mount, index) => replacement(file, [...path, index], mount))
       : replacement(file, path, `[${mounts.join(', ')}]`);

@@ -2,9 +2,10 @@ import { unsetText } from '../../compose/interpolate';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
 import { textsOf } from '../discovery/texts';
+import { traefiksOf } from '../discovery/traefik';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
-import { followsSwarm } from './watchers';
+import { followsSwarm, settingsOf } from './watchers';
 
 /** Whether a service tells Traefik to leave it out. */
 export function isHiddenFromTraefik(view: StackView, service: string): boolean {
@@ -37,17 +38,18 @@ export function checkNetworkLabels(view: StackView, report: Report): void {
 
 /** Proxies that follow a swarm read the labels of services; those of containers are for single machines. */
 export function checkLabelPlaces(view: StackView, report: Report, cluster: ClusterView | undefined): void {
-  const follows =
-    view.services.some(([, service]) => followsSwarm(service)) ||
-    (cluster?.services ?? []).some(({ Spec }) => {
-      const { Image, Args = [], Env = [] } = Spec.TaskTemplate.ContainerSpec ?? {};
-      return followsSwarm({ image: Image, command: [...(Args ?? []), ...(Env ?? [])] });
-    });
+  const proxies = traefiksOf(view, cluster).map(({ service }) => service);
+  const follows = proxies.some(followsSwarm);
+  const readsContainers = proxies
+    .map(settingsOf)
+    .some(
+      (settings) => /(?:providers[._]|--)docker(?!=false)/i.test(settings) && !/swarmmode(?!=false)/i.test(settings),
+    );
   for (const [name, { labels = {}, deploy }] of view.services) {
     const own = Object.keys(labels).find((key) => key.startsWith('com.df.') || key.startsWith('traefik.'));
     if (!own || Object.keys(deploy?.labels ?? {}).some((key) => key.startsWith(own.split('.')[0]!))) continue;
     // One Traefik on one machine may read the labels of containers, also of a swarm's.
-    if (!own.startsWith('com.df.') && !follows && !deploy) continue;
+    if (!own.startsWith('com.df.') && (readsContainers || (!follows && !deploy))) continue;
     const severity = own.startsWith('com.df.') || follows ? 'warning' : 'information';
     const message = say(
       'This label "{0}" is on the containers of "{1}", but in a swarm, proxies read the labels of services. Move it to "deploy.labels".',

@@ -14,16 +14,56 @@ import type { StackView } from '../stack-view';
 export function checkLocalData(view: StackView, report: Report, cluster: ClusterView | undefined): void {
   for (const [name, service] of view.services) {
     const replicas = view.replicasOf(service);
-    if (replicas === undefined || replicas === 0 || service.deploy?.mode?.endsWith('-job')) continue;
+    if (replicas === 0 || service.deploy?.mode?.endsWith('-job')) continue;
     const mounts = (service.volumes ?? []).map((mount, index) => ({ mount, path: pathOf(view, name, mount, index) }));
     const nodes = nodesFor(service, cluster?.nodes);
-    const local = nodes === 'one' ? [] : mounts.filter(({ mount, path }) => isLocal(view, path, mount));
+    checkAppendOnly(view, report, name, service);
+    if (replicas === undefined) {
+      if (nodes !== 'one') checkGlobal(view, report, name, mounts, nodes);
+      continue;
+    }
+    const local =
+      nodes === 'one' ? [] : mounts.filter(({ mount, path }) => isLocal(view, path, mount) && !isCache(service, mount));
     if (local.length > 0) reportMove(view, report, name, local, nodes);
     const data = isDatabase(service) ? mounts.find(({ mount }) => isDataDirectory(mount)) : undefined;
     // With one task to a node, each has files of its own.
     const alone = service.deploy?.placement?.max_replicas_per_node === 1;
     const apart = alone && data !== undefined && isLocal(view, data.path, data.mount);
     if (data && !apart) checkTwice(view, report, name, service, replicas, data);
+  }
+}
+
+const isRedis = ({ image = '' }: ComposeService): boolean => /(?:^|\/)(?:redis|valkey|keydb)(?:[:@]|$)/.test(image);
+const appendsOnly = ({ command = [] }: ComposeService): boolean => /--appendonly[ ="']+yes/i.test(command.join(' '));
+
+/** A volume that fills again by itself. Redis counts as a cache unless its command asks it to keep data. */
+const isCache = (service: ComposeService, { type, source, target }: ComposeMount): boolean =>
+  type === 'volume' &&
+  (/cache/i.test(`${source} ${target}`) ||
+    (isRedis(service) && !appendsOnly(service) && !/--save \d|\.conf/.test(service.command?.join(' ') ?? '')));
+
+function checkAppendOnly(view: StackView, report: Report, name: string, service: ComposeService): void {
+  if (!isRedis(service) || !appendsOnly(service)) return;
+  if (service.volumes?.some(({ type, target = '' }) => type !== 'tmpfs' && !otherThanData.test(target))) return;
+  const message = say(
+    '"{0}" saves its data with --appendonly, but has no volume, so each new task starts empty. Mount a volume at /data.',
+    name,
+  );
+  report.add(view, ['services', name, 'command'], 'warning', 'no-volume', message, { key: true });
+}
+
+/** A global service wants each node's own folders, but a path beside the stack file is on one machine. */
+function checkGlobal(view: StackView, report: Report, name: string, mounts: readonly Placed[], nodes: Choice): void {
+  for (const { mount, path } of mounts) {
+    const source = written(view, path, mount.source ?? '');
+    if (mount.type !== 'bind' || !source.startsWith('.')) continue;
+    const message = say(
+      '"{0}" runs on every node, but only the machine that deploys has "{1}". The other nodes reject its tasks. Use a config.',
+      name,
+      source,
+    );
+    report.add(view, path, nodes === 'perhaps' ? 'information' : 'warning', 'local-data', message);
+    return;
   }
 }
 
@@ -50,7 +90,8 @@ function nodesFor({ deploy }: ComposeService, nodes: readonly Node[] | undefined
     return fitting.length > 1 ? 'some' : 'one';
   }
   const choosing = constraints.filter(({ operator, key }) => operator === '==' && !/^node\.platform\./i.test(key));
-  if (choosing.some(({ key }) => /^node\.(id|hostname|ip)$/i.test(key))) return 'one';
+  // People put such a label on the one node that has the data.
+  if (choosing.some(({ key }) => /^node\.(id|hostname|ip)$|^(node|engine)\.labels\./i.test(key))) return 'one';
   return choosing.length > 0 ? 'perhaps' : 'some';
 }
 

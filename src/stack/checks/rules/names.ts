@@ -83,7 +83,8 @@ export function checkSharedNames(view: StackView, report: Report, neighbours: Ne
     for (const network of view.networksOf(service)) {
       const aliases = service.networks?.[network]?.aliases ?? [];
       for (const alias of aliases) checkAlias(view, report, name, network, alias);
-      if (!view.config.networks[network]?.external) continue;
+      const declared = view.config.networks[network];
+      if (!declared?.external && !declared?.name) continue;
       const real = view.networkName(network)!;
       const own = [name, ...aliases].map((one) => one.toLowerCase());
       for (const other of neighbours.on(real, view)) {

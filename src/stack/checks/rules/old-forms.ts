@@ -15,12 +15,14 @@ export function checkOldForms(view: StackView, report: Report): void {
       const name = isMap(value) && isMap(value.external) ? value.external.name : undefined;
       const minor = Number(versionOf(view.sourceOf(path).raw).split('.')[1]);
       if (typeof name !== 'string' || minor < (section === 'volumes' ? 4 : 5)) continue;
-      const fixes = [
-        fix(view, path, say('Write "name" beside "external"'), (file) => [
-          ...entryBefore(file, path, `name: ${name}`),
-          ...replacement(file, path, 'true'),
-        ]),
-      ];
+      const fixes = view.has([section, key, 'name'])
+        ? []
+        : [
+            fix(view, path, say('Write "name" beside "external"'), (file) => [
+              ...entryBefore(file, path, `name: ${name}`),
+              ...replacement(file, path, 'true'),
+            ]),
+          ];
       report.add(view, path, 'information', 'old-form', say('"external.name" is deprecated in favour of "name".'), {
         key: true,
         fixes,

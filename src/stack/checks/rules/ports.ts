@@ -1,4 +1,5 @@
 import { parseStackPorts } from '../../../formats/ports';
+import { unsetText } from '../../compose/interpolate';
 import type { ComposePort } from '../../compose/types';
 import type { Path } from '../../yaml/values';
 import { isList, isMap } from '../../yaml/values';
@@ -7,6 +8,7 @@ import type { ClusterView } from '../cluster/cluster-view';
 import type { Fix } from '../diagnostic';
 import { say } from '../diagnostic';
 import { ownServices } from '../discovery/neighbours';
+import { isServed } from '../discovery/served-ports';
 import { replacement } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
@@ -118,4 +120,19 @@ function reportRunning(port: PublishedPort, report: Report, cluster: ClusterView
     user.Spec.Name,
   );
   report.add(port.view, port.path, 'error', 'port-conflict', message, { isAboutCluster: true });
+}
+
+/** A published port leads nowhere if the image listens on another one. */
+export function checkTargetPorts(view: StackView, report: Report): void {
+  for (const { service: name, path, target, protocol } of publishedPorts(view)) {
+    const service = view.config.services[name]!;
+    // The ports themselves prove nothing, and these entries may bring settings that the file doesn't show.
+    const isPlain = ['build', 'entrypoint', 'env_file'].every((key) => !view.has(['services', name, key]));
+    if (protocol !== 'tcp' || !isPlain || typeof target !== 'number') continue;
+    const served = isServed({ ...service, ports: [], expose: [] }, target);
+    if (served.answers || !served.inside || JSON.stringify([service.command, service.environment]).includes(unsetText))
+      continue;
+    const message = say('"{0}" doesn’t answer on {1}. Its image answers on {2}.', name, target, served.inside);
+    report.add(view, path, 'warning', 'port-not-served', message);
+  }
 }

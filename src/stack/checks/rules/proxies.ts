@@ -9,7 +9,7 @@ import type { StackView } from '../stack-view';
 import { isHiddenFromTraefik } from './labels';
 import { followsSwarm } from './watchers';
 
-const routeLabel = /^traefik\.(?:(?:http|tcp|udp)\.routers\.[^.]+\.rule|(?:[\w-]+\.)?frontend\.rule)$/i;
+export const routeLabel = /^traefik\.(?:(?:http|tcp|udp)\.routers\.[^.]+\.rule|(?:[\w-]+\.)?frontend\.rule)$/i;
 const portLabel =
   /^traefik\.(?:(?:http|tcp|udp)\.services\.[^.]+\.loadbalancer\.server\.(?:port|url)|(?:[\w-]+\.)?port)$/i;
 

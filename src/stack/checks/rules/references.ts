@@ -4,7 +4,7 @@ import type { Path } from '../../yaml/values';
 import { isList } from '../../yaml/values';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
-import { declaration, replacement } from '../edits';
+import { declaration, replacement, scalar } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
@@ -80,17 +80,17 @@ function checkDeclared(view: StackView, report: Report, section: Section, name: 
     ...(meant
       ? [
           fix(view, path, say('Change to "{0}"', meant), (file) =>
-            text.includes(name) ? replacement(file, path, text.replace(name, meant)) : [],
+            text.includes(name) ? replacement(file, path, scalar(text.replace(name, meant))) : [],
           ),
         ]
       : []),
     ...(section === 'secrets' || section === 'configs'
       ? [
           fix(view, path, say('Declare "{0}" as external', name), (file) =>
-            declaration(file, section, `${name}: {external: true}`),
+            declaration(file, section, `${scalar(name)}: {external: true}`),
           ),
         ]
-      : [fix(view, path, say('Declare "{0}"', name), (file) => declaration(file, section, `${name}:`))]),
+      : [fix(view, path, say('Declare "{0}"', name), (file) => declaration(file, section, `${scalar(name)}:`))]),
   ];
   const at = text.indexOf(name);
   const part = at < 0 ? undefined : { offset: at, length: name.length };

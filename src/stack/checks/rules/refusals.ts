@@ -1,3 +1,4 @@
+import { hiddenValue } from '../../../formats/credentials';
 import { closest } from '../../../formats/spelling';
 import { isUtf16 } from '../../../formats/text';
 import type { LoadProblem } from '../../compose/load';
@@ -25,6 +26,7 @@ export function checkRefusals(view: StackView, report: Report): void {
       case 'syntax':
         report.add(view, problem.path, 'error', 'yaml-syntax', syntaxMessage(problem, problem.file.document.text), {
           range: problem.range ?? { start: 0, end: 1 },
+          source: problem.file,
           isGeneral: true,
         });
         break;
@@ -35,7 +37,7 @@ export function checkRefusals(view: StackView, report: Report): void {
         reportForbidden(view, report, problem);
         break;
       case 'variable':
-        report.add(view, problem.path, 'error', 'bad-variable', say('{0}', problem.message), {
+        report.add(view, problem.path, 'error', 'bad-variable', say('{0}', withoutValue(problem)), {
           fixes: escaped(view, problem),
         });
         break;
@@ -67,6 +69,10 @@ function syntaxMessage({ message, range }: LoadProblem, text: string): Message {
   return /UTF-8/.test(told) ? say('{0}. Save the file as UTF-8.', told) : say('{0}', told);
 }
 
+/** Docker quotes a value with a stray dollar sign, and that of a variable is often a password. */
+const withoutValue = ({ path, message }: LoadProblem): string =>
+  path[2] === 'environment' ? message.replace(/(?<=^invalid interpolation.*?: )".*"/s, hiddenValue) : message;
+
 const firstLine = (text: string) => text.replace(/^yaml: unmarshal errors:\n\s*/, '').split('\n')[0]!;
 
 function reportVersion(view: StackView, report: Report, { path, message }: LoadProblem): void {
@@ -85,7 +91,7 @@ function reportForbidden(view: StackView, report: Report, { path }: LoadProblem)
 function escaped(view: StackView, { path }: LoadProblem): Fix[] {
   const { verbatim } = view.sourceOf(path).document.locate(path);
   if (!verbatim) return [];
-  const text = verbatim.text.replace(/\$(?![$_a-z{])/gi, '$$$$');
+  const text = verbatim.text.replace(/\$\$|\$(?![_a-z{])/gi, '$$$$');
   if (text === verbatim.text) return [];
   const edits = [{ start: verbatim.start, end: verbatim.start + verbatim.text.length, text }];
   return [{ title: say('Double the dollar sign'), edits }];

@@ -1,6 +1,7 @@
 import type { DotEnv } from '../../compose/dotenv';
 import { variablesIn } from '../../compose/template';
 import type { Path, YamlValue } from '../../yaml/values';
+import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
@@ -9,6 +10,18 @@ import type { StackView } from '../stack-view';
 export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv = { variables: {} }): void {
   const { variables, refusal } = dotEnv;
   const told = new Set<string>();
+  const required = new Set<string>();
+  const sum = (names: readonly string[]): Message => {
+    const all = names.join(', ');
+    const unset = names.some((name) => Object.hasOwn(variables, name))
+      ? say(
+          'docker stack deploy doesn’t read .env. Set these variables in its environment, or they are empty: {0}.',
+          all,
+        )
+      : say('Set these variables in the environment of docker stack deploy, or they are empty: {0}.', all);
+    const needed = names.filter((name) => required.has(name)).join(', ');
+    return needed ? say('{0} It refuses the file without {1}.', [unset], needed) : unset;
+  };
   for (const { name, path } of view.loaded.unset) {
     if (told.has(name) || isOfHash(view, path, name)) continue;
     if (refusal && told.size === 0) {
@@ -20,12 +33,13 @@ export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv =
       continue;
     }
     told.add(name);
-    const message = isRequired(view, path, name)
+    if (isRequired(view, path, name)) required.add(name);
+    const message = required.has(name)
       ? say('docker stack deploy refuses the file unless its environment sets "{0}".', name)
       : Object.hasOwn(variables, name)
         ? say('docker stack deploy doesn’t read .env. Set "{0}" in its environment, or the value is empty.', name)
         : say('"{0}" has no default. Set it in the environment of docker stack deploy, or the value is empty.', name);
-    report.add(view, path, 'information', 'unset-variable', message);
+    report.add(view, path, 'information', 'unset-variable', message, { group: { key: '', name, sum } });
   }
   for (const { text, path } of view.loaded.sources.flatMap(({ templates }) => templates)) {
     checkHashes(view, report, text, path);

@@ -1,6 +1,6 @@
 import type { Path } from '../../yaml/values';
 import { say } from '../diagnostic';
-import { declaration, replacement } from '../edits';
+import { declaration, replacement, scalar } from '../edits';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
@@ -23,7 +23,7 @@ export function checkVolumes(view: StackView, report: Report): void {
       const isShort = typeof view.at(path) === 'string';
       const { document } = view.sourceOf(path);
       const edits = [
-        ...replacement(document, path, `${name}:${target}`),
+        ...replacement(document, path, scalar(`${name}:${target}`)),
         ...declaration(document, 'volumes', `${name}:`),
       ];
       const fixes = isShort ? [{ title: say('Name it "{0}"', name), edits }] : [];

@@ -4,7 +4,7 @@ import type { Path } from '../../yaml/values';
 import type { ClusterView } from '../cluster/cluster-view';
 import type { TextEdit } from '../diagnostic';
 import { say } from '../diagnostic';
-import { entryBefore, itemBefore } from '../edits';
+import { entryBefore, itemBefore, replacement } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
@@ -57,7 +57,7 @@ const watchesSwarm = (service: ComposeService): boolean =>
 export function followsSwarm(service: Settings & Pick<ComposeService, 'image'>): boolean {
   return (
     /traefik/.test(service.image ?? '') &&
-    /--?providers[._]swarm\b|providers[._]docker[._]swarmmode(?!=false)|docker\.swarmmode(?!=false)/i.test(
+    /(?:-|traefik_)providers[._]swarm(?![a-z]|=false)|providers[._]docker[._]swarmmode(?!=false)|docker\.swarmmode(?!=false)/i.test(
       settingsOf(service),
     )
   );
@@ -65,13 +65,14 @@ export function followsSwarm(service: Settings & Pick<ComposeService, 'image'>):
 
 type Settings = Pick<ComposeService, 'command' | 'environment'>;
 
-const settingsOf = ({ command = [], environment = {} }: Settings): string =>
+export const settingsOf = ({ command = [], environment = {} }: Settings): string =>
   [...command, ...Object.entries(environment).map(([key, value]) => `${key}=${value}`)].join(' ');
 
 function socketMount(view: StackView, file: SourceDocument, name: string): TextEdit[] {
   const path: Path = ['services', name];
   const mount = `"${socket}:${socket}"`;
   if (view.has([...path, 'volumes', 0])) return itemBefore(file, [...path, 'volumes', 0], mount);
+  if (view.has([...path, 'volumes'])) return replacement(file, [...path, 'volumes'], `[${mount}]`);
   const [first] = Object.keys(view.at(path) as object);
   return entryBefore(file, [...path, first!], `volumes: [${mount}]`);
 }

@@ -23,7 +23,17 @@ const files = {
 };
 
 export const dataCases = {
+  'no-volume': [
+    {
+      bad: services('r: {image: redis, command: --appendonly yes}'),
+      marks: 'command',
+      fine: services('r: {image: redis, command: --appendonly yes, volumes: ["/mnt/r:/data"]}'),
+    },
+  ],
   'local-data': [
+    { bad: db(), marks: mount, fine: db(on('node.labels.db == true')) },
+    { bad: db(), marks: mount, fine: db('', 'data:/var/cache/pages') },
+    { bad: db(deploy('mode: global'), './a:/a'), marks: '"./a:/a"', fine: db(deploy('mode: global'), '/srv/a:/a') },
     { bad: db(), marks: mount, fine: db(on('node.hostname == a')) },
     { bad: db(), marks: mount, fine: db(deploy('mode: global')) },
     {

@@ -13,8 +13,57 @@ const routedBy = (entryPoints: string) =>
     `"traefik.http.routers.w.rule=Path(\`/\`)", "traefik.http.routers.w.entrypoints=${entryPoints}", traefik.http.services.w.loadbalancer.server.port=80`,
   ).replace('--providers.swarm', '--providers.swarm --entryPoints.web.address=:80');
 
+const route = '"traefik.http.routers.w.rule=Path(`/`)"';
+const twoNetworks = (labels: string) => `${behindTraefik(labels, ', networks: [back, default]')}networks: {back: {}}\n`;
+const allowList = 'traefik.http.middlewares.a.ipallowlist.sourcerange=192.0.2.0/24';
+const published = (port: string) => behindTraefik(allowList).replace('command:', `ports: [${port}], command:`);
+const withDatabase = (host: string, more = '') =>
+  services(`a: {image: x, environment: {DB_HOST: ${host}}}`, `db: {image: mysql${more}}`);
+const withNginx = (file: string) =>
+  services(
+    `web: {image: nginx, ports: ["80:80"], volumes: ["./${file}.conf:/etc/nginx/nginx.conf"]}`,
+    'api: {image: x}',
+  );
+const files = {
+  '/stack/tasks.conf': btoa('allow 192.0.2.1; proxy_pass http://tasks.api:80;'),
+  '/stack/vip.conf': btoa('allow 127.0.0.1; proxy_pass http://api; server tasks.api resolve; # server tasks.api;'),
+};
+const onSubnet = (subnet: string) =>
+  `${withDatabase('192.168.1.20')}networks: {default: {ipam: {config: [{subnet: ${subnet}}]}}}\n`;
+const searching = (image: string) =>
+  services(`a: {image: ${image}, dns_search: [corp.test], environment: {A: "http://files"}}`);
+
 /** Names that do not resolve, or not to what the file means. */
 export const discoveryCases = {
+  'idle-connection': [
+    { bad: withDatabase('db'), marks: 'db', fine: withDatabase('tasks.db') },
+    { bad: withDatabase('db'), marks: 'db', fine: withDatabase('db', ', deploy: {endpoint_mode: dnsrr}') },
+  ],
+  'proxy-network': [
+    { bad: twoNetworks(route), marks: 'networks', fine: twoNetworks(`${route}, traefik.swarm.network=s_default`) },
+    {
+      bad: twoNetworks(route),
+      marks: 'networks',
+      fine: twoNetworks(route).replace('.swarm', '.swarm.network=s_default'),
+    },
+  ],
+  'stale-upstream': [{ files, bad: withNginx('tasks'), marks: 'web', fine: withNginx('vip') }],
+  'hidden-client': [
+    { bad: published('"80:80"'), marks: allowList, fine: published('{target: 80, published: 80, mode: host}') },
+    { files, bad: withNginx('tasks'), marks: 'ports', fine: withNginx('vip') },
+  ],
+  'hidden-address': [
+    { bad: onSubnet('192.168.0.0/16'), marks: '192.168.1.20', fine: onSubnet('192.168.2.0/24') },
+    { bad: withDatabase('10.0.1.20'), marks: '10.0.1.20', fine: withDatabase('10.0.1.0/24') },
+    {
+      cluster:
+        '[{ID: a, Spec: {Role: manager, Availability: active}, Description: {Hostname: a}, Status: {State: ready, Addr: 192.168.9.1}}]',
+      bad: onSubnet('192.168.9.0/24'),
+      marks: '192.168.9.0/24',
+      fine: onSubnet('192.168.2.0/24'),
+    },
+  ],
+  'search-domain': [{ bad: searching('alpine'), marks: 'files', fine: searching('debian') }],
   'no-shared-network': [
     {
       bad: `${services('a: {image: x, environment: {DB_HOST: db.inner}}', 'db: {image: x, networks: [b]}')}networks: {b: {name: inner}}`,
@@ -88,6 +137,7 @@ export const discoveryCases = {
     },
   ],
   'unknown-name': [
+    { bad: searching('debian').replace('corp.test', ''), marks: 'files', fine: searching('debian') },
     {
       // A network's name in the cluster may follow a name, the one in the file may not.
       bad: `${services('web: {image: x, environment: {DB_HOST: db.default}}', 'db: {image: x}')}`,
@@ -178,12 +228,22 @@ export const discoveryCases = {
   ],
   'misplaced-labels': [
     {
+      bad: behindTraefik('', `, labels: [${route}]`),
+      marks: 'labels',
+      fine: behindTraefik('', `, labels: [${route}]`).replace('.swarm', '.docker'),
+    },
+    {
       bad: service('labels: [com.df.notify=true]'),
       marks: 'labels',
       fine: service('deploy: {labels: [com.df.notify=true]}, labels: [x=y]'),
     },
   ],
   'port-not-served': [
+    {
+      bad: service('ports: ["8080:8080"]'),
+      marks: '"8080:8080"',
+      fine: service('ports: ["8080:8080"], volumes: ["./a:/etc/nginx/conf.d"]'),
+    },
     {
       bad: behindTraefik('traefik.frontend.rule=Path:/, traefik.port=8080'),
       marks: '8080',

@@ -1,0 +1,36 @@
+import type { ComposeService } from '../../compose/types';
+import { say } from '../diagnostic';
+import type { Report } from '../report';
+import type { StackView } from '../stack-view';
+import type { NetworkName } from './names';
+import type { Reference } from './references';
+
+/** These servers stay silent for hours. Redis and MongoDB send keep-alive packets within minutes. */
+const silent = /(?:^|\/)(?:postgres(?:ql)?|postgis|timescaledb|pgvector|mysql(?:-server)?|mariadb|percona)(?:[:@]|$)/;
+
+const keepsAlive = ({ sysctls, command, environment }: ComposeService): boolean =>
+  /keepalive/i.test(JSON.stringify([sysctls, command, environment]));
+
+/** The balancer behind a virtual address forgets a connection after 900 s of silence. */
+export function checkIdle(
+  view: StackView,
+  report: Report,
+  name: string,
+  reference: Reference,
+  target: NetworkName,
+): void {
+  const { services } = view.config;
+  const server = services[target.service]!;
+  if (!silent.test(server.image ?? '') || name === target.service || reference.in.place === 'healthcheck') return;
+  const isDirect =
+    /^tasks\./i.test(reference.host) ||
+    target.kind === 'hostname' ||
+    server.deploy?.endpoint_mode?.toLowerCase() === 'dnsrr';
+  if (isDirect || keepsAlive(server) || keepsAlive(services[name]!)) return;
+  const message = say(
+    'A connection to this database through its virtual address dies after 900 s of silence. Use "endpoint_mode: dnsrr" or "tasks.{0}", or keep connections alive.',
+    target.service,
+  );
+  const group = { key: '', name: target.service };
+  report.add(view, ['services', target.service], 'information', 'idle-connection', message, { key: true, group });
+}

@@ -1,0 +1,111 @@
+// The way of a request through a proxy: the address that it comes from, and the one that it goes to.
+
+import { utf8Of } from '../../../formats/text';
+import { fromBase64 } from '../../../sim/base64';
+import type { ComposeService } from '../../compose/types';
+import type { Path } from '../../yaml/values';
+import type { ClusterView } from '../cluster/cluster-view';
+import { say } from '../diagnostic';
+import type { StackNames } from '../discovery/names';
+import { textsOf } from '../discovery/texts';
+import { traefiksOf, usesMesh } from '../discovery/traefik';
+import type { Report } from '../report';
+import type { StackView } from '../stack-view';
+import type { FileContents } from './files';
+import { mountedSettings } from './files';
+import { isHiddenFromTraefik } from './labels';
+import { routeLabel } from './proxies';
+import { followsSwarm, settingsOf } from './watchers';
+
+/** Without a label or a default, Traefik takes any network of a service, also one that it isn't on. */
+export function checkProxyNetworks(view: StackView, report: Report, cluster: ClusterView | undefined): void {
+  const proxies = traefiksOf(view, cluster);
+  if (proxies.some(({ service }) => /(?:docker|swarm)[._]network\b/i.test(settingsOf(service)))) return;
+  const proxy = proxies.find(({ service }) => followsSwarm(service));
+  for (const [name, service] of view.services) {
+    const labels = Object.keys(service.deploy?.labels ?? {});
+    if (!labels.some((key) => routeLabel.test(key)) || labels.some((key) => /^traefik\.\w+\.network$/.test(key)))
+      continue;
+    const networks = view.networksOf(service);
+    const isNear = (key: string) =>
+      proxies.length > 0 ? proxies.some(({ isOn }) => isOn(key)) : view.config.networks[key]?.external;
+    const [near, far] = [networks.find(isNear), networks.find((key) => !isNear(key))];
+    if (!near || !far || isHiddenFromTraefik(view, name)) continue;
+    const message = say(
+      'Without a default network, Traefik may pick "{0}" to reach "{1}", and then answers 504. Add the label "traefik.{2}.network={3}".',
+      far,
+      name,
+      /swarmmode/i.test(settingsOf(proxy?.service ?? {})) ? 'docker' : 'swarm',
+      view.networkName(near) ?? `STACK_${near}`,
+    );
+    // The settings of a Traefik elsewhere, or in a file, may name a default.
+    const details = { key: true, ...(!proxy && { group: { key: '', name } }) };
+    report.add(
+      view,
+      ['services', name, 'networks'],
+      proxy ? 'warning' : 'information',
+      'proxy-network',
+      message,
+      details,
+    );
+  }
+}
+
+/** The texts of a service's configs and mounted settings, without comments. */
+function settingFiles(view: StackView, service: ComposeService, contents: FileContents): string {
+  const configs = (service.configs ?? []).map(({ source = '' }) => view.config.configs[source]?.file ?? '');
+  return [...configs, ...mountedSettings(service)]
+    .map((file) => utf8Of(fromBase64(contents.get(file) ?? '')).replace(/#.*/g, ''))
+    .join('\n');
+}
+
+/** nginx looks a name up once, at its start. Only a virtual address outlives the tasks. */
+export function checkUpstreams(view: StackView, report: Report, names: StackNames, contents: FileContents): void {
+  for (const [name, service] of contents.size > 0 ? view.services : []) {
+    if (!/nginx|openresty/.test(service.image ?? '')) continue;
+    const text = settingFiles(view, service, contents);
+    const upstreams = [...text.matchAll(/\bupstream\s+([\w.-]+)/g)].map(([, upstream]) => upstream);
+    for (const [, directive, host = '', rest = ''] of text.matchAll(
+      /\b(\w+_pass|server)\s+(?:\w+:\/\/)?([\w.-]+)([^;{]*);/g,
+    )) {
+      const [target] = names.find(host);
+      if (!target || /\$|\bresolve\b/.test(rest) || (directive !== 'server' && upstreams.includes(host))) continue;
+      const mode = view.config.services[target.service]!.deploy?.endpoint_mode?.toLowerCase();
+      if (mode !== 'dnsrr' && !host.startsWith('tasks.') && target.kind !== 'hostname') continue;
+      const message = say(
+        'nginx looks up "{0}" once, and keeps the addresses of tasks that have gone. Use a virtual address, or "resolver 127.0.0.11" with the name in a variable.',
+        host,
+      );
+      report.add(view, ['services', name], 'warning', 'stale-upstream', message, { key: true });
+    }
+  }
+}
+
+const allowLabel = /^traefik\..*(?:allow|white)list\.?sourcerange/i;
+const allowRule = /\b(?:allow|deny|Require ip|src|remote_ip|client_ip)\s+(?!127\.)\d+\.\d|\bsourceRange\b/i;
+/** With these settings, a balancer in front passes the client's address on. */
+const forwarded = /proxy_?protocol|accept-proxy|ipstrategy|real_ip_header|RemoteIPHeader|trusted_proxies/i;
+
+/** The routing mesh replaces the client's address with one of the ingress network. */
+export function checkAllowLists(
+  view: StackView,
+  report: Report,
+  cluster: ClusterView | undefined,
+  contents: FileContents,
+): void {
+  const warn = (path: Path, proxy: string) => {
+    const message = say(
+      'The routing mesh hides the client’s address from "{0}", so this allow list treats all clients alike. Publish the ports of "{0}" with "mode: host".',
+      proxy,
+    );
+    report.add(view, path, 'warning', 'hidden-client', message, { key: true });
+  };
+  const proxy = traefiksOf(view, cluster).find((one) => one.usesMesh && !forwarded.test(settingsOf(one.service)));
+  for (const [name, service] of view.services) {
+    const labels = proxy ? textsOf(view, name, 'label') : [];
+    const list = labels.find(({ key }) => allowLabel.test(key));
+    if (list && !labels.some(({ key }) => forwarded.test(key))) warn(list.path, proxy!.name);
+    const text = usesMesh(service) ? settingFiles(view, service, contents) : '';
+    if (allowRule.test(text) && !forwarded.test(text + settingsOf(service))) warn(['services', name, 'ports'], name);
+  }
+}

@@ -1,0 +1,97 @@
+// Every quick fix on every fixture, in each way that people lay YAML out.
+import { isDeepStrictEqual } from 'node:util';
+import { expect, it } from 'vitest';
+import { isCollection, parseDocument, visit } from 'yaml';
+import { loadStack } from '../src/stack';
+import { checkStacks, english, grouped, readCluster } from '../src/stack/checks';
+import type { Case } from '../src/stack/checks/testing/case';
+import { dataCases } from '../src/stack/checks/testing/data-cases';
+import { discoveryCases } from '../src/stack/checks/testing/discovery-cases';
+import { fileCases } from '../src/stack/checks/testing/file-cases';
+import { stackCases } from './conformance/stacks';
+
+const own = `x-all: &all {restart: always}
+x-app: &app {image: x}
+services:
+  web: {depends_on: {redis: {condition: service_healthy}}, image: x, ports: [{name: a, target: 80}], restart: always}
+  job: {<<: [*all, *app], environment: {REDIS_HOST: redis}, links: &links [web]}
+  other: {<<: *app, links: *links, tmpfs: [/a, /b], deploy: {resources: {reservations: {devices: [{count: 1}]}}}}
+  redis: {image: redis, networks: [back], ports: ["6379:6379"], deploy: {endpoint_mode: dnsrr}}
+networks: {back: {external: {name: b}}}
+`;
+const fixtures: Pick<Case, 'bad' | 'cluster'>[] = [
+  { bad: own },
+  ...Object.values<readonly Case[]>({ ...fileCases, ...discoveryCases, ...dataCases }).flat(),
+  ...stackCases().flatMap(({ files }) => Object.values(files).map((bad) => ({ bad }))),
+];
+
+function restyled(text: string, flow: boolean, indentSeq = true): string {
+  const document = parseDocument(text, { schema: 'failsafe', logLevel: 'silent' });
+  visit(document, (_, node) => {
+    if (isCollection(node)) node.flow = flow;
+  });
+  return document.errors.length > 0 ? text : document.toString({ indentSeq, verifyAliasOrder: false });
+}
+
+function read(text: string, cluster?: string) {
+  const stack = loadStack({ files: [{ name: 'a.yml', text }], folder: '/stack', env: { HOME: '/h' }, keepUnset: true });
+  const found = checkStacks([{ stack }], { cluster: cluster ? readCluster(cluster) : undefined });
+  return { document: stack.sources[0]!.document, found };
+}
+
+/** The paths at which two values differ; a list counts as one node. */
+function changes(a: unknown, b: unknown, path: string[] = []): string[][] {
+  if (isDeepStrictEqual(a, b)) return [];
+  if ([a, b].some((one) => typeof one !== 'object' || one === null || Array.isArray(one))) return [path];
+  return Object.keys({ ...Object(a), ...Object(b) }).flatMap((key) =>
+    changes(Object(a)[key], Object(b)[key], [...path, key]),
+  );
+}
+
+const fixable = fixtures.filter(({ bad, cluster }) => read(bad, cluster).found.some(({ fixes }) => fixes.length > 0));
+
+it.each<[string, (text: string) => string]>([
+  ['as written', (text) => text],
+  ['in blocks', (text) => restyled(text, false)],
+  ['in brackets', (text) => restyled(text, true)],
+  ['with comments and flat lists', (text) => restyled(text, false, false).replace(/(?<=[\w:"])$/gm, ' # a, b')],
+  ['from Windows', (text) => restyled(text, false).trimEnd().replaceAll('\n', '\r\n')],
+])('a quick fix leaves valid YAML, changes only its own node and ends its finding: %s', (_, layout) => {
+  const faults: string[] = [];
+  let tried = 0;
+  for (const { bad, cluster } of fixable) {
+    const text = layout(bad);
+    const before = read(text, cluster);
+    if (before.document.problems.length > 0) continue;
+    for (const finding of new Set([...before.found, ...grouped(before.found)]))
+      for (const { title, edits } of finding.fixes) {
+        tried++;
+        const fixed = edits
+          .toSorted((a, b) => a.start - b.start)
+          .reduceRight((rest, edit) => rest.slice(0, edit.start) + edit.text + rest.slice(edit.end), text);
+        const after = read(fixed, cluster);
+        const ranges = [finding, ...finding.related].map(({ range }) => range);
+        const hasFinding = (path: string[]) => {
+          const { key, value } = before.document.locate(path);
+          return ranges.some(({ start }) => start >= (key ?? value).start && start <= value.end);
+        };
+        // A fix may add to the service of its finding, declare an object, and raise the version.
+        const isOwn = (path: string[]) => {
+          const adds =
+            !before.document.has(path) || /^(?:networks|volumes|secrets|configs|version)$/.test(path.at(-1)!);
+          return hasFinding(path) || (adds && (hasFinding(path.slice(0, 2)) || !/^(?:services|x-)/.test(path[0]!)));
+        };
+        const first = before.found.find(({ range, code }) => range === finding.range && code === finding.code)!;
+        const count = ({ found }: typeof before) =>
+          found.filter(({ message }) => isDeepStrictEqual(message, first.message)).length;
+        const fault =
+          (after.document.problems.length > 0 && 'breaks the YAML') ||
+          (!changes(before.document.value, after.document.value).every(isOwn) && 'changes other nodes') ||
+          (count(after) >= count(before) && 'keeps its finding') ||
+          (!/(?<!\r)\n/.test(text) && text.includes('\n') && /(?<!\r)\n/.test(fixed) && 'mixes line ends');
+        if (fault) faults.push(`${english(title)} ${fault}: ${JSON.stringify([text, fixed])}`);
+      }
+  }
+  expect(faults).toEqual([]);
+  expect(tried).toBeGreaterThan(150);
+});
