@@ -15,6 +15,7 @@ import { openSimulation } from '../src/client/simulation';
 import { nodeTimers } from '../src/engine/listeners/host-timers';
 import { listenHttp } from '../src/engine/listeners/http-listener';
 import { useShellLibrary } from '../src/engine/listeners/shell-library';
+import { machineTools } from '../src/machine-tools';
 import { noInput } from '../src/unix';
 import { History } from '../src/unix/line-editor/history';
 import type { Result } from './result';
@@ -37,6 +38,7 @@ async function machineWithServices(): Promise<{ simulation: OpenSimulation; mach
     clock: simulation.clock,
     timers: nodeTimers,
     programs: hostPrograms,
+    tools: machineTools,
     hostname: 'bench',
     user: 'bench',
     engine: () => client,

@@ -10,6 +10,7 @@ import { makeSimulation } from '../src/client/make-simulation';
 import { terminalFiles } from '../src/client/node/terminal-files';
 import { openFormer } from '../src/engine/listeners/former/open-former.web';
 import { nodeTimers, wallClock } from '../src/engine/listeners/host-timers';
+import { machineTools } from '../src/machine-tools';
 import { scriptFolder } from '../src/swarmscope/sh/testing/run';
 import { History } from '../src/unix/line-editor/history';
 import { Session } from '../src/views/session';
@@ -36,7 +37,7 @@ function open(node = 'swarm-1'): (keys: string, wanted: RegExp) => Promise<unkno
   const real = () => Promise.reject(new Error('no real engine'));
   let screen = '';
   const machine: ShellMachine = {
-    ...{ files, sync, syncAtPrompt: sync, clock, timers: nodeTimers, programs: hostPrograms },
+    ...{ files, sync, syncAtPrompt: sync, clock, timers: nodeTimers, programs: hostPrograms, tools: machineTools },
     hostname: node,
     user: 'me',
     engine(address, tls, options) {

@@ -5,6 +5,7 @@ import { startShell } from '../cli/shell/shell';
 import { EngineClient } from '../client/engine-client';
 import { openSimulation } from '../client/simulation';
 import { nodeTimers } from '../engine/listeners/host-timers';
+import { machineTools } from '../machine-tools';
 import { millisecond } from '../sim';
 import type { Lesson, LessonStep } from '../stack/lesson/lesson';
 import { firstMissing } from '../stack/lesson/lesson-progress';
@@ -43,6 +44,7 @@ export async function tryLesson({ cluster, steps }: Lesson, images?: string): Pr
     startTime: 50,
     timers: { ...nodeTimers, now: () => (turns += 10) },
     programs: hostPrograms,
+    tools: machineTools,
     hostname: 'swarm-1',
     user: 'root',
     engine: (address, tls) => engineAt({ here: client, machine, real, way }, address, tls),

@@ -2,8 +2,7 @@ import type { Choices } from '../../unix/line-editor/choices';
 import { builtins } from '../../unix/shell/builtins';
 import type { Shell } from '../../unix/shell/shell';
 import type { ShellMachine } from '../shell/machine';
-import { shellPrograms } from '../shell/programs';
-import { shellTools } from '../shell/tools';
+import { programsOf } from '../shell/programs';
 import type { CommandLine } from './command-line';
 import { commandAt, written } from './command-line';
 import type { CompletionContext, Value } from './context';
@@ -85,9 +84,7 @@ export async function completeAt(text: string, at: number, context: CompletionCo
 /** Completion for a shell in a terminal. */
 export function complete(text: string, at: number, shell: Shell, machine: ShellMachine): Promise<Choices> {
   const names = new Set([
-    ...Object.keys(machine.programs),
-    ...Object.keys(shellPrograms),
-    ...shellTools(),
+    ...programsOf(machine),
     ...[...builtins.keys()].filter((name) => /^\w+$/.test(name)),
     ...shell.functions.keys(),
     ...shell.aliases.keys(),

@@ -4,7 +4,6 @@ import { DiskReader, newName } from '../../client/disk-watch';
 import type { EngineClient } from '../../client/engine-client';
 import { serverPorts, storagePorts } from '../../formats/machine-servers';
 import { stopOf } from '../../machine-tools/firewall/packet-filter';
-import { Repository } from '../../machine-tools/git/repository';
 import { hostOf } from '../../network/address';
 import { ofWorld, siteAddress, wildcardAddress } from '../../network/resolver/upstream';
 import type { Micros } from '../../sim';
@@ -17,6 +16,7 @@ import type { Holder } from '../../unix/programs/http';
 import { httpRequest, tlsHello } from '../../unix/programs/http';
 import type { Run } from '../../unix/run-command';
 import { hasAddress, isCalled, isOn, isSimulated } from '../shell/engines';
+import type { MachineTools, ShellMachine } from '../shell/machine';
 import type { Pace } from '../shell/pace';
 import { endOf } from '../shell/tunnels';
 import { waitFor } from '../shell/wait-for';
@@ -29,7 +29,6 @@ import { kernelOf } from './kernel';
 import { listenersOf } from './listeners';
 import type { Page } from './pages';
 import { addressOf, pageAt } from './pages';
-import type { RealNetwork } from './real-http';
 import { realHttp, speaksHttp } from './real-http';
 import { fileAt } from './repositories';
 
@@ -155,10 +154,10 @@ function outcomeOf(answer: LabHttpResponse, engineOf: (hostname: string) => Engi
 }
 
 /** A file of a repository of which the script is in a clone, asked for where the repository is published. */
-function publishedFile(process: Process, url: string): Page | undefined {
+function publishedFile(process: Process, url: string, tools: MachineTools): Page | undefined {
   const file = fileAt(url);
-  const here = file && Repository.at(file.place, process);
-  const body = here && process.fs.read(normalizePath(file.path, here.folder));
+  const here = file && tools.cloneOf(file.place, process);
+  const body = here && process.fs.read(normalizePath(file.path, here));
   return body === undefined ? undefined : { url, body };
 }
 
@@ -173,10 +172,10 @@ function downloadedFile(process: Process, url: string): Page | undefined {
   return { url, body };
 }
 
-function fromInternet(process: Process, request: HttpRequest, client: string): HttpOutcome {
+function fromInternet(process: Process, request: HttpRequest, client: string, tools: MachineTools): HttpOutcome {
   const { host = '' } = request.headers;
   const url = host + request.path;
-  const page = pageAt(host, request.path, client) ?? publishedFile(process, url) ?? downloadedFile(process, url);
+  const page = pageAt(host, request.path, client) ?? publishedFile(process, url, tools) ?? downloadedFile(process, url);
   if (!page)
     process.stderr(
       `# ${url} isn't in the simulated internet: download it in a terminal of your own, and remove this command\n`,
@@ -241,9 +240,7 @@ export function outside(
   folder: string,
   engine: (process: Process) => EngineClient,
   pace: Pace,
-  meet?: (host: string, serves?: boolean) => Promise<string | undefined>,
-  sync?: () => Promise<void>,
-  real?: RealNetwork,
+  { meet, sync, network: real, tools }: ShellMachine,
 ): Outside {
   const shell = newName();
   const readers = new Map<string, DiskReader>();
@@ -282,7 +279,7 @@ export function outside(
     if (!(yield* waitFor(isSimulated(client)))) return yield* realHttp(process, real, address, port, request);
     const machines = yield* waitFor(client.lab.nodes());
     const own = machines.find((node) => isCalled(node, process.hostname));
-    if (isInternet(address)) return fromInternet(process, request, own?.Address ?? address);
+    if (isInternet(address)) return fromInternet(process, request, own?.Address ?? address, tools);
     if (sync) yield* waitFor(sync());
     // Any node answers on the ports that a swarm publishes.
     const target = machines.find((node) => hasAddress(node, address));

@@ -1,6 +1,6 @@
 import type { EngineClient } from '../../client/engine-client';
 import type { HostTimers } from '../../engine/pacer';
-import type { Program } from '../../unix';
+import type { Process, Program } from '../../unix';
 import type { Files } from '../../unix/files';
 import type { ChosenContext, EngineTls, HostClock, HostProgram } from '../host-process';
 import type { RealNetwork } from '../internet/real-http';
@@ -27,6 +27,7 @@ export interface ShellMachine {
   readonly timers: HostTimers;
   /** Programs by name, beside the shell's own text tools. */
   readonly programs: Readonly<Record<string, HostProgram>>;
+  readonly tools: MachineTools;
   /** The editor behind `nano` and `vi` at a prompt. */
   readonly edit?: Edit;
   readonly hostname: string;
@@ -35,6 +36,19 @@ export interface ShellMachine {
   meet?(host: string, serves?: boolean): Promise<string | undefined>;
   /** See `HostProcess`. With `present`, the client doesn't follow the editor into the past. */
   engine(address?: string, tls?: EngineTls, options?: { readonly present: boolean }): EngineClient;
+}
+
+/** Imitations of a machine's administration: systemd, packages, git and others. */
+export interface MachineTools {
+  readonly programs: Readonly<Record<string, Program>>;
+  /** Run around the machine's own programs of these names. */
+  readonly wrappers: Readonly<Record<string, (program: Program) => Program>>;
+  /** The program that an installed package has brought. */
+  installed(fs: Files, command: string): Program | undefined;
+  /** Whether a script that looks for one of the programs doesn't find it. */
+  hides(name: string, process: Process): boolean;
+  /** The folder of the clone that a process is in, if its repository is published at `place`. */
+  cloneOf(place: string, process: Process): string | undefined;
 }
 
 /** A file of the shell while a person edits it. */

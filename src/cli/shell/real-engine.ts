@@ -1,7 +1,8 @@
 // Beside a real engine the system's files are real, and the shell has no simulated machine. Its imitations would invent facts
 // about the user's machine, claim changes that didn't happen, or write to /etc and /run.
 import type { Program } from '../../unix';
-import { shellPrograms } from './programs';
+import type { ShellMachine } from './machine';
+import { toolNamed } from './programs';
 import { isShellTool } from './tools';
 
 /** These programs do their real work anywhere, or explain their own refusal. A new one is refused until it is listed here. */
@@ -27,9 +28,9 @@ const imitated = new Map([
 ]);
 
 /** The refusal of a command that only works on a simulated machine; undefined for one that works beside a real engine. */
-export function refusalOf(name: string, words: readonly string[]): Program | undefined {
+export function refusalOf(name: string, words: readonly string[], machine: ShellMachine): Program | undefined {
   const word = words.find((one) => imitated.get(name)?.test(one));
-  const isKnown = Object.hasOwn(shellPrograms, name) || isShellTool(name);
+  const isKnown = toolNamed(name, machine) !== undefined || isShellTool(name);
   const printsJson = name.startsWith('python') && words[0] === '-m' && words[1] === 'json.tool';
   // A hard link would be a copy.
   const isHardLink = name === 'ln' && !words.some((one) => /^-[a-zA-Z]*s|^--symbolic$/.test(one));

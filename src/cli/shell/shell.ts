@@ -1,8 +1,6 @@
 import { messageOf } from '../../api/errors';
 import { mountTable, readShares } from '../../formats/mount-table';
 import { closest } from '../../formats/spelling';
-import { installedProgram } from '../../machine-tools/packages/installed';
-import { isAlpine } from '../../machine-tools/systemd/service-manager';
 import { millisecond } from '../../sim';
 import type { Input, Process, Program } from '../../unix';
 import { findProgram, Running, toolName } from '../../unix';
@@ -16,7 +14,6 @@ import { BrokenPipe } from '../../unix/pipe';
 import { call, derive, finish } from '../../unix/run-command';
 import { readsScripts } from '../../unix/script-tools';
 import { longestScript } from '../../unix/search-path';
-import { terminalOf } from '../../unix/shell/redirect';
 import type { Shell } from '../../unix/shell/shell';
 import type { Terminal } from '../../unix/terminal';
 import { parseHost } from '../docker/hosts';
@@ -38,13 +35,13 @@ import type { Screen, ShellMachine } from './machine';
 import { withRemarkedMachines } from './machine-remarks';
 import { Pace } from './pace';
 import { loginPid, processesOfMachine, shellPid } from './processes';
-import { shellPrograms, wrappers } from './programs';
+import { programsOf, toolNamed, wrappers } from './programs';
 import { withoutPrompts } from './prompts';
 import { atReadersPace } from './reader';
 import { refusalOf } from './real-engine';
 import { remoteCommandsOf } from './remote-commands';
 import { giveWay, HostTime } from './time';
-import { isShellTool, shellTools } from './tools';
+import { isShellTool } from './tools';
 import { givesEngines, withTypedLines } from './typed-lines';
 import { waitFor } from './wait-for';
 
@@ -104,8 +101,8 @@ function foreign(content: string): string | undefined {
   return /^(?:ba|da|a|z|k)?sh$/.test(name) ? undefined : `a script for ${name}`;
 }
 
-const hasProgram = (name: string, programs: ShellMachine['programs']): boolean =>
-  Object.hasOwn(programs, name) || Object.hasOwn(shellPrograms, name) || isShellTool(name);
+const hasProgram = (name: string, machine: ShellMachine): boolean =>
+  Object.hasOwn(machine.programs, name) || toolNamed(name, machine) !== undefined || isShellTool(name);
 
 /** Whether a path leads to a program that comes with a system, and not to a script that a user put there. */
 function isSystems(command: string, { files, programs }: ShellMachine): boolean {
@@ -118,7 +115,7 @@ function isSystems(command: string, { files, programs }: ShellMachine): boolean 
 
 /** The name of the shell's own program that a path means. */
 const programAt = (path: string, machine: ShellMachine): string | undefined =>
-  hasProgram(toolName(path), machine.programs) && isSystems(path, machine) ? toolName(path) : undefined;
+  hasProgram(toolName(path), machine) && isSystems(path, machine) ? toolName(path) : undefined;
 
 /** The build tool that a project's own `./mvnw` or `./gradlew` would download. */
 const wrapped = (path: string, { cwd, fs }: Process): string | undefined =>
@@ -150,8 +147,8 @@ function plain(process: Process): Process {
 }
 
 /** The end of the message about a typed command that isn't there. */
-function hintFor(command: string, { programs }: ShellMachine): string {
-  const meant = closest(command, [...Object.keys(programs), ...Object.keys(shellPrograms), ...shellTools()]);
+function hintFor(command: string, machine: ShellMachine): string {
+  const meant = closest(command, programsOf(machine));
   return meant ? `. Did you mean ${meant}?` : ' (type help for a list of commands)';
 }
 
@@ -178,17 +175,18 @@ function programFor(
     const builder =
       asked === shell && /^(?:.*\/)?(?:ba)?sh$/.test(shell) && wrapped(`./${file}`.replace('.//', '/'), process);
     if (builder) return (own) => call(derive(own, { argv: [builder, ...words] }));
-    const installed = installedProgram(process.fs, asked);
+    const installed = machine.tools.installed(process.fs, asked);
     if (installed) return guarded(installed);
     const command = wrapped(asked, process) ?? programAt(asked, machine) ?? asked;
-    const refusal = machine.isReal?.() && refusalOf(command, process.argv.slice(1));
+    const refusal = machine.isReal?.() && refusalOf(command, process.argv.slice(1), machine);
     if (refusal) return refusal;
     const own = Object.hasOwn(machine.programs, command) ? machine.programs[command] : undefined;
     if (own) {
       const program = asProgram(own, machine, screen);
-      return Object.hasOwn(wrappers, command) ? wrappers[command]!(program) : program;
+      const inShell = wrappers[command]?.(program) ?? program;
+      return machine.tools.wrappers[command]?.(inShell) ?? inShell;
     }
-    const tool = Object.hasOwn(shellPrograms, command) ? shellPrograms[command] : undefined;
+    const tool = toolNamed(command, machine);
     // A machine may have mounted a folder that it shares itself.
     const looks = /^(?:cat|ls)$/.test(command) && readShares(machine.files.read(mountTable)).length > 0;
     if (tool) return guarded(withLongOptions(command, looks ? withFilesBrought(tool(screen), machine) : tool(screen)));
@@ -260,7 +258,7 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
   const processes = processesOfMachine(first);
   const show = () => asProgram(showSwarmFile, machine, undefined);
   const client = machineOf(machine);
-  const network = outside(options.cwd, client, pace, machine.meet, machine.sync, machine.network);
+  const network = outside(options.cwd, client, pace, machine);
   const way: ShellOutside = {
     ...network,
     // A real socket may lead to another engine than the shell's.
@@ -338,13 +336,9 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
     },
     // A login has the files, and so the packages, of another machine.
     get hasTool() {
-      // Alpine's commands run on any machine, but a script that looks for them finds them only there.
-      // Boxes need a terminal: without one a script takes its other way.
       return (name: string) =>
-        (/^(?:rc-|setup-apk)/.test(name) && !isAlpine(this.fs)) ||
-        (/^(?:dialog|whiptail)$/.test(name) && !terminalOf(this))
-          ? false
-          : hasProgram(name, machine.programs) || installedProgram(this.fs, name) !== undefined;
+        !machine.tools.hides(name, this) &&
+        (hasProgram(name, machine) || machine.tools.installed(this.fs, name) !== undefined);
     },
     placeOf: (name) => `${programFolder}/${name}`,
     addTools: () => {},

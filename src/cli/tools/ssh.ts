@@ -1,6 +1,5 @@
 import { messageOf } from '../../api/errors';
 import { freshMark } from '../../formats/paths';
-import { engineLog } from '../../machine-tools/systemd/journal';
 import { second } from '../../sim';
 import type { Process, Program } from '../../unix';
 import { sleep } from '../../unix';
@@ -18,6 +17,7 @@ import { releaseOf } from '../machine/multipass';
 import { filesOfUbuntu } from '../machine/ubuntu';
 import { cloudLog, cloudScript } from './cloud-init';
 import { diskOf, forgetRemoved } from './disks';
+import { engineLog } from './engine-log';
 import { asked, behindOptions, keep, loggedIn, scp } from './login';
 import { isPast } from './own-login';
 import { asClient, awaitBoot, dropLogins, endReboots } from './reboot';

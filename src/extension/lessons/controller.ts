@@ -49,7 +49,7 @@ export function registerController(app: App): void {
 }
 
 async function openShell(app: App): Promise<CellShell> {
-  const { CellShell, loadShellLibrary } = await import('../../cli/swarm-shell');
+  const { CellShell, loadShellLibrary } = await import('../terminals/swarm/shell-bundle');
   await loadShellLibrary();
   return new CellShell(await machineFor(app, 'swarm-1'));
 }
@@ -65,7 +65,7 @@ async function runCell(
     execution.end(undefined);
     return;
   }
-  const { ShownText } = await import('../../cli/swarm-shell');
+  const { ShownText } = await import('../terminals/swarm/shell-bundle');
   const shown = new ShownText();
   let timer: ReturnType<typeof setTimeout> | undefined;
   const show = (): Thenable<void> => {

@@ -5,7 +5,7 @@ import { lessonLanguage } from '../manifest/lesson-language';
 import { scriptContext, shellScripts } from './context';
 
 /** The command line knows what may stand where. */
-const shell = () => import('../../cli/swarm-shell');
+const shell = () => import('../terminals/swarm/shell-bundle');
 
 const helped = /^docker(-compose|-machine)?$/;
 

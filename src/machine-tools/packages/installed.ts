@@ -6,15 +6,8 @@ import { bringFiles, clearPlace } from '../../unix/programs/package-files';
 import type { Run } from '../../unix/run-command';
 import { gluster, glusterPackage } from '../storage/gluster';
 import { startUnit } from '../systemd/units';
+import type { MachinePackage } from './package';
 import { haproxy, nginx, serverPackage } from './web-servers';
-
-export interface MachinePackage {
-  /** Names under which the systems have it. */
-  readonly names: RegExp;
-  readonly version: string;
-  /** The settings of its services by name. */
-  readonly units: Readonly<Record<string, string>>;
-}
 
 /** The packages by the name of their program. */
 const packages: Readonly<Record<string, MachinePackage & { readonly program: Program }>> = {

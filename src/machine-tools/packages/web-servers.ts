@@ -17,7 +17,7 @@ import { addressesOf, isAddress } from '../../unix/programs/dns-client';
 import type { Run } from '../../unix/run-command';
 import { derive, finish } from '../../unix/run-command';
 import { activeMark } from '../systemd/units';
-import type { MachinePackage } from './installed';
+import type { MachinePackage } from './package';
 
 const usualFiles = { haproxy: '/etc/haproxy/haproxy.cfg', nginx: '/etc/nginx/nginx.conf' } as const;
 

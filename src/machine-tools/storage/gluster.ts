@@ -11,7 +11,7 @@ import { normalizePath } from '../../unix/files/file-system';
 import { readAnswer } from '../../unix/input';
 import type { Neighbour } from '../../unix/outside';
 import type { Run } from '../../unix/run-command';
-import type { MachinePackage } from '../packages/installed';
+import type { MachinePackage } from '../packages/package';
 
 interface Brick {
   /** `HOST:PATH`, as the user wrote it. */

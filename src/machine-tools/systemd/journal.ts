@@ -1,3 +1,4 @@
+import { ofEngine } from '../../cli/tools/engine-log';
 import { parseTimestamp } from '../../sim';
 import type { Process, Program } from '../../unix';
 import { Records } from '../../unix/awk/records';
@@ -9,22 +10,6 @@ import { enginePid } from '../../unix/programs/listeners';
 import type { Run } from '../../unix/run-command';
 import { call, derive } from '../../unix/run-command';
 import { activeSince } from './units';
-
-/** Lines that systemd and the engine write while the engine starts. */
-const ofEngine: readonly (readonly [from: string, text: string])[] = [
-  ['systemd[1]', 'Starting docker.service - Docker Application Container Engine...'],
-  [`dockerd[${enginePid}]`, 'time="TIME" level=info msg="Starting up"'],
-  [`dockerd[${enginePid}]`, 'time="TIME" level=info msg="Loading containers: done."'],
-  [`dockerd[${enginePid}]`, 'time="TIME" level=info msg="Daemon has completed initialization"'],
-  [`dockerd[${enginePid}]`, 'time="TIME" level=info msg="API listen on /run/docker.sock"'],
-  ['systemd[1]', 'Started docker.service - Docker Application Container Engine.'],
-];
-
-/** The engine's own lines, as a machine without systemd has them in a file. */
-export function engineLog({ processes, sim }: Process): string {
-  const time = formattedTime(processes.get(1)?.started ?? sim.now, '%Y-%m-%dT%H:%M:%S.%NZ');
-  return ofEngine.map(([from, text]) => (from.startsWith('dockerd') ? `${text.replace('TIME', time)}\n` : '')).join('');
-}
 
 /** The lines of the engine's last start in the journal. `isBare`: without time and writer. */
 export function engineJournal(process: Process, isBare = false): string[] {

@@ -9,6 +9,7 @@ import { terminalFiles } from '../../client/node/terminal-files';
 import { UserFiles } from '../../client/user-files';
 import { UserFilesTransport } from '../../client/user-files-transport';
 import { nodeTimers } from '../../engine/listeners/host-timers';
+import { machineTools } from '../../machine-tools';
 import { History } from '../../unix/line-editor/history';
 import { t } from '../../views/model/l10n';
 import type { Session } from '../../views/session';
@@ -99,6 +100,7 @@ export class Terminals {
       clock: this.#session.clock,
       timers: nodeTimers,
       programs: hostPrograms,
+      tools: machineTools,
       hostname: node,
       user: 'root',
       engine: (address, tls, options) => {

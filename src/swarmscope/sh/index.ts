@@ -12,6 +12,7 @@ import { terminalFiles } from '../../client/node/terminal-files';
 import { useShellLibrary } from '../../engine/listeners/shell-library';
 import { formatDuration } from '../../formats/duration';
 import { bytesOf } from '../../formats/octets';
+import { machineTools } from '../../machine-tools';
 import type { Running } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
 import { moveHome } from '../../unix/programs/sudo';
@@ -194,6 +195,7 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
     timers: world.timers,
     startTime: world.startTime,
     programs: hostPrograms,
+    tools: machineTools,
     hostname,
     user: userName(),
     ...(meet && { meet }),

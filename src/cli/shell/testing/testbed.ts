@@ -1,5 +1,6 @@
 import { EngineClient } from '../../../client/engine-client';
 import type { Transport } from '../../../client/transport';
+import { machineTools } from '../../../machine-tools';
 import { noInput, textInput } from '../../../unix';
 import { FileSystem } from '../../../unix/files/file-system';
 import type { HostClock, HostProgram } from '../../host-process';
@@ -47,6 +48,7 @@ export function testMachine(changes: TestMachine = {}): ShellMachine {
       drain: () => new Promise((resolve) => setTimeout(resolve, 0)),
     },
     programs: {},
+    tools: machineTools,
     hostname: 'laptop',
     user: 'me',
     engine: () => new EngineClient(nowhere),

@@ -42,7 +42,7 @@ function mountsOf(app: App, machine: string, folder: string | undefined) {
 export async function machineFor(app: App, node: string, folder?: string, real?: string): Promise<TerminalMachine> {
   const clock = real ? wallTime : app.session.clock;
   const cwd = folder ?? homeFolder();
-  const { engineAt, hostPrograms } = await import('../../../cli/swarm-shell');
+  const { engineAt, hostPrograms, machineTools } = await import('./shell-bundle');
   await bringFiles();
   const env = plainEnvironment(path.join(app.context.globalStorageUri.fsPath, 'docker'));
   const terminal = terminalFiles({
@@ -78,6 +78,7 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
     clock,
     timers,
     programs: hostPrograms,
+    tools: machineTools,
     edit: editInTab,
     hostname: real ? machineName() : node,
     user: userName(),

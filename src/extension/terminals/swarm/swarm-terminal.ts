@@ -66,7 +66,7 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
   async #begin(): Promise<void> {
     const { app, node, cwd, history, aliases } = this.#options;
     const [{ complete, loadShellLibrary, Session }, machine] = await Promise.all([
-      import('../../../cli/swarm-shell'),
+      import('./shell-bundle'),
       machineFor(app, node, cwd, this.real),
     ]);
     // The machine's disk has its name. The first prompt doesn't wait for a swarm that isn't open yet.

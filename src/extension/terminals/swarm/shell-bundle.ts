@@ -1,0 +1,12 @@
+// What the editor needs of the command line: a bundle of its own, which is loaded with the first terminal or shell script.
+
+export { complete, completeAt } from '../../../cli/completion';
+export { commandAt } from '../../../cli/completion/command-line';
+export { dockerPlace } from '../../../cli/completion/docker';
+export { engineAt } from '../../../cli/shell/engines';
+export { hostPrograms } from '../../../cli/shell/programs';
+export { CellShell } from '../../../cli/terminal/cell-shell';
+export { Session } from '../../../cli/terminal/session';
+export { ShownText } from '../../../cli/terminal/shown-text';
+export { loadShellLibrary } from '../../../engine/listeners/shell-library';
+export { machineTools } from '../../../machine-tools';
