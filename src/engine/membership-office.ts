@@ -272,6 +272,7 @@ function joining({ dispatcher, store }: Swarm, nodeID: string, engine: NodeEngin
       return engine.swarmAddress;
     },
     network: (networkID) => store.get('network', networkID),
+    precedents: (serviceID) => store.get('service', serviceID)?.Precedents,
     hasPort(protocol, port) {
       if (port === gossipPort) return protocol !== 'sctp';
       if (protocol === 'udp') return port === store.cluster?.DataPathPort;

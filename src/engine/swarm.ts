@@ -264,9 +264,22 @@ export class Swarm {
     return this.#allocator.usage(networkID);
   }
 
-  /** Keeps a virtual IP for a service that is still to be created: copies of a swarm have the addresses of the original. */
-  keepAddress(networkID: string, serviceName: string, address: string): void {
-    this.#allocator.keepAddress(networkID, serviceName, address);
+  /** Stops the loops that make and place tasks, so that a copy of a swarm can be put into the store. The result starts them again. */
+  hold(): () => void {
+    const loops: readonly ControlLoop[] = [this.#allocator, this.#scheduler, ...this.#orchestrators];
+    for (const loop of loops) loop.stop();
+    return () => {
+      for (const loop of loops) loop.start(true);
+    };
+  }
+
+  /** While the loops are held: gives the nodes' load balancers addresses that the stored services and tasks leave free. */
+  allocateAgain(): void {
+    this.store.update((tx) => {
+      for (const node of [...this.store.all('node')]) tx.update('node', { ...node, Attachments: [] });
+    });
+    this.#allocator.start(true);
+    this.#allocator.stop();
   }
 
   /** Why a task is where it is, or what holds it. */

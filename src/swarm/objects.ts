@@ -21,6 +21,7 @@ import type {
   TLSInfo,
   Version,
 } from '../api';
+import type { Precedent } from './precedent';
 
 /** One address of a node's load balancer on a network (ALLOC-42). */
 export interface NodeLoadBalancer {
@@ -46,6 +47,8 @@ export interface StoredService extends Omit<Service, 'ServiceStatus'> {
   readonly PreviousSpecVersion?: Version;
   /** What the allocator got for `Endpoint`; false or absent while it could not allocate (ALLOC-2). */
   readonly Allocated?: boolean;
+  /** Only the copy of a real swarm has them. */
+  readonly Precedents?: readonly Precedent[];
 }
 
 interface StoredTaskStatus extends TaskStatus {

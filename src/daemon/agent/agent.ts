@@ -5,12 +5,15 @@ import type { Micros, Random, Simulation } from '../../sim';
 import { millisecond, second } from '../../sim';
 import type { Agent, Assignments, DispatcherPort, Session } from '../../swarm/dispatcher/ports';
 import type { NodeLoadBalancer, StoredNode, StoredTask } from '../../swarm/objects';
+import type { Precedent } from '../../swarm/precedent';
+import { precedentFor } from '../../swarm/precedent';
 import type { Container } from '../containers/container';
 import type { Containers } from '../containers/containers';
 import type { CreateRequest } from '../containers/create';
 import type { EventLog } from '../events/event-log';
 import type { ImageStore } from '../images/image-store';
 import type { AgentContext } from './context';
+import { withOutcome } from './stand-in';
 import type { StoredAgentTask } from './task-controller';
 import { TaskController } from './task-controller';
 import { containerRequest, isPredefined, toLocalNetwork } from './task-plan';
@@ -80,6 +83,7 @@ export interface JoinOptions {
   readonly address?: string;
   /** Looks a swarm network up, for those that come to a node before any task does (ingress). */
   readonly network?: (networkID: string) => SwarmNetwork | undefined;
+  readonly precedents?: (serviceID: string) => readonly Precedent[] | undefined;
   /** Whether the node listens on a port for the others of its swarm. */
   readonly hasPort?: (protocol: string, port: number) => boolean;
 }
@@ -221,7 +225,12 @@ export class TaskAgent implements Agent, AgentContext {
   /** What a task's container is made of. Throws as `containerRequest` does. */
   request(task: StoredTask): CreateRequest {
     const context = { task, nodeID: this.nodeID ?? '', description: this.#host.describe() };
-    return containerRequest(context, this.#host.networks, this.#secrets, this.#configs, this.#host.profile);
+    const request = containerRequest(context, this.#host.networks, this.#secrets, this.#configs, this.#host.profile);
+    return withOutcome(request, this.precedent(task));
+  }
+
+  precedent(task: StoredTask): Precedent | undefined {
+    return precedentFor(task, this.#join?.precedents?.(task.ServiceID ?? ''));
   }
 
   /** Becomes a node of a swarm: begins a session. */

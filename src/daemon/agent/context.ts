@@ -1,6 +1,7 @@
 import type { Profile, SwarmNetwork, TaskStatus, Timestamp } from '../../api';
 import type { Micros, Random } from '../../sim';
 import type { StoredTask } from '../../swarm/objects';
+import type { Precedent } from '../../swarm/precedent';
 import type { Container } from '../containers/container';
 import type { Containers } from '../containers/containers';
 import type { ImageStore } from '../images/image-store';
@@ -23,6 +24,8 @@ export interface AgentContext {
   /** Brings a network to the node, or keeps it there for one task more (ALLOC-46). */
   useNetwork(network: SwarmNetwork): void;
   releaseNetwork(networkID: string): void;
+  /** In a copy of a real swarm: the outcome of such a task in the original. */
+  precedent(task: StoredTask): Precedent | undefined;
   createContainer(task: StoredTask): Container;
   /** A network attachment for a plain container is there (ALLOC-45). */
   attachmentReady(task: StoredTask): void;

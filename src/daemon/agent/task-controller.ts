@@ -243,6 +243,8 @@ export class TaskController {
     const timer = this.context.work(this.context.random.integer(50, 200) * millisecond, () => {
       if (operation.cancelled) return;
       try {
+        const precedent = this.context.precedent(this.task);
+        if (precedent?.Kind === 'rejected') throw new Error(precedent.Err);
         this.#container = this.context.createContainer(this.task);
       } catch (error) {
         this.#reject(messageOf(error));
@@ -272,6 +274,11 @@ export class TaskController {
       this.#operation = undefined;
       if (!this.context.containers.find(container.id)) {
         this.#fail(`No such container: ${container.id}`);
+        return;
+      }
+      const precedent = this.context.precedent(this.task);
+      if (precedent?.Kind === 'failed') {
+        this.#fail(precedent.Err);
         return;
       }
       try {

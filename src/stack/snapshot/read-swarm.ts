@@ -1,8 +1,9 @@
-import type { NetworkResource, Service, SystemInfo, Task } from '../../api';
-import type { EngineClient, VolumeSummary } from '../../client/engine-client';
+import type { NetworkResource, Service, SystemInfo } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
+import { withoutCredentials } from '../../formats/credentials';
 import { fromBase64 } from '../../sim/base64';
 import type { ClusterView } from '../checks';
-import { withoutCredentials } from './credentials';
+import type { ManagerView } from '../checks/cluster/cluster-view';
 import { fingerprint } from './fingerprint';
 
 /** A swarm as it was at one moment: all that a copy of it is made of. */
@@ -10,20 +11,25 @@ export interface SwarmSnapshot extends ClusterView {
   /** The form of the file, for later versions. */
   readonly snapshot: 1;
   readonly info: Pick<SystemInfo, 'Name' | 'ServerVersion' | 'OperatingSystem' | 'KernelVersion'>;
-  readonly tasks: readonly Task[];
-  readonly volumes: readonly VolumeSummary[];
 }
 
+type Listed = 'engine' | 'nodes' | 'services' | 'networks' | 'secrets' | 'configs' | 'tasks' | 'volumes';
+
 /** What plans and checks need of a swarm. It is only asked. Throws an Error that says why it can't be read. */
-export async function readCluster(client: EngineClient): Promise<Required<Omit<ClusterView, 'fingerprints'>>> {
-  const { ServerVersion: engine } = await infoOfManager(client);
-  const [nodes, services, networks, secrets, configs] = await Promise.all([
+export async function readCluster(client: EngineClient): Promise<ClusterView & Required<Pick<ClusterView, Listed>>> {
+  const { ServerVersion: engine, SystemTime, Swarm } = await infoOfManager(client);
+  const [nodes, services, networks, secrets, configs, tasks, volumes, manager] = await Promise.all([
     ask(client, 'nodes', client.nodes.list()),
     ask(client, 'services', client.services.list()),
     ask(client, 'networks', client.networks.list({ scope: ['swarm'] })),
     ask(client, 'secrets', client.secrets.list()),
     ask(client, 'configs', client.configs.list()),
+    ask(client, 'tasks', client.tasks.list()),
+    // A proxy before the socket may let only the swarm's own lists pass.
+    client.volumes.list().catch(() => []),
+    readManager(client, Swarm.NodeID),
   ]);
+  const { DefaultAddrPool: ranges, SubnetSize: size } = Swarm.Cluster ?? {};
   return {
     engine,
     nodes,
@@ -31,17 +37,33 @@ export async function readCluster(client: EngineClient): Promise<Required<Omit<C
     networks: [...networks, ...(await unlisted(client, services, networks))],
     secrets,
     configs,
+    tasks,
+    time: String(SystemTime),
+    volumes,
+    manager,
+    ...(ranges?.length && size ? { addressPool: { ranges, size } } : {}),
   };
+}
+
+async function readManager(client: EngineClient, nodeID: string): Promise<ManagerView> {
+  const [networks, containers] = await Promise.all([
+    ask(client, 'networks', client.networks.list({ scope: ['local'] })),
+    client.containers.list().catch(() => undefined),
+  ]);
+  const ports = containers
+    ?.filter(({ Labels }) => !Labels?.['com.docker.swarm.task.id'])
+    .flatMap(({ Id, Names, Ports }) =>
+      (Ports ?? []).flatMap(({ PublicPort: port, Type: protocol }) =>
+        port ? [{ container: Names[0]?.slice(1) ?? Id, port, protocol }] : [],
+      ),
+    );
+  return { nodeID, networks, ...(ports && { ports }) };
 }
 
 /** All that can be read of a swarm, for a file. Throws an Error that says why it can't be read. */
 export async function readSnapshot(client: EngineClient, withEnv = false): Promise<SwarmSnapshot> {
   const { Name, ServerVersion, OperatingSystem, KernelVersion } = await infoOfManager(client);
-  const [view, tasks, volumes] = await Promise.all([
-    readCluster(client),
-    ask(client, 'tasks', client.tasks.list({ 'desired-state': ['running'] })),
-    ask(client, 'volumes', client.volumes.list()),
-  ]);
+  const view = await readCluster(client);
   const fingerprints: Record<string, string> = {};
   for (const { Spec } of view.configs) fingerprints[Spec.Name] = fingerprint(fromBase64(Spec.Data ?? ''));
   const configs = view.configs.map(({ Spec: { Data: _, ...Spec }, ...config }) => ({ ...config, Spec }));
@@ -51,8 +73,6 @@ export async function readSnapshot(client: EngineClient, withEnv = false): Promi
     ...view,
     configs,
     fingerprints,
-    tasks,
-    volumes,
   };
   return withEnv ? snapshot : withoutCredentials(snapshot);
 }

@@ -1,13 +1,14 @@
-import type { NetworkResource, Service, ServiceSpec } from '../../api';
+import type { NetworkResource, ServiceSpec } from '../../api';
 import { unknownContents } from '../../api';
 import type { ClusterView } from '../checks';
 import { isPredefined, networkOf } from '../compare/predefined';
 import { withDescription } from '../deploy/describe';
+import { copyTasks } from './copy-tasks';
 import { dressNodes } from './machines';
 import type { TrialCluster } from './trial-cluster';
 
 /**
- * Makes a trial's swarm like the one that is described: nodes, networks, secrets, configs and services, by the same names.
+ * Makes a trial's swarm like the one that is described: nodes, networks, secrets, configs, services and tasks, by the same names.
  * `descriptions` has what is said of the images of services, by name: real engines do not keep it. `contents` has data (in base64)
  * of secrets and configs where it is known, by `secrets NAME` and `configs NAME`. Gives what could not be made alike, in the
  * engine's words.
@@ -35,7 +36,7 @@ export async function copyCluster(
   await make('network ingress', () => moveIngress(trial, view));
   for (const network of networks)
     await make(`network ${network.Name}`, () => client.networks.create(likewise(network)));
-  await keepAddresses(trial, view);
+  await copyBridges(trial, view);
   for (const { Spec } of view.secrets ?? []) {
     const Data = contents.get(`secrets ${Spec.Name}`) ?? unknownContents;
     await make(`secret ${Spec.Name}`, () => client.secrets.create({ ...Spec, ...(Spec.Driver ? {} : { Data }) }));
@@ -50,10 +51,19 @@ export async function copyCluster(
     configs: new Map((await client.configs.list()).map(({ ID, Spec }) => [Spec.Name, ID])),
     networks: new Map((view.networks ?? []).map(({ Id, Name }) => [Id, Name])),
   };
-  const described = (spec: ServiceSpec) => withDescription(spec, descriptions.get(spec.Name));
-  for (const service of view.services ?? []) {
-    await make(`service ${service.Spec.Name}`, () => client.services.create(described(moved(service, ids))));
+  const { services = [], addressPool } = view;
+  if (services.length === 0 && !addressPool) return failures;
+  const { store } = trial.swarm;
+  const network = (id: string | undefined) => store.named('network', networkOf(id, ids.networks) ?? '')?.ID;
+  const spec = (given: ServiceSpec) => withDescription(moved(given, ids, network), descriptions.get(given.Name));
+  const release = trial.swarm.hold();
+  if (addressPool) {
+    const { ranges: DefaultAddrPool, size: SubnetSize } = addressPool;
+    store.update((tx) => tx.update('cluster', { ...store.cluster!, DefaultAddrPool, SubnetSize }));
   }
+  for (const { Spec } of services) await make(`service ${Spec.Name}`, () => client.services.create(spec(Spec)));
+  await copyTasks(trial, view, { network, spec });
+  release();
   return failures;
 }
 
@@ -67,15 +77,17 @@ async function moveIngress({ client }: TrialCluster, { networks = [] }: ClusterV
   await client.networks.create({ ...likewise(wanted), Ingress: true });
 }
 
-/** Services get the virtual IPs that they have in the swarm, unless a machine of the trial took one. */
-async function keepAddresses(trial: TrialCluster, { services = [], networks = [] }: ClusterView): Promise<void> {
-  const names = new Map(networks.map(({ Id, Name }) => [Id, Name]));
-  const own = new Map((await trial.client.networks.list()).map(({ Id, Name }) => [Name, Id]));
-  for (const { Spec, Endpoint } of services) {
-    for (const { NetworkID = '', Addr } of Endpoint?.VirtualIPs ?? []) {
-      const id = own.get(names.get(NetworkID) ?? '');
-      if (id && Addr) trial.keepAddress(id, Spec.Name, Addr);
-    }
+/** The manager refuses tasks whose overlay network meets one of its own bridges. */
+async function copyBridges(trial: TrialCluster, { manager }: ClusterView): Promise<void> {
+  const machine = manager && trial.swarm.store.get('node', manager.nodeID)?.Description?.Hostname;
+  if (!machine) return;
+  for (const network of manager.networks) {
+    if (network.Driver !== 'bridge' || /^(bridge|docker_gwbridge)$/.test(network.Name)) continue;
+    // A range that is refused here belongs to another bridge of the copy, which has the same effect.
+    await trial
+      .clientOf(machine)
+      .networks.create(likewise(network))
+      .catch(() => {});
   }
 }
 
@@ -108,7 +120,11 @@ interface Ids {
 }
 
 /** A service's spec with the IDs that its networks, secrets and configs have in the trial. */
-function moved({ Spec }: Service, { secrets, configs, networks }: Ids): ServiceSpec {
+function moved(
+  Spec: ServiceSpec,
+  { secrets, configs, networks }: Ids,
+  network: (id?: string) => string | undefined,
+): ServiceSpec {
   const { ContainerSpec, Networks } = Spec.TaskTemplate;
   const { Secrets, Configs, ...container } = ContainerSpec ?? {};
   return {
@@ -127,7 +143,7 @@ function moved({ Spec }: Service, { secrets, configs, networks }: Ids): ServiceS
         }),
       },
       ...(Networks && {
-        Networks: Networks.map((one) => ({ ...one, Target: networkOf(one.Target, networks) })),
+        Networks: Networks.map((one) => ({ ...one, Target: network(one.Target) ?? networkOf(one.Target, networks) })),
       }),
     },
   };

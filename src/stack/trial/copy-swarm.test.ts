@@ -7,7 +7,7 @@ import { readCluster as readSwarm } from '../snapshot/read-swarm';
 import { copySwarm } from './copy-swarm';
 import { TrialCluster } from './trial-cluster';
 
-it('a copy has the IDs and addresses of nodes and the virtual IPs of services', async () => {
+it('a copy has the IDs and addresses of nodes and tasks, and the virtual IPs of services', async () => {
   const original = await TrialCluster.open({
     host: nodeTimers,
     nodes: [{ address: '10.9.0.1' }, { address: '10.9.0.2' }],
@@ -27,8 +27,19 @@ it('a copy has the IDs and addresses of nodes and the virtual IPs of services', 
   await client.services.remove(ID);
   await serve('third');
   await original.pass(10_000);
+  const [node] = await client.nodes.list();
+  await client.nodes.update(node!.ID, node!.Version.Index, { ...node!.Spec, Availability: 'pause' });
   const addresses = async (one: EngineClient) => ({
     nodes: (await one.nodes.list()).map(({ ID, Status }) => [ID, Status.Addr]).sort(),
+    tasks: (await one.tasks.list())
+      .map((task) => [
+        task.ID,
+        task.Slot,
+        task.NodeID,
+        task.Status.State,
+        task.NetworksAttachments!.map(({ Addresses }) => Addresses),
+      ])
+      .sort(),
     services: (await one.services.list())
       .map(({ Spec, Endpoint }) => [Spec.Name, ...Endpoint!.VirtualIPs!.map(({ Addr }) => Addr)])
       .sort(),
@@ -36,6 +47,7 @@ it('a copy has the IDs and addresses of nodes and the virtual IPs of services', 
   const cluster = await readSwarm(client);
   const { lines } = await copySwarm({ cluster, host: nodeTimers });
   const copy = await TrialCluster.open({ host: nodeTimers, state: lines });
+  await copy.pass(60_000);
   expect(await addresses(copy.client)).toEqual(await addresses(client));
   await Promise.all([original.close(), copy.close()]);
 });
@@ -62,4 +74,38 @@ it('a copy of a swarm takes the place of a simulation, and goes on as one', asyn
   } finally {
     await simulation.close();
   }
+});
+
+it('a stored copy keeps a paused update, fails what fails in the original, and runs what runs there', async () => {
+  // The copy knows none of this: to it, the first image ends at once and the second one works.
+  const images = `images:
+  - {name: postgres, command: [serve]}
+  - {name: acme/db, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}`;
+  const original = await TrialCluster.open({ host: nodeTimers, images });
+  const { client } = original;
+  const spec = (Image: string) => ({
+    Name: 'db',
+    Mode: { Replicated: { Replicas: 2 } },
+    UpdateConfig: { Parallelism: 1, Delay: 10e9 },
+    TaskTemplate: { ContainerSpec: { Image } },
+  });
+  await client.services.create(spec('postgres'));
+  await original.pass(30_000);
+  await client.services.update('db', (await client.services.inspect('db')).Version.Index, spec('acme/db'));
+  await original.pass(60_000);
+  const cluster = await readSwarm(client);
+  const copy = await TrialCluster.open({
+    host: nodeTimers,
+    state: (await copySwarm({ cluster, host: nodeTimers })).lines,
+  });
+  await copy.pass(120_000);
+  const old = cluster.tasks.find(
+    ({ Spec, DesiredState }) => DesiredState === 'running' && Spec.ContainerSpec!.Image === 'postgres',
+  )!;
+  const tasks = await copy.client.tasks.list();
+  expect(tasks.filter(({ Slot }) => Slot === old.Slot)).toMatchObject([{ ID: old.ID, Status: { State: 'running' } }]);
+  const later = tasks.filter(({ ID }) => !cluster.tasks.some((one) => one.ID === ID));
+  expect(later.map(({ Status }) => Status.Err)).toContain('task: non-zero exit (3)');
+  expect((await copy.client.services.inspect('db')).UpdateStatus?.State).toBe('paused');
+  await Promise.all([original.close(), copy.close()]);
 });

@@ -12,11 +12,16 @@ export const ownName = /\{\{\s*\.Node\.Hostname\s*\}\}/g;
  * nodes whose machine came back as another one: of nodes with one name or address, the first has it.
  */
 export function machinesOf(
-  { nodes = [] }: ClusterView,
+  { nodes = [], tasks = [] }: ClusterView,
   more: Pick<NodeConfig, 'folders' | 'plugins' | 'cpus' | 'memoryBytes'> = {},
 ): { nodes: NodeConfig[]; managers: number } | undefined {
   if (nodes.length === 0) return undefined;
   const rank = ({ Spec, Status }: Node) => (Spec.Role === 'manager' ? 0 : 2) + (Status?.State === 'down' ? 1 : 0);
+  // A running task proves that its node has the folders that it mounts.
+  const mounted = new Map(nodes.map(({ ID }) => [ID, new Set(more.folders)]));
+  for (const { NodeID = '', Spec, Status } of tasks)
+    for (const { Type, Source } of Status.State === 'running' ? (Spec.ContainerSpec?.Mounts ?? []) : [])
+      if (Type === 'bind' && Source) mounted.get(NodeID)?.add(Source);
   const taken = new Set<string>();
   const take = (text: string | undefined): string | undefined => {
     if (text === undefined || taken.has(text)) return undefined;
@@ -35,9 +40,15 @@ export function machinesOf(
         const hostname = Description?.Hostname ?? ID;
         const address = take(addressOf(node));
         const name = take(hostname) ?? `${hostname}-${ID.slice(0, 5)}`;
+        const folders = [...mounted.get(ID)!].map((folder) => folder.replace(ownName, name));
+        // Installed plugins have a tag; the engine's own drivers don't.
+        const plugins = Description?.Engine?.Plugins?.filter(
+          ({ Type, Name }) => Name?.includes(':') || (Type === 'Volume' && Name !== 'local'),
+        );
         return {
           ...more,
-          ...(more.folders && { folders: more.folders.map((folder) => folder.replace(ownName, name)) }),
+          ...(folders.length > 0 && { folders }),
+          ...(plugins?.length ? { plugins } : {}),
           name,
           // Who describes a cluster by hand gives names alone.
           ...(ID === hostname ? {} : { nodeID: ID }),
@@ -67,13 +78,15 @@ export async function dressNodes(trial: TrialCluster, { nodes = [] }: ClusterVie
   const twins = new Map<string, Node>();
   for (const node of await client.nodes.list()) twins.set(node.ID, node).set(node.Description.Hostname!, node);
   let isDown = false;
+  // The copy keeps its quorum.
+  let spareManagers = Math.floor((nodes.filter(({ Spec }) => Spec.Role === 'manager').length - 1) / 2);
   for (const { ID, Spec, Status } of nodes) {
     const twin = twins.get(ID);
     if (!twin) continue;
     const { Labels, Availability = 'active' } = Spec;
     if (Availability !== 'active' || Object.keys(Labels ?? {}).length > 0)
       await client.nodes.update(twin.ID, twin.Version.Index, { ...twin.Spec, Labels, Availability });
-    if (Status?.State !== 'down' || twin.Spec.Role !== 'worker') continue;
+    if (Status?.State !== 'down' || (twin.Spec.Role === 'manager' && spareManagers-- <= 0)) continue;
     await client.lab.power(twin.ID, 'off');
     isDown = true;
   }

@@ -3,10 +3,14 @@ import { defaultProfile } from '../../api';
 import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
+import { identity } from '../../daemon/images/registry';
 import type { NodeConfig } from '../../engine/config';
 import type { NodeEngine } from '../../engine/node-engine';
 import type { HostTimers } from '../../engine/pacer';
+import type { Swarm } from '../../engine/swarm';
+import { familiarName, isImageReference, parseReference } from '../../formats/reference';
 import type { ObjectKind, StoredObjects } from '../../swarm/objects';
+import type { Precedent } from '../../swarm/precedent';
 import type { Change, Store } from '../../swarm/store';
 
 export interface TrialOptions {
@@ -98,16 +102,32 @@ export class TrialCluster {
     return [...this.#store.all(kind)];
   }
 
-  /** Keeps a virtual IP for a service that is still to be created. */
-  keepAddress(networkID: string, serviceName: string, address: string): void {
-    this.#swarm.keepAddress(networkID, serviceName, address);
+  /** The same clock as the API prints it. */
+  get timestamp(): string {
+    return this.#simulation.cluster.sim.timestamp;
+  }
+
+  /** Makes the registry have an image that is known to exist, whatever the simulation thinks of its name. */
+  provideImage(image: string): void {
+    const { registry } = this.#simulation.cluster;
+    const reference = isImageReference(image) && parseReference(image);
+    if (!reference || registry.known(reference)) return;
+    const { repository, tag, digest = identity('provided', image) } = reference;
+    const definition = registry.catalogue.get(repository, tag);
+    registry.pushed(familiarName(reference), { definition, id: identity('image', image), digest });
+  }
+
+  changePrecedents(service: string, change: (known: readonly Precedent[]) => readonly Precedent[]): void {
+    const found = this.#store.named('service', service);
+    if (found)
+      this.#store.update((tx) => tx.update('service', { ...found, Precedents: change(found.Precedents ?? []) }));
   }
 
   get #store(): Store {
-    return this.#swarm.store;
+    return this.swarm.store;
   }
 
-  get #swarm() {
+  get swarm(): Swarm {
     return this.#simulation.cluster.managedSwarm(this.#manager);
   }
 

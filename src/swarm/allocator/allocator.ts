@@ -115,11 +115,6 @@ export class Allocator implements ControlLoop {
     return this.#memory?.networks.usage(networkID);
   }
 
-  /** Keeps a virtual IP for a service that is still to be created, while this manager leads. */
-  keepAddress(networkID: string, serviceName: string, address: string): void {
-    this.#memory?.endpoints.keep(networkID, serviceName, address);
-  }
-
   /** Why a task is still NEW, in words; undefined when the allocator is not what it waits for. */
   explainNew(taskID: string): string | undefined {
     const memory = this.#memory;

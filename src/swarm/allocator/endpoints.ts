@@ -27,22 +27,9 @@ export class EndpointAllocations {
   /** By service, then network; node-local networks are held without address. */
   readonly #virtualIPs = new Map<string, Map<string, HeldAddress | undefined>>();
 
-  /** Addresses that wait for services to come, by network and name. */
-  readonly #kept = new Map<string, HeldAddress>();
-
   constructor(networks: NetworkAllocations) {
     this.#networks = networks;
     this.#ports = new PortAllocations(networks.given);
-  }
-
-  /** Keeps an address for a service that is still to be created. Nothing happens where somebody has it. */
-  keep(networkID: string, serviceName: string, address: string): void {
-    try {
-      const held = this.#networks.takeAddress(networkID, address);
-      if (held) this.#kept.set(`${networkID} ${serviceName}`, held);
-    } catch {
-      // The service gets another one.
-    }
   }
 
   /** Whether the service's endpoint is what its spec asks for, and is held. */
@@ -84,9 +71,7 @@ export class EndpointAllocations {
       }
       for (const id of wanted) {
         if (held.has(id) || claimed.has(id)) continue;
-        const place = `${id} ${Spec.Name}`;
-        claimed.set(id, this.#kept.get(place) ?? this.#virtualIP(id, undefined, service.ID));
-        this.#kept.delete(place);
+        claimed.set(id, this.#virtualIP(id, undefined, service.ID));
       }
       const Ports = this.#ports.allocate(service.ID, Spec.EndpointSpec?.Ports ?? [], before.Ports);
       const now = new Map([...held, ...claimed].filter(([id]) => wanted.includes(id)));

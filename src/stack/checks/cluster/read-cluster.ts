@@ -57,7 +57,6 @@ function readSections(root: Value): ClusterView {
   if (!root.isMap) {
     throw new Error('a cluster is described by sections such as "nodes", or by what docker inspect prints');
   }
-  // What else a snapshot has says nothing about a stack.
   if (!root.at('snapshot').isPresent) root.entries(...sections);
   const read = <T>(key: Section, one: (item: Value) => readonly T[]) =>
     root.value && key in (root.value as object) ? itemsOf(root.at(key)).flatMap(one) : undefined;
@@ -70,11 +69,39 @@ function readSections(root: Value): ClusterView {
     configs: read('configs', readSecret),
     ...(root.at('engine').isPresent ? { engine: root.at('engine').text() } : {}),
     ...(root.at('fingerprints').isPresent ? { fingerprints: root.at('fingerprints').texts() } : {}),
+    ...readMoment(root),
   };
 }
 
-type Section = Exclude<keyof ClusterView, 'engine' | 'fingerprints'>;
-const sections: readonly Section[] = ['nodes', 'services', 'networks', 'secrets', 'configs'];
+/** The parts that only a snapshot has. */
+function readMoment(root: Value): ClusterView {
+  const [tasks, time, manager, pool] = [root.at('tasks'), root.at('time'), root.at('manager'), root.at('addressPool')];
+  if (!tasks.isPresent) return {};
+  const port = (one: Value) => ({
+    container: one.at('container').text(),
+    port: one.at('port').whole(1, 65_535),
+    protocol: one.at('protocol').text(),
+  });
+  const range = (one: Value) => (isValidCIDR(one.text()) ? one.text() : one.fail('must be a range such as 10.0.0.0/8'));
+  return {
+    tasks: itemsOf(tasks).map((one) => (one.at('Spec').isMap ? fromApi('tasks', one) : one.fail('must be a task'))),
+    ...(time.isPresent ? { time: time.text() } : { lacksHistory: true }),
+    volumes: itemsOf(root.at('volumes')).map((one) => fromApi('volumes', one)),
+    ...(manager.isPresent && {
+      manager: {
+        nodeID: manager.at('nodeID').text(),
+        networks: itemsOf(manager.at('networks')).flatMap(readNetwork),
+        ...(manager.at('ports').isPresent && { ports: itemsOf(manager.at('ports')).map(port) }),
+      },
+    }),
+    ...(pool.isPresent && {
+      addressPool: { ranges: itemsOf(pool.at('ranges')).map(range), size: pool.at('size').whole(1, 32) },
+    }),
+  };
+}
+
+type Section = (typeof sections)[number];
+const sections = ['nodes', 'services', 'networks', 'secrets', 'configs'] as const;
 
 /** The items of a list; a mapping has their names as keys. */
 function itemsOf(section: Value): readonly Value[] {
@@ -121,7 +148,9 @@ function sortedOut(objects: readonly Value[]): ClusterView {
 }
 
 /** What all who look at an object of the API rely on. */
-const relied: Readonly<Record<Section, readonly (readonly string[])[]>> = {
+const relied: Readonly<Record<Section | 'tasks' | 'volumes', readonly (readonly string[])[]>> = {
+  tasks: [['ID'], ['CreatedAt'], ['DesiredState'], ['Status', 'State'], ['Status', 'Timestamp']],
+  volumes: [['Name'], ['Driver']],
   nodes: [['ID'], ['Spec', 'Role'], ['Spec', 'Availability'], ['Description', 'Hostname']],
   services: [['ID'], ['Spec', 'Name']],
   networks: [['Name'], ['Driver']],
@@ -130,7 +159,7 @@ const relied: Readonly<Record<Section, readonly (readonly string[])[]>> = {
 };
 
 /** An object as the API has it. */
-function fromApi<T>(kind: Section, object: Value): T {
+function fromApi<T>(kind: keyof typeof relied, object: Value): T {
   for (const path of relied[kind]) path.reduce((value, key) => value.at(key), object).text();
   return object.value as T;
 }

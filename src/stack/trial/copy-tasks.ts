@@ -1,0 +1,184 @@
+// Puts the tasks of a real swarm into its copy, while the copy's managers stand still.
+import type { Endpoint, Service, ServiceSpec, Task, TaskSpec } from '../../api';
+import { compareTaskStates, isTerminal } from '../../api';
+import { attachmentsOf } from '../../swarm/allocator/attachments';
+import type { StoredService, StoredTask } from '../../swarm/objects';
+import { isInvalidNode, meetsConstraints } from '../../swarm/orchestrator/node-validity';
+import { sameSpec } from '../../swarm/orchestrator/spec-equality';
+import { isFailure, precedentFor, precedentOf } from '../../swarm/precedent';
+import type { NewObject } from '../../swarm/store';
+import type { ClusterView } from '../checks';
+import type { SeenTask } from './failures';
+import { failuresOf, impliedFailures, isJob, slotOf } from './failures';
+import type { TrialCluster } from './trial-cluster';
+
+/** Turns the IDs of the original into those of the copy. */
+export interface Translation {
+  network(id: string): string | undefined;
+  spec(spec: ServiceSpec): ServiceSpec;
+}
+
+type Draft = NewObject<'task'>;
+
+/** In virtual milliseconds: the longest start of a task, and the time for which it then has to stay up. */
+const start = { longest: 15 * 60_000, watched: 6_000 };
+
+/** Gives the copied services their addresses, updates and tasks, and lets time pass until the tasks run that run in the original. */
+export async function copyTasks(trial: TrialCluster, view: ClusterView, translation: Translation): Promise<void> {
+  const { store } = trial.swarm;
+  const { services = [], tasks = [] } = view;
+  const now = view.time
+    ? Date.parse(view.time)
+    : tasks.reduce((latest, { Status }) => Math.max(latest, Date.parse(Status.Timestamp)), 0);
+  const byService = new Map(services.map(({ ID }) => [ID, [] as Task[]]));
+  for (const task of tasks) byService.get(task.ServiceID ?? '')?.push(task);
+  const drafts: Draft[] = [];
+  store.update((tx) => {
+    for (const original of services) {
+      const made = store.named('service', original.Spec.Name);
+      if (!made) continue;
+      const service = withState(made, original, translation, view.tasks !== undefined);
+      const seen = byService
+        .get(original.ID)!
+        .sort((a, b) => Date.parse(b.CreatedAt) - Date.parse(a.CreatedAt))
+        .map((task) => translated(task, original, service, translation));
+      const judged = { ...service, UpdatedAt: original.UpdatedAt };
+      const Precedents = view.lacksHistory
+        ? impliedFailures(judged, seen, now, idleNodes(trial, service, seen))
+        : failuresOf(judged, seen, now);
+      const stored = tx.update('service', { ...service, ...(Precedents.length > 0 && { Precedents }) });
+      for (const draft of draftsOf(trial, stored, seen, translation)) drafts.push(draft);
+    }
+  });
+  const create = (some: readonly Draft[]) =>
+    store.update((tx) => {
+      for (const draft of some) tx.create('task', draft);
+    });
+  // The history is older than the tasks that live.
+  create(drafts.filter(({ Status }) => isTerminal(Status.State)));
+  await trial.pass(1);
+  create(drafts.filter(({ Status }) => !isTerminal(Status.State)));
+  trial.swarm.allocateAgain();
+  let starting = drafts.filter(({ Status, DesiredState }) => Status.State === 'assigned' && DesiredState === 'running');
+  for (const image of new Set(starting.flatMap(({ Spec }) => Spec.ContainerSpec?.Image ?? [])))
+    trial.provideImage(image);
+  // A task may need another one that wasn't there yet. If it fails again, the simulation lacks something that the swarm has.
+  for (const Kind of [undefined, 'healthy', 'runs'] as const) {
+    starting = await notRunning(trial, starting);
+    if (starting.length === 0) return;
+    for (const task of new Map(starting.map((one) => [one.Spec, one])).values()) {
+      if (!Kind) break;
+      const added = precedentOf(task, [Kind === 'runs' ? 'Image' : 'Healthcheck'], { Kind });
+      trial.changePrecedents(task.ServiceAnnotations.Name, (known) => [
+        ...known.filter(isFailure),
+        added,
+        ...known.filter((one) => !isFailure(one)),
+      ]);
+    }
+    store.update((tx) => {
+      for (const { ID } of starting) tx.remove('task', ID);
+    });
+    await trial.pass(30_000);
+    create(starting);
+  }
+  await notRunning(trial, starting);
+}
+
+/** Waits for tasks to start, and gives those that don't stay up. */
+async function notRunning(trial: TrialCluster, tasks: readonly Draft[]): Promise<Draft[]> {
+  if (tasks.length === 0) return [];
+  const { store } = trial.swarm;
+  const progress = ({ ID }: Draft) => compareTaskStates(store.get('task', ID)!.Status.State, 'running');
+  let started = 0;
+  await trial.pass(start.longest, () => {
+    while (started < tasks.length && progress(tasks[started]!) >= 0) started++;
+    return started === tasks.length;
+  });
+  await trial.pass(start.watched);
+  return tasks.filter((task) => progress(task) !== 0);
+}
+
+function withState(made: StoredService, original: Service, translation: Translation, hasTasks: boolean): StoredService {
+  const { Endpoint, PreviousSpec, UpdateStatus } = original;
+  const VirtualIPs = Endpoint?.VirtualIPs?.flatMap((one) => {
+    const NetworkID = translation.network(one.NetworkID);
+    return NetworkID === undefined ? [] : [{ ...one, NetworkID }];
+  });
+  return {
+    ...made,
+    Endpoint: { Spec: {}, ...Endpoint, ...(VirtualIPs && { VirtualIPs }) },
+    ...(PreviousSpec && { PreviousSpec: translation.spec(PreviousSpec), PreviousSpecVersion: { Index: 1 } }),
+    ...(hasTasks && UpdateStatus && { UpdateStatus }),
+    ...(made.JobStatus && {
+      JobStatus: { ...made.JobStatus, JobIteration: { Index: original.JobStatus?.JobIteration?.Index ?? 0 } },
+    }),
+  };
+}
+
+function translated(task: Task, original: Service, service: StoredService, translation: Translation): SeenTask {
+  const TaskTemplate: TaskSpec = { ...task.Spec, Runtime: original.Spec.TaskTemplate.Runtime };
+  const Spec = sameSpec(TaskTemplate, original.Spec.TaskTemplate)
+    ? service.Spec.TaskTemplate
+    : translation.spec({ ...original.Spec, TaskTemplate }).TaskTemplate;
+  return { ...task, Spec, Endpoint: endpointOf(task, service) };
+}
+
+/** The API doesn't show a task's ports. A task that an update hasn't reached has those of the previous spec. */
+function endpointOf({ CreatedAt }: Task, { Spec, PreviousSpec, UpdateStatus, Endpoint }: StoredService): Endpoint {
+  const { State, StartedAt = '' } = UpdateStatus ?? {};
+  const isOlder = (State === 'updating' || State === 'paused') && Date.parse(CreatedAt) < Date.parse(StartedAt);
+  const wanted = (isOlder && PreviousSpec ? PreviousSpec : Spec).EndpointSpec;
+  return sameSpec(wanted, Endpoint.Spec) ? Endpoint : { ...Endpoint, Spec: wanted ?? {}, Ports: wanted?.Ports ?? [] };
+}
+
+function idleNodes(trial: TrialCluster, { Spec }: StoredService, tasks: readonly Task[]): string[] {
+  if (!Spec.Mode?.Global) return [];
+  const busy = new Set(tasks.map(({ NodeID }) => NodeID));
+  return trial
+    .all('node')
+    .filter((node) => node.Spec.Availability === 'active' && !isInvalidNode(node) && meetsConstraints(Spec, node))
+    .flatMap(({ ID }) => (busy.has(ID) ? [] : [ID]));
+}
+
+/** Tasks that run start again on their nodes; other living ones wait for the managers. Slots in trouble keep their history. */
+function draftsOf(
+  trial: TrialCluster,
+  service: StoredService,
+  tasks: readonly SeenTask[],
+  translation: Translation,
+): Draft[] {
+  const { store } = trial.swarm;
+  const { Name, Labels = {}, TaskTemplate } = service.Spec;
+  const ServiceAnnotations = { Name, Labels };
+  const { timestamp: Timestamp } = trial;
+  const runs = (task: SeenTask) =>
+    task.Status.State === 'running' && task.DesiredState === 'running' && !precedentFor(task, service.Precedents);
+  const well = new Set(tasks.filter(runs).map(slotOf));
+  return tasks.flatMap((task): Draft[] => {
+    const { ID, Spec, Slot, NodeID, Status, DesiredState, Endpoint, GenericResources } = task;
+    const isCurrent = Spec === TaskTemplate && sameSpec(Endpoint.Spec, service.Spec.EndpointSpec);
+    const draft: Draft = {
+      ...{ ID, Spec, Slot, NodeID, DesiredState, Endpoint, GenericResources, ServiceAnnotations },
+      Labels: {},
+      ServiceID: service.ID,
+      SpecVersion: isCurrent ? service.SpecVersion : undefined,
+      LogDriver: Spec.LogDriver,
+      JobIteration: isJob(service) ? { Index: task.JobIteration?.Index ?? 0 } : undefined,
+      Status: { ...Status, Timestamp },
+    };
+    if (DesiredState === 'remove' || (NodeID && !store.get('node', NodeID))) return [];
+    if (isTerminal(Status.State)) return well.has(slotOf(task)) ? [] : [draft];
+    if (compareTaskStates(DesiredState, 'shutdown') >= 0) return [];
+    if (Status.State === 'new') return [draft];
+    const held = new Map(task.NetworksAttachments?.map((one) => [translation.network(one.Network.ID), one.Addresses]));
+    const ingress = [...held.keys()].map((id) => store.get('network', id ?? '')).find((one) => one?.Spec.Ingress);
+    const asked = { ...service, Spec: { ...service.Spec, EndpointSpec: Endpoint.Spec } };
+    const NetworksAttachments = attachmentsOf(draft as StoredTask, asked, ingress, store).map((one) => ({
+      ...one,
+      Addresses: held.get(one.Network.ID),
+    }));
+    if (Status.State === 'pending') return [{ ...draft, NetworksAttachments }];
+    const assigned = { Timestamp, State: 'assigned', Message: 'scheduler assigned task to node' } as const;
+    return [{ ...draft, NetworksAttachments, Status: assigned, DesiredState: runs(task) ? 'running' : 'ready' }];
+  });
+}

@@ -1,0 +1,118 @@
+// Reads from the tasks of a real swarm which specs fail there.
+import type { Endpoint, Service, Task } from '../../api';
+import { isTerminal } from '../../api';
+import { sameSpec } from '../../swarm/orchestrator/spec-equality';
+import type { Outcome, Precedent, Trait } from '../../swarm/precedent';
+import { precedentFor, precedentOf } from '../../swarm/precedent';
+
+/** A task of the original with its real times, and with the IDs of the copy in its spec. */
+export type SeenTask = Task & { readonly Endpoint: Endpoint };
+
+/** Any of these may be the reason for which a program ends. */
+const everything: readonly Trait[] = ['ContainerSpec', 'Limits', 'Networks', 'LogDriver'];
+
+/** Errors that name their cause. A change of anything else doesn't cure them. */
+const causes: readonly (readonly [RegExp, readonly Trait[]])[] = [
+  [/No such image|pull access denied|failed to resolve reference|manifest/, ['Image']],
+  [/invalid mount config|mount(ing| local) volume/, ['Mounts']],
+  [/port is already allocated|bind.*address already in use/, ['Ports']],
+  [/executable file not found/, ['Image', 'Command', 'Args']],
+  [/Pool overlaps/, ['Networks']],
+];
+
+/** These errors come from the state of a node, and not from the spec. */
+const circumstances = /no longer meets|missing network attachments|No such container/;
+
+/** In milliseconds: a task that ran this long has started well, and one that ends later than `longest` hasn't failed to start. */
+const life = { proven: 10_000, longest: 10 * 60_000 };
+
+export const slotOf = ({ Slot, NodeID }: Task): number | string | undefined => Slot || NodeID;
+const changedAt = ({ Status }: Task): number => Date.parse(Status.Timestamp);
+const lifeOf = (task: Task): number => changedAt(task) - Date.parse(task.CreatedAt);
+
+export const isJob = ({ Spec: { Mode } }: Pick<Service, 'Spec'>): boolean =>
+  Boolean(Mode?.ReplicatedJob ?? Mode?.GlobalJob);
+
+/** Whether a service's tasks may complete without being started again. */
+export const mayComplete = (service: Pick<Service, 'Spec'>): boolean =>
+  isJob(service) || (service.Spec.TaskTemplate.RestartPolicy?.Condition ?? 'any') !== 'any';
+
+/** Failures that would repeat. `tasks` has the newest first, and `now` is the engine's time in milliseconds. */
+export function failuresOf(service: Service, tasks: readonly SeenTask[], now: number): Precedent[] {
+  const hasFailed = ({ Status: { State } }: Task) =>
+    State === 'failed' || State === 'rejected' || (State === 'complete' && !mayComplete(service));
+  const failed = tasks.filter(
+    (task) => hasFailed(task) && lifeOf(task) < life.longest && !circumstances.test(task.Status.Err ?? ''),
+  );
+  const hasStopped = /paused|rollback/.test(service.UpdateStatus?.State ?? '');
+  const found: Precedent[] = [];
+  const judged: Precedent[] = [];
+  for (const task of failed) {
+    if (precedentFor(task, found) ?? precedentFor(task, judged)) continue;
+    const cause = causes.find(([text]) => text.test(task.Status.Err ?? ''))?.[1];
+    const anywhere = precedentOf(task, cause ?? everything, outcomeOf(task));
+    const here = { ...anywhere, When: { ...anywhere.When, NodeID: task.NodeID } };
+    judged.push(here);
+    const alike = tasks.filter((one) => precedentFor(one, [anywhere]));
+    const slot = alike.filter((one) => slotOf(one) === slotOf(task));
+    const repeats = slot.filter(hasFailed).length > 1;
+    // One end may be an accident, unless it stopped an update or was a job's last attempt.
+    if (!cause && !repeats && !hasStopped && !(slot[0] === task && isJob(service))) continue;
+    const enough = anywhere.Kind === 'exits' ? (repeats ? 2 : 1) * lifeOf(task) : 0;
+    const works = (one: Task): boolean => {
+      const { State, ContainerStatus } = one.Status;
+      if (State === 'running') return now - changedAt(one) >= enough;
+      if (hasFailed(one) || changedAt(one) < changedAt(task)) return false;
+      return (
+        State === 'complete' ||
+        (isTerminal(State) && !!ContainerStatus?.ContainerID && lifeOf(one) > 2 * lifeOf(task) + life.proven)
+      );
+    };
+    const working = alike.filter(works);
+    // Other constraints may lead to a node that has what the task lacks.
+    if (working.length === 0)
+      found.push(here, precedentOf(task, [...(cause ?? everything), 'Constraints'], outcomeOf(task)));
+    else if ((cause || !task.Slot) && !working.some(({ NodeID }) => NodeID === task.NodeID)) found.push(here);
+  }
+  return found;
+}
+
+function outcomeOf({ Spec, Status: { State, Err = '', ContainerStatus } }: Task): Outcome {
+  if (State === 'rejected') return { Kind: 'rejected', Err };
+  const hasExited = State === 'complete' || /^task: non-zero exit \(\d+\)$/.test(Err);
+  // With a health check, a program that ends early never counts as running.
+  const isChecked = Spec.ContainerSpec?.Healthcheck?.Test?.[0]?.startsWith('CMD');
+  if (hasExited && !isChecked) return { Kind: 'exits', ExitCode: ContainerStatus?.ExitCode ?? 1 };
+  return { Kind: 'failed', Err: Err || 'the container ends or is unhealthy, as in the swarm' };
+}
+
+/**
+ * The same for snapshots of earlier releases, which have only the tasks that are meant to run. A slot without one is between two
+ * attempts. `idle` has the nodes on which a global service lacks its task.
+ */
+export function impliedFailures(
+  service: Service,
+  tasks: readonly SeenTask[],
+  now: number,
+  idle: readonly string[],
+): Precedent[] {
+  const { Spec, PreviousSpec, UpdateStatus, UpdatedAt } = service;
+  const state = UpdateStatus?.State ?? '';
+  const isPaused = state.endsWith('paused');
+  if (isJob(service) || /updating|started/.test(state)) return [];
+  // A service that does its work once has no task afterwards either.
+  if (mayComplete(service) && !(isPaused && tasks.length > 0)) return [];
+  const current = tasks.filter((task) => sameSpec(task.Spec.ContainerSpec, Spec.TaskTemplate.ContainerSpec));
+  const isEmpty = idle.length > 0 || new Set(tasks.map(slotOf)).size < (Spec.Mode?.Replicated?.Replicas ?? 0);
+  if (!isPaused && !isEmpty && !current.some(({ Status }) => isTerminal(Status.State))) return [];
+  const works = (task: Task) =>
+    task.Status.State === 'running' &&
+    (now - changedAt(task) > life.proven || changedAt(task) - Date.parse(UpdatedAt) < life.proven);
+  const outcome = { Kind: 'failed', Err: "it fails in the swarm now, and the snapshot doesn't say why" } as const;
+  const task = { Spec: Spec.TaskTemplate };
+  if (current.some(works))
+    return idle.map((NodeID) => precedentOf({ ...task, NodeID }, [...everything, 'NodeID'], outcome));
+  // The registry gave a digest for the image before, and none for this one.
+  const [was, is] = [PreviousSpec, Spec].map((spec) => spec?.TaskTemplate.ContainerSpec?.Image?.includes('@'));
+  return [precedentOf(task, was && !is ? ['Image'] : everything, outcome)];
+}

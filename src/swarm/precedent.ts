@@ -1,0 +1,47 @@
+// A copy of a real swarm knows how tasks fared in the original. That counts for more than the simulation of their programs.
+import type { ContainerSpec, Endpoint, Task } from '../api';
+import { sameSpec } from './orchestrator/spec-equality';
+
+type Subject = Pick<Task, 'Spec' | 'NodeID'> & { readonly Endpoint?: Endpoint };
+
+/** The parts of a task that may decide whether it runs. */
+export const traitsOf = ({ Spec, NodeID, Endpoint }: Subject) => ({
+  ...(Spec.ContainerSpec as ContainerSpec),
+  ContainerSpec: Spec.ContainerSpec,
+  Limits: Spec.Resources?.Limits,
+  Constraints: Spec.Placement?.Constraints,
+  Networks: Spec.Networks,
+  LogDriver: Spec.LogDriver,
+  Ports: Endpoint?.Spec?.Ports?.filter(({ PublishMode }) => PublishMode === 'host'),
+  NodeID,
+});
+
+export type Trait = keyof ReturnType<typeof traitsOf>;
+
+export type Outcome =
+  /** The node refuses the task, or its container never comes to run. */
+  | { readonly Kind: 'rejected' | 'failed'; readonly Err: string }
+  /** Its program ends right after the start. */
+  | { readonly Kind: 'exits'; readonly ExitCode: number }
+  /** `healthy`: its health check passes. `runs`: a plain server also takes the place of its program. */
+  | { readonly Kind: 'healthy' | 'runs' };
+
+/** The outcome of a service's tasks that have these traits. Null stands for a trait that isn't set. */
+export type Precedent = Outcome & { readonly When: Readonly<Partial<Record<Trait, unknown>>> };
+
+/** A precedent for all tasks that share some traits with this one. */
+export function precedentOf(task: Subject, shared: readonly Trait[], outcome: Outcome): Precedent {
+  const traits = traitsOf(task);
+  return { ...outcome, When: Object.fromEntries(shared.map((name) => [name, traits[name] ?? null])) };
+}
+
+/** The first precedent that applies to a task. */
+export function precedentFor(task: Subject, precedents: readonly Precedent[] | undefined): Precedent | undefined {
+  if (!precedents?.length) return undefined;
+  const traits = traitsOf(task);
+  return precedents.find(({ When }) =>
+    Object.entries(When).every(([name, value]) => sameSpec(value, traits[name as Trait])),
+  );
+}
+
+export const isFailure = ({ Kind }: Outcome): boolean => Kind !== 'healthy' && Kind !== 'runs';
