@@ -266,10 +266,13 @@ export class Swarm {
 
   /** Stops the loops that make and place tasks, so that a copy of a swarm can be put into the store. The result starts them again. */
   hold(): () => void {
-    const loops: readonly ControlLoop[] = [this.#allocator, this.#scheduler, ...this.#orchestrators];
-    for (const loop of loops) loop.stop();
+    const loops = (): ControlLoop[] => [this.#allocator, this.#scheduler, ...this.#orchestrators];
+    for (const loop of loops()) loop.stop();
     return () => {
-      for (const loop of loops) loop.start(true);
+      // The original may be a simulation with the same seed, whose IDs must not be drawn again.
+      const random = this.random.stream([...this.store.all('task')].map(({ ID }) => ID).join());
+      this.#orchestrators = createOrchestrators({ ...this.#orchestration, random });
+      for (const loop of loops()) loop.start(true);
     };
   }
 

@@ -21,7 +21,7 @@ export async function readCluster(client: EngineClient): Promise<ClusterView & R
   const [nodes, services, networks, secrets, configs, tasks, volumes, manager] = await Promise.all([
     ask(client, 'nodes', client.nodes.list()),
     ask(client, 'services', client.services.list()),
-    ask(client, 'networks', client.networks.list({ scope: ['swarm'] })),
+    ask(client, 'networks', client.networks.list()),
     ask(client, 'secrets', client.secrets.list()),
     ask(client, 'configs', client.configs.list()),
     ask(client, 'tasks', client.tasks.list()),
@@ -46,10 +46,7 @@ export async function readCluster(client: EngineClient): Promise<ClusterView & R
 }
 
 async function readManager(client: EngineClient, nodeID: string): Promise<ManagerView> {
-  const [networks, containers] = await Promise.all([
-    ask(client, 'networks', client.networks.list({ scope: ['local'] })),
-    client.containers.list().catch(() => undefined),
-  ]);
+  const containers = await client.containers.list().catch(() => undefined);
   const ports = containers
     ?.filter(({ Labels }) => !Labels?.['com.docker.swarm.task.id'])
     .flatMap(({ Id, Names, Ports }) =>
@@ -57,7 +54,7 @@ async function readManager(client: EngineClient, nodeID: string): Promise<Manage
         port ? [{ container: Names[0]?.slice(1) ?? Id, port, protocol }] : [],
       ),
     );
-  return { nodeID, networks, ...(ports && { ports }) };
+  return { nodeID, ...(ports && { ports }) };
 }
 
 /** All that can be read of a swarm, for a file. Throws an Error that says why it can't be read. */
@@ -100,7 +97,7 @@ async function ask<T>({ transport }: EngineClient, kind: string, question: Promi
 
 /** Node has its own words for an engine that went away in the middle of a request or an answer. */
 function whyOf({ message }: Error): string {
-  return /(^aborted|socket hang up|ECONNRESET)$/.test(message) ? 'the connection was lost' : message;
+  return /(\baborted|socket hang up|ECONNRESET)$/.test(message) ? 'the connection was lost' : message;
 }
 
 async function infoOfManager(client: EngineClient): Promise<SystemInfo> {

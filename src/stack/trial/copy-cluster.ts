@@ -78,11 +78,12 @@ async function moveIngress({ client }: TrialCluster, { networks = [] }: ClusterV
 }
 
 /** The manager refuses tasks whose overlay network meets one of its own bridges. */
-async function copyBridges(trial: TrialCluster, { manager }: ClusterView): Promise<void> {
+async function copyBridges(trial: TrialCluster, { manager, networks = [] }: ClusterView): Promise<void> {
   const machine = manager && trial.swarm.store.get('node', manager.nodeID)?.Description?.Hostname;
   if (!machine) return;
-  for (const network of manager.networks) {
-    if (network.Driver !== 'bridge' || /^(bridge|docker_gwbridge)$/.test(network.Name)) continue;
+  for (const network of networks) {
+    if (network.Scope !== 'local' || network.Driver !== 'bridge' || /^(bridge|docker_gwbridge)$/.test(network.Name))
+      continue;
     // A range that is refused here belongs to another bridge of the copy, which has the same effect.
     await trial
       .clientOf(machine)

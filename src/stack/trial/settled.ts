@@ -59,9 +59,9 @@ export async function settle(
     return waiting.length > 0;
   };
   while (trial.now < end && !stop?.aborted) {
-    await trial.pass(end - trial.now, async () => stop?.aborted || !(await restless()));
+    const rests = await trial.pass(end - trial.now, async () => stop?.aborted || !(await restless()));
     const since = trial.now;
-    if (since >= end || stop?.aborted) return undefined;
+    if (!rests || stop?.aborted) return undefined;
     if (!(await trial.pass(stable, restless))) return since;
   }
   return undefined;

@@ -4,8 +4,6 @@ import type { VolumeSummary } from '../../../client/engine-client';
 /** The parts of a swarm that only the manager that was asked shows of itself. */
 export interface ManagerView {
   readonly nodeID: string;
-  /** Its own networks, such as bridges. */
-  readonly networks: readonly NetworkResource[];
   /** The host ports of its containers that aren't tasks. Absent if they couldn't be read. */
   readonly ports?: readonly { readonly container: string; readonly port: number; readonly protocol: string }[];
 }
@@ -16,6 +14,7 @@ export interface ClusterView {
   readonly engine?: string;
   readonly nodes?: readonly Node[];
   readonly services?: readonly Service[];
+  /** Those with the scope `local` belong to the manager that was asked. */
   readonly networks?: readonly NetworkResource[];
   readonly secrets?: readonly Secret[];
   readonly configs?: readonly Config[];

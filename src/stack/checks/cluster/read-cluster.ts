@@ -90,7 +90,6 @@ function readMoment(root: Value): ClusterView {
     ...(manager.isPresent && {
       manager: {
         nodeID: manager.at('nodeID').text(),
-        networks: itemsOf(manager.at('networks')).flatMap(readNetwork),
         ...(manager.at('ports').isPresent && { ports: itemsOf(manager.at('ports')).map(port) }),
       },
     }),
@@ -112,7 +111,7 @@ function itemsOf(section: Value): readonly Value[] {
 
 /** Nodes as a list, as a mapping, or as a number of plain ones. */
 export function readNodes(section: Value): readonly Node[] {
-  if (typeof section.value === 'number') {
+  if (typeof section.value === 'number' || (typeof section.value === 'string' && /^\d+$/.test(section.value))) {
     const names = Array.from({ length: section.whole(1, mostNodes) }, (_, index) => `node-${index + 1}`);
     return names.map((name, index) => node(name, { Role: index === 0 ? 'manager' : 'worker' }));
   }
