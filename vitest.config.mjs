@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { files, root, runsLongTests } from './scripts/lib.mjs';
+import './test/state-folder.mjs';
 
 /** The tests of the extension that replace a module, a global or the timers. */
 const editor = files('src/extension', (file) => file.endsWith('.test.ts')).filter((file) =>

@@ -10,6 +10,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { condaNode } from './conda-node.mjs';
 import { counts, files, node, root, run, runsLongTests } from './lib.mjs';
+import '../test/state-folder.mjs';
 import { provideComparisons, provideEditor } from './needs.mjs';
 
 const filters = process.argv.slice(3);

@@ -203,6 +203,13 @@ export class MachineDisk {
     this.#taken.add(path);
   }
 
+  /** Shows the file below at a path again. */
+  release(path: string): void {
+    for (const known of [this.#taken, this.#gone, this.#long]) known.delete(path);
+    this.#own.remove(path);
+    delete this.#written[path];
+  }
+
   /** Whether the machine has its own version of what is at a path, or of the folder that it is in. */
   isTaken(path: string): boolean {
     if (this.#taken.size === 0) return false;
@@ -356,16 +363,25 @@ export interface KeptFiles {
   changes(path: string): void;
 }
 
+interface BesideOptions {
+  readonly kept?: KeptFiles | undefined;
+  /** Gets the paths of the user's files that change, and whether they only got appends. */
+  readonly changed: Map<string, boolean>;
+  /** Gets the paths of the user's files that a login has removed from the machine. */
+  readonly removed: Set<string>;
+  /** Whether a path among the user's files is the simulation's own. */
+  isSimulated(path: string): boolean;
+}
+
 /**
  * The user's own files, with a machine's disk for all others and for what containers wrote among them. Files that were made through here
- * aren't `kept`. `changed` gets the paths of the user's files that change, and whether they only got appends.
+ * aren't `kept`.
  */
 export function besideDisk(
   files: Files,
   machine: MachineDisk,
   isUsers: (path: string) => boolean,
-  kept?: KeptFiles,
-  changed?: Map<string, boolean>,
+  { kept, changed, removed, isSimulated }: BesideOptions,
 ): Files {
   const disk = machine.files;
   const isOwn = (path: string): boolean => isUsers(path) && !machine.isTaken(path);
@@ -374,17 +390,30 @@ export function besideDisk(
   const isMade = (path: string): boolean => made.has(path) || (path !== '/' && isMade(folderOf(path)));
   const isFixed = (path: string): boolean =>
     kept !== undefined && isOwn(path) && !isMade(path) && files.stat(path, true) !== undefined && kept.has(path);
+  let isInLogin = false;
+  /** The user's paths at which a login gave the machine its own version. */
+  const ofLogins = new Set<string>();
+  const isSpared = (path: string): boolean =>
+    isInLogin && isOwn(path) && !isSimulated(path) && !/^\/dev\/(?:null|zero)$/.test(path);
+  const firstMissing = (path: string): string =>
+    files.exists(folderOf(path)) || folderOf(path) === '/' ? path : firstMissing(folderOf(path));
+  /** The machine's version of a real file keeps that file's mode. */
+  const writing = (path: string, appends: boolean, write: (where: Files) => void): void => {
+    const real = isSpared(path) ? files.stat(path) : undefined;
+    if (real?.kind === 'folder') throw new Error('Is a directory');
+    write(changing(path, appends));
+    if (real) disk.change(path, { mode: real.mode });
+  };
   /** The files in which something may be written or removed at a path. */
   const changing = (path: string, appends = false): Files => {
-    if (isFixed(path)) {
+    if (isSpared(path)) {
+      machine.claim(firstMissing(path));
+      ofLogins.add(path);
+    } else if (isFixed(path)) {
       machine.claim(path);
       kept?.changes(path);
-    } else if (isOwn(path) && !files.exists(path)) {
-      let first = path;
-      while (!files.exists(folderOf(first))) first = folderOf(first);
-      made.add(first);
-    }
-    if (isOwn(path)) changed?.set(path, appends && changed.get(path) !== false);
+    } else if (isOwn(path) && !files.exists(path)) made.add(firstMissing(path));
+    if (isOwn(path)) changed.set(path, appends && changed.get(path) !== false);
     return at(path);
   };
   /** The file of the machine that one of the user's links leads to. */
@@ -401,36 +430,45 @@ export function besideDisk(
   const all: Files = {
     read: (path) => following(path, (where, place) => where.read(place)),
     write: (path, text) => {
-      const where = changing(path);
-      // A simulation doesn't fill the user's real disk.
-      if (where === files && typeof text !== 'string' && text.length > longestArchive)
-        throw new Error('No space left on device');
-      where.write(path, text);
+      // A local command writes the real file again.
+      if (!isInLogin && ofLogins.has(path) && isOwn(folderOf(path)) && !disk.isFolder(path) && !disk.readLink(path)) {
+        for (const known of [ofLogins, removed]) known.delete(path);
+        machine.release(path);
+      }
+      writing(path, false, (where) => {
+        // A simulation doesn't fill the user's real disk.
+        if (where === files && typeof text !== 'string' && text.length > longestArchive)
+          throw new Error('No space left on device');
+        where.write(path, text);
+      });
     },
-    append: (path, text) => {
-      const where = changing(path, true);
-      if (where.append) where.append(path, text);
-      else where.write(path, (where.read(path) ?? '') + text);
-    },
+    append: (path, text) =>
+      writing(path, true, (where) =>
+        where.append ? where.append(path, text) : where.write(path, (where.read(path) ?? '') + text),
+      ),
     isWritten: (path) => at(path).isWritten(path),
     stat: (path, link) => following(path, (where, place) => where.stat(place, link)),
     change: (path, facts) => {
       // Real files stay the user's own.
       const { uid: _, gid: __, ...others } = facts;
-      if (!isFixed(path)) at(path).change(path, isOwn(path) ? others : facts);
+      if (isSpared(path) && !files.isFolder(path) && Object.keys(others).length > 0)
+        writing(path, false, (where) => where.change(path, {}));
+      if (!isFixed(path) && !isSpared(path)) at(path).change(path, isOwn(path) ? others : facts);
       if (isOwn(path)) machine.grant(path, facts);
     },
     link: (path, target) => changing(path).link(path, target),
     readLink: (path) => at(path).readLink(path),
     resolve: (path) => at(path).resolve(path),
     remove: (path) => {
+      if (isSpared(path) && !files.stat(path, true)) return false;
+      if (isInLogin && isUsers(path) && files.stat(path, true)) removed.add(path);
       const where = changing(path);
       const wasThere = where.remove(path);
       if (where === files) machine.forget(path);
       return wasThere;
     },
     rename: (from, to) => {
-      const isPlain = isOwn(from) && isOwn(to) && !isFixed(from) && !isFixed(to);
+      const isPlain = !isInLogin && isOwn(from) && isOwn(to) && !isFixed(from) && !isFixed(to);
       if (isPlain && files.rename) {
         changing(to).rename!(from, to);
         machine.move(from, to);
@@ -448,6 +486,15 @@ export function besideDisk(
       const isReal = isOwn(path) && files.stat(path, true) !== undefined && !isMade(path);
       if (isReal) machine.claim(path);
       return isReal;
+    },
+    inLogin: (work) => {
+      const before = isInLogin;
+      isInLogin = true;
+      try {
+        return work();
+      } finally {
+        isInLogin = before;
+      }
     },
     isFolder: (path) => at(path).isFolder(path),
     exists: (path) => following(path, (where, place) => where.exists(place)),

@@ -47,10 +47,10 @@ export class SharedUserFiles extends UserFiles {
     if (looksInside(route) || startedBy(route)) await this.#bringOthers(startedBy(route));
   }
 
-  override async bring(changes: ReadonlyMap<string, boolean>): Promise<void> {
+  override async bring(changes: ReadonlyMap<string, boolean>, removed?: readonly string[]): Promise<void> {
     for (const path of changes.keys()) this.#written.add(path);
-    await super.bring(changes);
-    await this.#reader.bring(changes);
+    await super.bring(changes, removed);
+    await this.#reader.bring(changes, removed);
     await this.#bringOthers(undefined, (source) => !this.#met.has(source));
   }
 

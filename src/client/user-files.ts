@@ -114,6 +114,8 @@ export class UserFiles {
   readonly #volumes = new Map<string, string>();
   /** Links that were put on the machine: a mount of one may lead to the user's files. */
   readonly #links = new FileSystem();
+  /** The user's files that a login has removed from the machine. They aren't copied again. */
+  readonly #removed = new Set<string>();
   readonly #disk = new DiskWatch();
   /** Paths that were copied to an earlier disk of the machine. The next new mount copies them again. */
   #doubted = new Set<string>();
@@ -152,7 +154,9 @@ export class UserFiles {
   }
 
   /** Copies the mounts in which a shell has changed files. `changes`: whether it has only appended at a path. */
-  async bring(changes: ReadonlyMap<string, boolean>): Promise<void> {
+  async bring(changes: ReadonlyMap<string, boolean>, removed: readonly string[] = []): Promise<void> {
+    for (const path of changes.keys()) this.#removed.delete(path);
+    for (const path of removed) this.#removed.add(path);
     for (const source of [...this.#mounted]) {
       const within = [...changes].filter(([path]) => isAtOrBelow(path, source));
       // A container can't write over a real file whose new text it doesn't have.
@@ -170,7 +174,9 @@ export class UserFiles {
 
   async #checkDisk(): Promise<void> {
     const { status, body } = await this.ask('GET', `${this.route}/mark?offer=${newName()}`);
-    if (status === 200 && this.#disk.isAnother(body as LabDiskMark)) this.#doubted = new Set(this.#copied.keys());
+    if (status !== 200 || !this.#disk.isAnother(body as LabDiskMark)) return;
+    this.#doubted = new Set(this.#copied.keys());
+    this.#removed.clear();
   }
 
   async #forgetDoubted(sources: readonly string[]): Promise<void> {
@@ -252,8 +258,10 @@ export class UserFiles {
   }
 
   #putChanged(found: ReadonlyMap<string, LabFile>, appended?: ReadonlyMap<string, boolean>): Promise<void> {
+    const isRemoved = (path: string): boolean =>
+      this.#removed.has(path) || (path !== '/' && isRemoved(normalizePath('..', path)));
     return this.#put(
-      [...found].filter(([path, file]) => !isSame(this.#copied.get(path), file)),
+      [...found].filter(([path, file]) => !isSame(this.#copied.get(path), file) && !isRemoved(path)),
       appended,
     );
   }

@@ -2,6 +2,10 @@
 export const isAtOrBelow = (path: string, folder: string): boolean =>
   folder === '/' || `${path}/`.startsWith(`${folder}/`);
 
+/** A path as a user in a folder writes it: relative where it is below that folder. */
+export const pathFrom = (folder: string, path: string): string =>
+  path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : path;
+
 /** Whether one of two absolute paths is the other, or lies in it. */
 export const overlap = (a: string, b: string): boolean => isAtOrBelow(a, b) || isAtOrBelow(b, a);
 

@@ -37,6 +37,8 @@ export type Files = Pick<
   showAtHome?(user: string, folder: string): void;
   /** Keeps the user's real file at a path: from now on the simulated machine has its own. False where the user has none. */
   spare?(path: string): boolean;
+  /** Makes the changes of `work` on the simulated machine alone, also at the paths of the user's real files. */
+  inLogin?<Result>(work: () => Result): Result;
   /** The container whose files these are, if it can change a folder of a machine. */
   readonly writer?: Writer | undefined;
   /** The part of these files that other machines have, too: the user's own. */

@@ -54,7 +54,7 @@ export function withDescriptors(files: Files, isReal = () => false): Files {
     return stat?.kind === 'file' && pipes.has(path) ? { ...stat, kind: 'pipe' } : stat;
   };
   const { rename, ...others } = whole;
-  const { elsewhere, showAtHome, keepFolder, spare } = files;
+  const { elsewhere, showAtHome, keepFolder, spare, inLogin } = files;
   return {
     ...others,
     stat: marked,
@@ -78,6 +78,7 @@ export function withDescriptors(files: Files, isReal = () => false): Files {
     ...(showAtHome && { showAtHome }),
     ...(keepFolder && { keepFolder }),
     ...(spare && { spare }),
+    ...(inLogin && { inLogin }),
   } as unknown as Files;
 }
 

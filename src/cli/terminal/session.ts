@@ -36,6 +36,8 @@ export interface SessionOptions {
   place(): string;
   /** What the shell knows from the start, as from ~/.bashrc: alias -> text. */
   aliases?(): Readonly<Record<string, string>>;
+  /** The typed commands have run. Gives remarks to show before the next prompt. */
+  finished?(): readonly string[];
   /** Text for the screen. */
   write(text: string): void;
   complete(text: string, at: number, shell: Shell): Promise<Choices>;
@@ -157,6 +159,8 @@ export class Session {
         session.#editor = editor;
         // The first prompt doesn't wait for the swarm to open.
         if (typeof typed === 'object') yield* exchangeFiles(machine, shell);
+        const remarks = options.finished?.() ?? [];
+        if (remarks.length > 0) device.write(`${lineStart ? '' : '\n'}${dimmed(remarks)}`);
         // A Ctrl-C during that exchange is too late for the last command, and isn't for the next.
         shell.interrupted = false;
         renewAliases();

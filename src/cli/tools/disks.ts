@@ -1,6 +1,7 @@
 import type { LabFiles } from '../../api';
 import { homeOf, MachineDisk } from '../../client/machine-disk';
 import type { Process } from '../../unix';
+import type { Files } from '../../unix/files';
 import { withoutMask } from '../../unix/files/masked';
 import type { Run } from '../../unix/run-command';
 
@@ -8,6 +9,8 @@ import type { Run } from '../../unix/run-command';
 interface Shown extends Pick<MachineDisk, 'files' | 'home'> {
   /** Absent for the shell's own machine, whose files others bring up to date. */
   readonly disk?: MachineDisk;
+  /** The files of the shell's own machine, as its local commands see them. */
+  readonly local?: Files;
   /** The folder and the home of the last command that logged in from the shell's own machine. */
   left?: Start;
 }
@@ -20,6 +23,17 @@ interface Start {
 
 const disks = new WeakMap<Process['processes'], Map<string, Shown>>();
 
+/** The files of the shell's own machine for a login, which never changes a real one. */
+function loginFiles(files: Files): Files {
+  const { inLogin } = files;
+  if (!inLogin) return files;
+  const changes = (['write', 'append', 'change', 'link', 'remove', 'rename', 'makeFolder'] as const).flatMap((name) => {
+    const change = files[name] as ((...values: unknown[]) => unknown) | undefined;
+    return change ? [[name, (...values: unknown[]) => inLogin(() => change(...values))]] : [];
+  });
+  return { ...files, ...Object.fromEntries(changes) };
+}
+
 /** The disk of a machine by its name, as long as the shell lives, with what containers and the engine wrote there since. */
 export function* diskOf(process: Process, name: string): Run<Shown> {
   const { fs, processes, hostname, sim } = process;
@@ -28,7 +42,9 @@ export function* diskOf(process: Process, name: string): Run<Shown> {
     if (user !== 'root') fs.showAtHome?.(user, from);
     return from;
   };
-  const known = disks.get(processes) ?? new Map<string, Shown>([[hostname, { files: withoutMask(fs), home }]]);
+  const known =
+    disks.get(processes) ??
+    new Map<string, Shown>([[hostname, { files: loginFiles(withoutMask(fs)), local: fs, home }]]);
   disks.set(processes, known);
   const [here] = known.values();
   if (known.get(hostname) === here) here!.left = { folder: process.cwd, home: process.env.get('HOME') ?? process.cwd };

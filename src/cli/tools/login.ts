@@ -275,7 +275,7 @@ export function* sideOf(process: Process, given: string): Run<Side | undefined> 
   const disk = yield* diskOf(process, place.name);
   const { folder, home } = startOn(process, disk, place.user);
   const inHome = normalizePath(path.replace(/^~\/?/, ''), path.startsWith('~') ? home : folder);
-  return { fs: disk.files, path: inHome, machine: place.name };
+  return { fs: disk.files, local: disk.local, path: inHome, machine: place.name };
 }
 
 /** The sources that a word names: another machine expands its patterns. Undefined where there is no such machine. */

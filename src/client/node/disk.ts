@@ -63,7 +63,7 @@ export function shownPath(native: string): string {
 }
 
 /** A path for the system. The name of a file needn't be UTF-8. */
-const placeOf = (shown: string): string | Buffer =>
+export const placeOf = (shown: string): string | Buffer =>
   !windows && /[\udc80-\udcff]/u.test(shown) ? Buffer.from(bytesOf(shown)) : nativePath(shown);
 
 function denies(shown: string, bit: number): boolean {

@@ -1,4 +1,5 @@
 import os from 'node:os';
+import path from 'node:path';
 
 /** The user's home; the folder for temporary files for a user who is a mere number, as in many containers. */
 export function homeFolder(): string {
@@ -8,6 +9,10 @@ export function homeFolder(): string {
     return os.tmpdir();
   }
 }
+
+/** The folder in which Swarmscope keeps a user's history and backups. */
+export const stateFolder = (): string =>
+  path.resolve(process.env.XDG_STATE_HOME || path.join(homeFolder(), '.local/state'), 'swarmscope');
 
 /** The folder for temporary files, which all programs share. */
 export const temporaryFolder = (): string => os.tmpdir();

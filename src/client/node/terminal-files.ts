@@ -19,6 +19,8 @@ import type { WriteBack } from './write-back';
 export interface TerminalFilesOptions {
   /** The environment that the terminal begins with. */
   readonly env: Readonly<Record<string, string>>;
+  /** The user's files beside a simulation: with backups, or with their changes in memory. */
+  readonly guarded?: Files;
   /** See `DockerFolderOptions`. */
   simulation(): LabClient | undefined;
   now(): number;
@@ -77,6 +79,7 @@ function outsideOf(folder: string, homes: readonly string[]): (path: string) => 
  */
 export function terminalFiles({
   env,
+  guarded = disk,
   before,
   settings,
   folders,
@@ -98,7 +101,7 @@ export function terminalFiles({
   const isReal = () => !options.simulation();
   const docker = new DockerFolder({
     ...options,
-    files: eitherFiles(isReal, disk, filesInTime(disk, options.now)),
+    files: eitherFiles(isReal, disk, filesInTime(guarded, options.now)),
     shown: shownPath,
     places,
     initial: new Map([
@@ -126,10 +129,11 @@ export function terminalFiles({
   const kept = isOutside && { has: (path: string) => !isSetting(path) && isOutside(path), changes: keeps };
   const isOwn = (path: string) => isUsers(shownPath(path), shown);
   // The user's own read-only files refuse changes. The simulated machine takes those that the files of others refuse.
-  const isProtected = (path: string) => !own.isTaken(path) && disk.stat(path)?.uid === process.getuid?.();
+  const isProtected = (path: string) => !own.isTaken(path) && guarded.stat(path)?.uid === process.getuid?.();
   const changed = new Map<string, boolean>();
+  const removed = new Set<string>();
   const simulated = withGatheredAppends({
-    ...besideDisk(real, own, isOwn, kept, changed),
+    ...besideDisk(real, own, isOwn, { kept, changed, removed, isSimulated: isSetting }),
     elsewhere: withHidden(real, (path) => isInstalled(path, shown)),
   });
   return {
@@ -137,17 +141,19 @@ export function terminalFiles({
       ...eitherFiles(isReal, real, simulated),
       farBytes: (path) => (isReal() && !disk.denies?.(path, 4) ? disk.farBytes?.(path) : undefined),
       denies: (path, bit) =>
-        (disk.denies?.(path, bit) ?? false) && (isReal() || (isOwn(path) && (bit !== 2 || isProtected(path)))),
+        ((isReal() ? disk : guarded).denies?.(path, bit) ?? false) &&
+        (isReal() || (isOwn(path) && (bit !== 2 || isProtected(path)))),
     },
     async sync() {
       await docker.sync();
       const simulation = options.simulation();
       if (!simulation) return;
-      const [written, changes] = [own.written(), new Map(changed)];
+      const [written, changes, gone] = [own.written(), new Map(changed), [...removed]];
+      removed.clear();
       changed.clear();
       try {
         if (Object.keys(written).length > 0) await simulation.storeFiles(machine, written, shell);
-        if (changes.size > 0) await bring?.(changes);
+        if (changes.size + gone.length > 0) await bring?.(changes, gone);
         const answer = await reader.read(simulation, machine, shell);
         const back = await writeBack?.();
         await back?.flush();

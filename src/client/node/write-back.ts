@@ -2,6 +2,7 @@ import type { LabEntry, LabFile, LabMountChange, LabMountChanges } from '../../a
 import { messageOf } from '../../api/errors';
 import { isAtOrBelow, overlap, skippedFolders } from '../../formats/paths';
 import { looksStandIn } from '../../unix/built-program';
+import type { Files } from '../../unix/files';
 import { normalizePath } from '../../unix/files/file-system';
 import type { Ask, WrittenBack } from '../user-files';
 import { fileOf } from '../user-files';
@@ -32,6 +33,8 @@ export interface WriteBackOptions {
   /** The folders that may be changed at present: absolute, as the shell shows them. */
   folders(): readonly string[];
   readonly ask: Ask;
+  /** The real files, where their originals are to be kept. */
+  readonly files?: Files;
   /** The machine that has the user's files. */
   readonly machine: string;
   /** Changes are written at `flush` alone, and not every second: so each run of a script goes alike. */
@@ -172,6 +175,7 @@ export class WriteBack implements WrittenBack {
 
   /** Throws where the real file stays as it is. */
   #write({ path, before, after, isStandIn }: LabMountChange, folder: string, mayBeMoved: boolean): void {
+    const { files = disk } = this.options;
     checkWay(path, folder);
     if (before.kind === 'other' || after.kind === 'other') throw new Kept(reasons.kind);
     const real = entryAt(path);
@@ -183,16 +187,16 @@ export class WriteBack implements WrittenBack {
     if (!isDone && mayBeMoved) throw new Kept(reasons.moved);
     if (after.kind === 'none') {
       if (real.kind === 'folder' && disk.list(path).length > 0) throw new Kept(reasons.filled);
-      disk.remove(path);
+      files.remove(path);
       return;
     }
     if (real.kind !== 'none' && real.kind !== after.kind) throw new Kept(reasons.kind);
     // The simulation doesn't know the modes of the user's files: they stay, unless a container changes them.
     const mode = (modeOf(before) === after.mode ? (modeOf(real) ?? after.mode) : after.mode) & 0o777;
-    disk.makeFolder(after.kind === 'folder' ? path : normalizePath('..', path));
-    if (after.kind === 'file') replace(path, after.text, mode);
+    files.makeFolder(after.kind === 'folder' ? path : normalizePath('..', path));
+    if (after.kind === 'file') replace(files, path, after.text, mode);
     // The user can still go into a folder, and empty it.
-    else disk.change(path, { mode: mode | 0o700 });
+    else files.change(path, { mode: mode | 0o700 });
   }
 }
 
@@ -217,17 +221,17 @@ function entryAt(path: string): LabEntry {
 }
 
 /** Writes a file wholly or not at all. Other hard links of the old file keep its text. */
-function replace(path: string, text: string, mode: number): void {
+function replace(files: Files, path: string, text: string, mode: number): void {
   const draft = normalizePath(`../.swarmscope-${crypto.randomUUID()}`, path);
   const old = disk.stat(path);
   try {
-    disk.write(draft, '');
-    disk.change(draft, { mode: 0o600 });
-    disk.write(draft, text);
-    const { uid, gid } = disk.stat(draft)!;
-    disk.change(draft, { mode, ...(old && (old.uid !== uid || old.gid !== gid) && { uid: old.uid, gid: old.gid }) });
-    disk.rename!(draft, path);
+    files.write(draft, '');
+    files.change(draft, { mode: 0o600 });
+    files.write(draft, text);
+    const { uid, gid } = files.stat(draft)!;
+    files.change(draft, { mode, ...(old && (old.uid !== uid || old.gid !== gid) && { uid: old.uid, gid: old.gid }) });
+    files.rename!(draft, path);
   } finally {
-    disk.remove(draft);
+    files.remove(draft);
   }
 }

@@ -50,6 +50,6 @@ export function userFilesFor(
   const before: UserFiles['before'] = async (...request) => (await current()).before(...request);
   return {
     withFiles: ({ transport }) => new EngineClient(new UserFilesTransport(transport, { before })),
-    bring: async (changes) => (await current()).bring(changes),
+    bring: async (...changes) => (await current()).bring(...changes),
   };
 }

@@ -191,6 +191,7 @@ export const commands = {
   },
   copyAliases: { title: ['Copy Aliases for Docker Commands…', '复制 Docker 命令别名…'] },
   openSwarmTerminal: { title: ['Open Swarm Terminal', '打开 Swarm 终端'], icon: 'terminal', key: 'x' },
+  restoreFiles: { title: ['Restore Files…', '恢复文件…'], icon: 'discard' },
   runBlock: { title: ['Run Block in Swarm Terminal', '在 Swarm 终端中运行此段'], icon: 'play', palette: false },
   runSelection: {
     title: ['Run Selection in Swarm Terminal', '在 Swarm 终端中运行所选内容'],

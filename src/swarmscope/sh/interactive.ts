@@ -3,15 +3,14 @@ import path from 'node:path';
 import { complete } from '../../cli/completion';
 import type { ShellMachine } from '../../cli/shell/machine';
 import { Session } from '../../cli/terminal/session';
-import { homeFolder } from '../../client/node/home';
+import { stateFolder } from '../../client/node/home';
 import { makeFolder } from '../../engine/listeners/make-folder';
 import type { HistoryStore } from '../../unix/line-editor/history';
 import { History } from '../../unix/line-editor/history';
 
 /** What was typed, in a file of the user's; where it cannot be written, it is for this session only. */
 function historyFile(): HistoryStore {
-  const state = process.env.XDG_STATE_HOME || path.join(homeFolder(), '.local/state');
-  const file = path.join(state, 'swarmscope/history.json');
+  const file = path.join(stateFolder(), 'history.json');
   return {
     load() {
       try {

@@ -1,5 +1,6 @@
 import { defaultProfile, profileNames } from '../../api';
 import type { ClusterConfig } from '../../engine/config';
+import type { Files } from '../../unix/files';
 import { duration } from '../../unix/programs/duration';
 import { either, readArguments, readProfile, wholeNumber } from '../arguments';
 import { readImagesFile } from '../stack-files';
@@ -38,6 +39,7 @@ export const areNamed = ({ nodes }: Pick<ClusterConfig, 'nodes'>): boolean =>
 export interface Wanted {
   /** The home folder of a page's author, which shows the current folder. */
   readonly home?: string | undefined;
+  readonly files?: Files;
   readonly argv: readonly string[];
   readonly host?: string;
   /** The simulated machine that the shell is on. */

@@ -70,11 +70,17 @@ function withFiles(
   readonly writeBack: WriteBack | undefined;
   readonly files: UserFiles;
 } {
-  const { machine: own, writesFiles, speed, home } = wanted;
+  const { machine: own, writesFiles, speed, home, files: guarded = disk } = wanted;
   const first = transportFor(own);
   const ask: Ask = async (method, path, body) => first.request({ method, path, body });
   const writeBack = writesFiles
-    ? writeBackTo(cwd, { ask, machine: own, onlyWhenAsked: speed === undefined, say: (text) => say(`# ${text}\n`) })
+    ? writeBackTo(cwd, {
+        ask,
+        files: guarded,
+        machine: own,
+        onlyWhenAsked: speed === undefined,
+        say: (text) => say(`# ${text}\n`),
+      })
     : undefined;
   const files = userFiles(
     [cwd, homeFolder(), os.tmpdir(), vagrantFolder, ...(home ? [home] : [])],

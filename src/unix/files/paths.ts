@@ -44,3 +44,24 @@ export function pastLinkBelow(
   }
   return undefined;
 }
+
+/** The place that a path leads to, also where no file is there yet. */
+export function withoutLinks(
+  files: { readLink(path: string): string | undefined },
+  path: string,
+  followsLast = true,
+): string {
+  const names = path.split('/').filter(Boolean);
+  let [place, links] = ['/', 0];
+  while (names.length > 0) {
+    const next = normalizePath(names.shift()!, place);
+    const target = (followsLast || names.length > 0) && links < 40 ? files.readLink(next) : undefined;
+    if (target === undefined) place = next;
+    else {
+      links++;
+      if (target.startsWith('/')) place = '/';
+      names.unshift(...target.split('/').filter(Boolean));
+    }
+  }
+  return place;
+}

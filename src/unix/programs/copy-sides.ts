@@ -5,13 +5,15 @@ import type { Process } from '../process';
 /** One side of a copy: files of here, or of a machine. */
 export interface Side {
   readonly fs: Process['fs'];
+  /** The shell's own files, where `fs` shows them to a login. */
+  readonly local?: Process['fs'] | undefined;
   readonly path: string;
   readonly machine?: string;
 }
 
 /** Whether two sides are one place. A login on the shell's own machine has the shell's files. */
 export const isSame = (one: Side, other: Side): boolean =>
-  withoutMask(one.fs) === withoutMask(other.fs) && one.path === other.path;
+  withoutMask(one.local ?? one.fs) === withoutMask(other.local ?? other.fs) && one.path === other.path;
 
 /**
  * Copies with modes; `keepsTimes` as by `scp -p`. It leaves out `top`, the whole copy, where that lies in its source, and links

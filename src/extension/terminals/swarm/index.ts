@@ -8,7 +8,9 @@ import { hasMachine } from '../../cluster/reach';
 import { registerAll } from '../../commands/command';
 import { registerEditedFiles } from './edited-files';
 import { bringFiles } from './folder-files';
+import { restoreFiles } from './restore-files';
 import { SwarmTerminal } from './swarm-terminal';
+import { endContainerRun } from './write-files';
 
 const HISTORY = 'swarmscope.history';
 
@@ -94,6 +96,14 @@ export function registerSwarmTerminals(app: App): SwarmTerminals {
           input.row?.type === 'node' ? input.row.name : (input.text('node') ?? (await terminals.firstNode()));
         terminals.open(node);
         return node;
+      },
+    },
+    {
+      id: 'restoreFiles',
+      opens: false,
+      run(_app, input) {
+        endContainerRun();
+        return restoreFiles(input);
       },
     },
   ]);

@@ -13,7 +13,8 @@ import { timers } from '../../cluster/simulation';
 import { machineOfFiles, userFilesFor } from '../../cluster/user-files';
 import { editInTab } from './edited-files';
 import { bringFiles } from './folder-files';
-import { writeBackOf } from './write-files';
+import { backupIn } from './restore-files';
+import { endContainerRun, writeBackOf } from './write-files';
 
 /** The user's machine for the shell of a Swarm terminal. */
 export interface TerminalMachine extends ShellMachine {
@@ -21,6 +22,8 @@ export interface TerminalMachine extends ShellMachine {
   readonly env: Readonly<Record<string, string>>;
   /** Name of the cluster that docker speaks with from now on, for a prompt. */
   place(): string;
+  /** Ends a run that *Restore Files…* can undo. Gives a remark where it has changed existing files. */
+  endRun(): readonly string[];
 }
 
 /** Terminals of the same machine and folders share their copies, so each brings its changes to the mounts of the others. */
@@ -45,7 +48,9 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
   const { engineAt, hostPrograms, machineTools } = await import('./shell-bundle');
   await bringFiles();
   const env = plainEnvironment(path.join(app.context.globalStorageUri.fsPath, 'docker'));
+  const backup = backupIn(cwd, t('Swarm terminal'));
   const terminal = terminalFiles({
+    guarded: backup.files,
     env,
     folders: [cwd, '/tmp'],
     machine: node,
@@ -60,6 +65,12 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
   return {
     env,
     place: () => (context.name === 'default' ? (real ?? node) : context.name),
+    endRun() {
+      const count = backup.end() + endContainerRun();
+      return count > 0
+        ? [t('Existing files changed: {0}. To undo that, run "Swarmscope: Restore Files…".', count)]
+        : [];
+    },
     chosenContext: () => (real ? context : undefined),
     files: terminal.files,
     async sync() {

@@ -80,9 +80,11 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
       history,
       place: () => machine.place(),
       aliases,
+      finished: () => machine.endRun(),
       write: (text) => this.#show(text),
       complete: (text, at, shell) => complete(text, at, shell, machine),
       ended: (code) => {
+        machine.endRun();
         this.#flush();
         this.#close.fire(code === 0 ? undefined : code);
       },

@@ -1,12 +1,18 @@
 import * as vscode from 'vscode';
-import { shownPath } from '../../../client/node/disk';
+import { nativePath, shownPath } from '../../../client/node/disk';
 import { isSharedFolder, WriteBack } from '../../../client/node/write-back';
 import { t } from '../../../views/model/l10n';
 import type { OpenCluster } from '../../../views/session';
 import { setting } from '../../cluster/settings';
 import { machineOfFiles } from '../../cluster/user-files';
+import { backupIn } from './restore-files';
 
 const known = new WeakMap<OpenCluster, WriteBack>();
+
+let backup: ReturnType<typeof backupIn> | undefined;
+
+/** Ends the run that has the changes of containers. Gives the number of existing files that they have changed. */
+export const endContainerRun = (): number => backup?.end() ?? 0;
 
 /** The folders that containers of a swarm may change. A window that only looks at another's swarm changes none. */
 function writable(swarm: OpenCluster): readonly string[] {
@@ -22,6 +28,10 @@ export function writeBackOf(swarm: OpenCluster): WriteBack {
     known.get(swarm) ??
     new WriteBack({
       folders: () => writable(swarm),
+      get files() {
+        backup ??= backupIn(nativePath(writable(swarm)[0]!), t('Containers'));
+        return backup.files;
+      },
       machine: machineOfFiles,
       ask: (method, path, body) => swarm.transportFor().request({ method, path, body }),
       say: (text) => void vscode.window.showWarningMessage(t("A container's change wasn't written: {0}", text)),

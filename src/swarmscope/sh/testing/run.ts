@@ -15,8 +15,16 @@ export interface Ran {
 export const runScript = (cwd: string, script: string, ...options: string[]): Promise<Ran> =>
   runShell(cwd, [...options, '-c', script]);
 
-/** Runs `swarmscope sh` in a folder. */
+/** Remarks that any script may get, and that have tests of their own. */
+const usualRemarks = /# This run changed \d+ existing .*\n/g;
+
+/** Runs `swarmscope sh` in a folder. Its errors come without the usual remarks. */
 export async function runShell(cwd: string, args: readonly string[]): Promise<Ran> {
+  const ran = await runVerbatim(cwd, args);
+  return { ...ran, err: ran.err.replace(usualRemarks, '') };
+}
+
+export async function runVerbatim(cwd: string, args: readonly string[]): Promise<Ran> {
   let [out, err] = ['', ''];
   const stdout = (bytes: Uint8Array) => {
     out += Buffer.from(bytes).toString();

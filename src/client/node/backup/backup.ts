@@ -1,0 +1,147 @@
+import fs from 'node:fs';
+import { messageOf } from '../../../api/errors';
+import { makeFolder } from '../../../engine/listeners/make-folder';
+import { isAtOrBelow } from '../../../formats/paths';
+import type { Files } from '../../../unix/files';
+import { normalizePath, withoutLinks } from '../../../unix/files/paths';
+import { disk, placeOf, shownPath } from '../disk';
+import type { Change, FileState, RunHead } from './journal';
+import { dropOldRuns, fileOfRun, hasEffect, keptBytes, removeRun, runsFolder, stateOf, summaryOf } from './journal';
+
+const followed = (path: string): string => withoutLinks(disk, path);
+const unfollowed = (path: string): string => withoutLinks(disk, path, false);
+
+/** A path and all paths below it. */
+const treeOf = (path: string): string[] =>
+  disk.stat(path, true)?.kind === 'folder'
+    ? [path, ...disk.list(path).flatMap((name) => treeOf(`${path}/${name}`))]
+    : [path];
+
+/** The folders that `mkdir -p` makes. */
+const missingFolders = (path: string): string[] =>
+  path === '/' || disk.stat(path, true) ? [] : [...missingFolders(normalizePath('..', path)), path];
+
+const bytesOf = ({ kind, size = 0 }: FileState): number => (kind === 'file' ? size : 0);
+
+/**
+ * Keeps the originals of the real files that a run changes. The journal names a change before it happens, so a run that was killed
+ * can be undone, too.
+ */
+export class Backup {
+  readonly #changes = new Map<string, Change>();
+  #journal: { readonly id: string; readonly descriptor: number } | undefined;
+  #count = 0;
+  #bytes = 0;
+  readonly #store = followed(shownPath(runsFolder()));
+
+  /** The real files. A change throws where its original can't be kept. */
+  readonly files: Files = {
+    ...disk,
+    write: (path, content) => this.#change([followed(path)], () => disk.write(path, content)),
+    append: (path, text) => this.#change([followed(path)], () => disk.append!(path, text)),
+    change: (path, facts) => this.#change([followed(path)], () => disk.change(path, facts)),
+    link: (path, target) => this.#change([unfollowed(path)], () => disk.link(path, target)),
+    makeFolder: (path) => this.#change(missingFolders(followed(path)), () => disk.makeFolder(path)),
+    remove: (path) => this.#change(this.#removed(path), () => disk.remove(path)),
+    rename: (from, to) => {
+      const [sources, target] = [this.#removed(from), unfollowed(to)];
+      // A folder can't take the place of a link, and the paths below that link are other files.
+      const targets = disk.readLink(target) ? [target] : sources.map((one) => target + one.slice(sources[0]!.length));
+      this.#change([...sources, ...targets], () => disk.rename!(from, to));
+    },
+  };
+
+  /** `folder`: the folder that runs begin in, as the shell shows it. */
+  constructor(
+    private readonly folder: string,
+    private readonly name: string,
+  ) {}
+
+  /** Ends the run, and gives the number of existing files that it changed. The next change begins another run. */
+  end(): number {
+    const [journal, changes, bytes] = [this.#journal, [...this.#changes.values()], this.#bytes];
+    this.#journal = undefined;
+    this.#changes.clear();
+    this.#bytes = 0;
+    if (!journal) return 0;
+    try {
+      fs.closeSync(journal.descriptor);
+      if (changes.some(hasEffect)) {
+        fs.writeFileSync(fileOfRun(journal.id, 'size'), String(bytes), { mode: 0o600 });
+        dropOldRuns(journal.id);
+      } else removeRun(journal.id);
+    } catch {
+      // The journal is whole. The next run tidies up.
+    }
+    return summaryOf(changes).changed.length;
+  }
+
+  #removed(path: string): readonly string[] {
+    const place = unfollowed(path);
+    if (isAtOrBelow(this.#store, place) && disk.exists(place)) throw this.#storeError();
+    return treeOf(place);
+  }
+
+  #storeError(): Error {
+    return new Error(`Operation not permitted: ${this.#store} keeps the originals of changed files`);
+  }
+
+  #change<Result>(paths: readonly string[], act: () => Result): Result {
+    if (paths.some((path) => isAtOrBelow(path, this.#store))) throw this.#storeError();
+    const states = [...new Set(paths)]
+      .map((path) => [path, stateOf(path)] as const)
+      .filter(([, { kind }]) => kind !== 'device');
+    // Another program may have changed a file since this run did. Its version is the original then.
+    const unknown = states.filter(([path, { fingerprint }]) => this.#changes.get(path)?.after !== fingerprint);
+    let changes: readonly Change[];
+    try {
+      if (unknown.reduce((sum, [, state]) => sum + bytesOf(state), this.#bytes) > keptBytes)
+        throw new Error(`a run keeps at most ${keptBytes / 1024 ** 3} GB`);
+      for (const [path, state] of unknown) this.#keep(path, state);
+      changes = states.map(([path]) => this.#changes.get(path)!);
+      for (const change of changes) this.#note(change, { number: change.number });
+    } catch (error) {
+      throw new Error(`Can't keep the original in ${runsFolder()}, so it stays as it is: ${messageOf(error)}`);
+    }
+    try {
+      return act();
+    } finally {
+      for (const change of changes) {
+        change.after = stateOf(change.path).fingerprint;
+        this.#note(change, { number: change.number, after: change.after });
+      }
+    }
+  }
+
+  #keep(path: string, before: FileState): void {
+    const change = { number: ++this.#count, path, before, after: before.fingerprint };
+    if (before.kind === 'file') {
+      const copy = fileOfRun(this.#open().id, change.number);
+      fs.copyFileSync(placeOf(path), copy, fs.constants.COPYFILE_FICLONE);
+      fs.chmodSync(copy, 0o600);
+    }
+    this.#note(change, change);
+    this.#bytes += bytesOf(before);
+    this.#changes.set(path, change);
+  }
+
+  #note({ before }: Change, line: Partial<Change>): void {
+    try {
+      // The line end comes first: a full disk may have cut the line before.
+      fs.appendFileSync(this.#open().descriptor, `\n${JSON.stringify(line)}`);
+    } catch (error) {
+      // A new file destroys nothing, so it needs no state folder.
+      if (before.kind !== 'none') throw error;
+    }
+  }
+
+  #open(): { readonly id: string; readonly descriptor: number } {
+    if (this.#journal) return this.#journal;
+    const head: RunHead = { folder: followed(this.folder), name: this.name, started: Date.now() };
+    const id = `${head.started.toString(36).padStart(9, '0')}-${crypto.randomUUID().slice(0, 4)}`;
+    makeFolder(fileOfRun(id, ''), 0o700);
+    fs.writeFileSync(fileOfRun(id, 'journal'), JSON.stringify(head), { mode: 0o600 });
+    this.#journal = { id, descriptor: fs.openSync(fileOfRun(id, 'journal'), 'a') };
+    return this.#journal;
+  }
+}

@@ -1,0 +1,150 @@
+// A run has a folder in the user's state folder, with a journal of JSON lines and a numbered copy of each original.
+import { createHash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import { disk, placeOf } from '../disk';
+import { stateFolder } from '../home';
+
+export const keptDays = 14;
+/** The most bytes of originals, for one run and for all runs together. */
+export const keptBytes = 2 * 1024 ** 3;
+
+/** Larger files are compared by size and time. */
+const largestHashed = 64 * 1024;
+
+export interface FileState {
+  readonly kind: 'none' | 'file' | 'folder' | 'link' | 'device';
+  /** Differs when the content or the mode does. */
+  readonly fingerprint: string;
+  readonly mode?: number;
+  readonly size?: number;
+  readonly modified?: number;
+  readonly uid?: number;
+  readonly gid?: number;
+  readonly target?: string;
+}
+
+export const absent: FileState = { kind: 'none', fingerprint: 'none' };
+
+/** The state of a real path. It doesn't follow a link there. */
+export function stateOf(file: string): FileState {
+  const stat = disk.stat(file, true);
+  if (!stat) return absent;
+  const { kind, mode, size, modified, target } = stat;
+  if (kind === 'link') return { ...stat, kind, fingerprint: `link ${target}` };
+  if (kind === 'folder') return { ...stat, kind, fingerprint: `folder ${mode}` };
+  if (kind !== 'file') return { kind: 'device', fingerprint: 'device' };
+  const content =
+    size > largestHashed || disk.denies?.(file, 4)
+      ? Math.round(modified / 1_000)
+      : createHash('sha256')
+          .update(fs.readFileSync(placeOf(file)))
+          .digest('base64')
+          .slice(0, 16);
+  return { ...stat, kind, fingerprint: `file ${mode} ${size} ${content}` };
+}
+
+/** A path that a run has changed. */
+export interface Change {
+  /** The name of the original's copy. */
+  readonly number: number;
+  readonly path: string;
+  readonly before: FileState;
+  /** The fingerprint that the run left. Absent while a change is under way. */
+  after?: string | undefined;
+}
+
+/** The first line of a journal. */
+export interface RunHead {
+  readonly folder: string;
+  /** The script's name. Commands aren't kept, since they may have passwords. */
+  readonly name: string;
+  /** Milliseconds since the epoch. */
+  readonly started: number;
+}
+
+export interface Run extends RunHead {
+  readonly id: string;
+  readonly changes: readonly Change[];
+  /** It was undone, and stays for the originals of the files that were left alone. */
+  readonly isRestored: boolean;
+}
+
+export const runsFolder = (): string => path.join(stateFolder(), 'restore');
+export const fileOfRun = (id: string, name: number | '' | 'journal' | 'restored' | 'size'): string =>
+  path.join(runsFolder(), id, String(name));
+export const removeRun = (id: string): void => fs.rmSync(fileOfRun(id, ''), { recursive: true, force: true });
+
+export const hasEffect = ({ before, after }: Change): boolean => after !== before.fingerprint;
+
+/** The files that a run has changed or deleted, and those that it has created. A folder counts where nothing in it does. */
+export function summaryOf(changes: readonly Change[]): Record<'changed' | 'created', readonly string[]> {
+  const pathsOf = (areNew: boolean): string[] => {
+    const all = changes.filter((one) => hasEffect(one) && (one.before.kind === 'none') === areNew);
+    const folders = new Set(all.map((one) => path.posix.dirname(one.path)));
+    return all.map((one) => one.path).filter((one) => !folders.has(one));
+  };
+  return { changed: pathsOf(false), created: pathsOf(true) };
+}
+
+/** IDs begin with their time. The newest comes first. */
+function runIds(): string[] {
+  const names = fs.existsSync(runsFolder()) ? fs.readdirSync(runsFolder()) : [];
+  return names
+    .filter((name) => /^[0-9a-z]+-[0-9a-f]{4}$/.test(name))
+    .sort()
+    .reverse();
+}
+
+/** A killed run may leave half a line. */
+function parsed(line = ''): Partial<RunHead & Change> {
+  try {
+    return Object(JSON.parse(line));
+  } catch {
+    return {};
+  }
+}
+
+function readRun(id: string, isWanted: (folder: string) => boolean): Run | undefined {
+  if (!fs.existsSync(fileOfRun(id, 'journal'))) return undefined;
+  const lines = fs.readFileSync(fileOfRun(id, 'journal'), 'utf8').split('\n');
+  const { folder, name, started } = parsed(lines.shift());
+  if (typeof folder !== 'string' || typeof name !== 'string' || typeof started !== 'number' || !isWanted(folder))
+    return undefined;
+  const [byNumber, byPath] = [new Map<number, Change>(), new Map<string, Change>()];
+  for (const line of lines) {
+    const { number, path: file, before, after } = parsed(line);
+    if (typeof number !== 'number') continue;
+    if (typeof file === 'string' && typeof before?.fingerprint === 'string') {
+      const change = { number, path: file, before };
+      byNumber.set(number, change);
+      byPath.set(file, change);
+    }
+    const known = byNumber.get(number);
+    if (known) known.after = after;
+  }
+  const isRestored = fs.existsSync(fileOfRun(id, 'restored'));
+  return { id, folder, name, started, changes: [...byPath.values()], isRestored };
+}
+
+/** The runs that began in some folders, the newest first. */
+export const listRuns = (isWanted: (folder: string) => boolean): readonly Run[] =>
+  runIds()
+    .flatMap((id) => readRun(id, isWanted) ?? [])
+    .filter(({ changes }) => changes.some(hasEffect));
+
+/** A run notes its size when it ends. */
+function sizeOf(id: string): number {
+  if (fs.existsSync(fileOfRun(id, 'size'))) return Number(fs.readFileSync(fileOfRun(id, 'size'), 'utf8')) || 0;
+  const folder = fileOfRun(id, '');
+  return fs.readdirSync(folder).reduce((sum, name) => sum + fs.statSync(path.join(folder, name)).size, 0);
+}
+
+/** Drops the runs that are too old, and the oldest ones that don't fit beside the run `spared`. */
+export function dropOldRuns(spared: string): void {
+  let bytes = sizeOf(spared);
+  for (const id of runIds().filter((one) => one !== spared)) {
+    bytes += sizeOf(id);
+    if (bytes > keptBytes || Date.now() - fs.statSync(fileOfRun(id, '')).mtimeMs > keptDays * 86_400_000) removeRun(id);
+  }
+}

@@ -1,0 +1,91 @@
+import * as vscode from 'vscode';
+import { Backup } from '../../../client/node/backup/backup';
+import type { Run } from '../../../client/node/backup/journal';
+import { listRuns, summaryOf } from '../../../client/node/backup/journal';
+import type { LeftFile, Restored } from '../../../client/node/backup/restore';
+import { restoreRun } from '../../../client/node/backup/restore';
+import { disk, nativePath, shownPath } from '../../../client/node/disk';
+import { homeFolder } from '../../../client/node/home';
+import { isAtOrBelow, pathFrom } from '../../../formats/paths';
+import { withoutLinks } from '../../../unix/files/paths';
+import { t } from '../../../views/model/l10n';
+import type { Input } from '../../commands/command';
+import { confirm } from '../../ui/undo';
+
+/** The real files for a terminal in a folder, whose originals are kept. */
+export const backupIn = (folder: string, name: string): Pick<Backup, 'files' | 'end'> =>
+  new Backup(shownPath(folder), name);
+
+const mostNamed = 8;
+
+function namesOf({ folder }: Run, paths: readonly string[]): string {
+  const names = paths.slice(0, mostNamed).map((path) => pathFrom(folder, path));
+  return [...names, ...(paths.length > mostNamed ? [`… (${paths.length})`] : [])].join(', ');
+}
+
+function effectsOf(run: Run): readonly string[] {
+  const { changed, created } = summaryOf(run.changes);
+  return [
+    ...(changed.length > 0 ? [t('Brings back: {0}', namesOf(run, changed))] : []),
+    ...(created.length > 0 ? [t('Removes: {0}', namesOf(run, created))] : []),
+  ];
+}
+
+async function pick(runs: readonly Run[]): Promise<Run | undefined> {
+  const items = runs.map((run) => ({
+    label: new Date(run.started).toLocaleString(vscode.env.language),
+    description: run.name,
+    detail: effectsOf(run).join(' · '),
+    run,
+  }));
+  const options = { placeHolder: t('Choose the changes to undo'), matchOnDetail: true };
+  const run = (await vscode.window.showQuickPick(items, options))?.run;
+  if (!run) return undefined;
+  const detail = [...effectsOf(run), t('Files that have changed since then stay as they are.')].join('\n');
+  return (await confirm(t('Undo these changes to your files?'), t('Restore Files'), detail)) ? run : undefined;
+}
+
+/** Lists the files that stayed, and compares the chosen one with its original. */
+async function showLeft({ folder }: Run, left: readonly LeftFile[]): Promise<void> {
+  const items = left.map((file) => ({
+    label: pathFrom(folder, file.path),
+    description: file.error ?? t('changed since then'),
+    file,
+  }));
+  const picked = await vscode.window.showQuickPick(items, {
+    placeHolder: t('Choose a file to compare with its original'),
+  });
+  if (!picked) return;
+  const { original, path } = picked.file;
+  const present = disk.stat(path)?.kind === 'file' ? nativePath(path) : undefined;
+  const files = [original, present].flatMap((file) => (file ? vscode.Uri.file(file) : []));
+  if (files.length === 2) await vscode.commands.executeCommand('vscode.diff', ...files, picked.label);
+  else if (files[0]) await vscode.commands.executeCommand('vscode.open', files[0]);
+}
+
+async function report(run: Run, { restored, removed, left }: Restored): Promise<void> {
+  const done = t('Files restored: {0}. Removed: {1}.', restored.length, removed.length);
+  if (left.length === 0) await vscode.window.showInformationMessage(done);
+  else if (await vscode.window.showWarningMessage(`${done} ${t('Left alone: {0}.', left.length)}`, t('Show Files')))
+    await showLeft(run, left);
+}
+
+/** *Restore Files…* undoes a run that began in the workspace. A program gets the last one. */
+export async function restoreFiles(input: Input): Promise<Restored | undefined> {
+  const open = vscode.workspace.workspaceFolders?.filter(({ uri }) => uri.scheme === 'file') ?? [];
+  const folders = open.length > 0 ? open.map(({ uri }) => uri.fsPath) : [homeFolder()];
+  const places = folders.map((folder) => withoutLinks(disk, shownPath(folder)));
+  const runs = listRuns((folder) => places.some((place) => isAtOrBelow(folder, place))).filter(
+    (run) => !run.isRestored,
+  );
+  if (input.form) return runs[0] && restoreRun(runs[0]);
+  if (runs.length === 0) {
+    void vscode.window.showInformationMessage(t('There are no changes to undo in this folder.'));
+    return undefined;
+  }
+  const run = await pick(runs);
+  if (!run) return undefined;
+  const result = restoreRun(run);
+  void report(run, result);
+  return result;
+}

@@ -1,0 +1,8 @@
+// Shells keep their history and the originals of changed files in the user's state folder. Tests and their programs get another one.
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+
+const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope-state-'));
+process.env.XDG_STATE_HOME = folder;
+process.on('exit', () => fs.rmSync(folder, { recursive: true, force: true }));
