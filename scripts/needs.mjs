@@ -25,10 +25,12 @@ const forEditor = {
 const forComparison = {
   'bind9-dnsutils': () => !succeeds('dig', '-v'),
   'docker.io': () => !succeeds('docker', '--version'),
+  fish: () => !succeeds('fish', '--version'),
   git: () => !succeeds('git', '--version'),
   haproxy: () => !succeeds('haproxy', '-v'),
   // The library belongs to the system's Python, which the tests use.
   'python3-docker': () => !succeeds('/usr/bin/python3', '-c', 'import docker'),
+  zsh: () => !succeeds('zsh', '--version'),
 };
 
 const missingOf = (packages) => Object.keys(packages).filter((name) => packages[name]());

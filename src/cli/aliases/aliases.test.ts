@@ -31,3 +31,10 @@ it('writes an alias for each shell', () => {
     'function d { docker-machine env --shell powershell x | Invoke-Expression }',
   );
 });
+
+it('writes a function only where the text takes arguments', () => {
+  expect(aliasLine('d', 'docker logs "$1"', 'zsh')).toBe('function d { docker logs "$1"; }');
+  expect(aliasLine('d', 'docker logs "$1"', 'powershell')).toBe('function d { docker logs "$($args[0])" }');
+  for (const text of [`docker ps | awk '{print $1}'`, 'awk "{print \\$1}"', 'f() { docker logs "$1"; }; f'])
+    expect(aliasLine('d', text, 'bash')).toMatch(/^alias /);
+});

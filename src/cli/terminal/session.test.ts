@@ -270,6 +270,13 @@ it('TALK-23: knows the aliases of the settings, as they are at each prompt, and 
   expect((await type('hi; own\r')).slice(-3)).toEqual([expect.stringContaining('hi: command not found'), 'mine', '$']);
 });
 
+it('an alias of the settings with arguments in its text is a function', async () => {
+  settings = { pair: 'echo "$2=$1"', hi: 'echo hello "$@"' };
+  const { type } = open({ columns: 100 });
+  expect((await type('pair a b | tr = +; hi you\r')).slice(-3)).toEqual(['b+a', 'hello you', '$']);
+  settings = {};
+});
+
 it('TALK-23: says what is wrong with the first alias of the talk, and what is right', async () => {
   const { type } = open({ columns: 100 });
   const lines = await type("alias drmai='docker rmi $(docker images -a)'\r");

@@ -11,6 +11,7 @@ import { withHistory } from '../../unix/shell/history';
 import type { Shell } from '../../unix/shell/shell';
 import { Terminal } from '../../unix/terminal';
 import { mistakeIn } from '../aliases/mistake';
+import { terminalAlias } from '../aliases/shells';
 import { withAdvice } from '../shell/advice';
 import type { ShellMachine } from '../shell/machine';
 import { startShell } from '../shell/shell';
@@ -94,7 +95,8 @@ export class Session {
       const renewAliases = (): void => {
         const wanted = options.aliases?.() ?? {};
         for (const name of Object.keys(known)) if (!Object.hasOwn(wanted, name)) shell.aliases.delete(name);
-        for (const [name, text] of Object.entries(wanted)) if (known[name] !== text) shell.aliases.set(name, text);
+        for (const [name, text] of Object.entries(wanted))
+          if (known[name] !== text) shell.aliases.set(name, terminalAlias(name, text));
         known = wanted;
       };
       const marks = marksOf(shell, (status) => {

@@ -111,3 +111,11 @@ it('TALK-23: offers those of the talk, and explains the mistake in the first of 
   expect(editor.warned).toEqual([expect.stringContaining('Add -q to print only the IDs')]);
   expect(editor.aliases.rmall).toBe('docker rmi $(docker images -aq)');
 });
+
+it('adds all suggestions at once, and keeps an own alias of the same name', async () => {
+  editor.aliases = { drls: 'docker ps' };
+  void editAliases();
+  await choose('Add all suggestions');
+  expect(editor.aliases).toMatchObject({ drls: 'docker ps', drnodes: 'docker node ls', drit: 'docker exec -it' });
+  expect(row('Add all suggestions')).toBeUndefined();
+});

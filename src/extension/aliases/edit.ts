@@ -1,6 +1,8 @@
 import * as vscode from 'vscode';
 import { mistakeIn } from '../../cli/aliases/mistake';
 import { t } from '../../views/model/l10n';
+import { describe } from '../../views/model/rows';
+import { dailyAliases } from './daily';
 import { talkAliases } from './model';
 
 /** The user's own aliases, as the settings have them. */
@@ -45,7 +47,7 @@ async function edit(name: string | undefined): Promise<void> {
   if (called === undefined) return;
   const text = await vscode.window.showInputBox({
     title,
-    prompt: t('Command behind {0}', called),
+    prompt: t('Command behind {0}. With "$1" or "$@" in it, it becomes a function.', called),
     placeHolder: 'docker exec -it',
     value: own[called] ?? '',
     validateInput: (value) => (value.trim() === '' ? t('A command, such as docker exec -it') : undefined),
@@ -56,17 +58,29 @@ async function edit(name: string | undefined): Promise<void> {
 
 interface Row extends vscode.QuickPickItem {
   readonly alias?: string;
-  /** Of the talk, and not among the user's own yet. */
-  readonly offered?: string;
+  /** The suggestions that this row adds to the user's own aliases. */
+  readonly offered?: Readonly<Record<string, string>>;
 }
 
 function rows(): Row[] {
   const own = ownAliases();
   const buttons = [{ iconPath: new vscode.ThemeIcon('trash'), tooltip: t('Remove') }];
   const mine = Object.entries(own).map(([alias, text]): Row => ({ label: alias, description: text, alias, buttons }));
-  const others = talkAliases
-    .filter(({ name }) => !Object.hasOwn(own, name))
-    .map(({ name, text }): Row => ({ label: `$(add) ${name}`, description: text, alias: name, offered: text }));
+  const suggested = [
+    ...dailyAliases().map(({ name, text, operands, about }) => ({
+      name,
+      text,
+      description: describe(operands, about),
+    })),
+    ...talkAliases.map(({ name, text }) => ({ name, text, description: text })),
+  ].filter(({ name }) => !Object.hasOwn(own, name));
+  const others = suggested.map(
+    ({ name, text, description }): Row => ({ label: `$(add) ${name}`, description, offered: { [name]: text } }),
+  );
+  if (others.length > 1) {
+    const offered = Object.fromEntries(suggested.map(({ name, text }) => [name, text]));
+    others.unshift({ label: `$(add) ${t('Add all suggestions')}`, offered });
+  }
   return [
     ...mine,
     { label: `$(add) ${t('New alias…')}`, alwaysShow: true },
@@ -102,7 +116,7 @@ export function editAliases(): Promise<void> {
       const [row] = list.selectedItems;
       if (!row) return;
       const { alias, offered } = row;
-      void again(() => (alias && offered ? save({ ...ownAliases(), [alias]: offered }) : edit(alias)));
+      void again(() => (offered ? save({ ...ownAliases(), ...offered }) : edit(alias)));
     });
     list.onDidHide(() => {
       if (editing) return;

@@ -1,6 +1,8 @@
 import * as vscode from 'vscode';
 import { mistakeIn } from '../../cli/aliases/mistake';
 import { t } from '../../views/model/l10n';
+import { describe } from '../../views/model/rows';
+import { dailyAliases } from './daily';
 import { editAliases, ownAliases } from './edit';
 import type { Shell } from './model';
 import { aliasText, shellOf, shells, startFiles, talkAliases } from './model';
@@ -40,7 +42,11 @@ async function pickAliases(): Promise<readonly string[] | undefined> {
       `$(warning) ${t('-q matters: without it, docker images -a prints a table, and docker rmi gets words like REPOSITORY and latest.')}`,
     picked: true,
   }));
-  const picked = await vscode.window.showQuickPick([...mine, ...talks], {
+  const daily = dailyAliases()
+    .filter(({ name }) => !own.some(([known]) => known === name))
+    .map(({ name, operands, about }) => ({ label: name, description: describe(operands, about), picked: true }));
+  const picked = await vscode.window.showQuickPick([...mine, ...talks, ...daily], {
+    matchOnDescription: true,
     canPickMany: true,
     title: t('Aliases for long Docker commands'),
     placeHolder: t('Choose aliases'),

@@ -1,8 +1,9 @@
 import { mistakeIn } from '../../cli/aliases/mistake';
 import type { Shell } from '../../cli/aliases/shells';
-import { aliasLine } from '../../cli/aliases/shells';
+import { aliasLine, functionLine } from '../../cli/aliases/shells';
+import { dailyAliases } from './daily';
 
-/** The aliases of the talk (TALK-23), as data and as text for four shells. */
+/** The aliases of the talk (TALK-23) and those for daily work, as data and as text for four shells. */
 
 export type { Shell } from '../../cli/aliases/shells';
 export { shells } from '../../cli/aliases/shells';
@@ -47,9 +48,17 @@ function commentOf({ talk }: TalkAlias): string {
 export function aliasText(names: readonly string[], shell: Shell, own: Readonly<Record<string, string>> = {}): string {
   const mine = Object.entries(own).filter(([name]) => names.includes(name));
   const talks = talkAliases.filter(({ name }) => names.includes(name) && !Object.hasOwn(own, name));
+  const daily = dailyAliases();
+  const line = (name: string, text: string): string => {
+    const body = daily.find((alias) => alias.text === text)?.bodies?.[shell];
+    return body === undefined ? aliasLine(name, text, shell) : functionLine(name, body, shell);
+  };
   return [
-    ...mine.map(([name, text]) => `${aliasLine(name, text, shell)}\n`),
+    ...mine.map(([name, text]) => `${line(name, text)}\n`),
     ...talks.map((alias) => `${commentOf(alias)}${aliasLine(alias.name, alias.text, shell)}\n`),
+    ...daily
+      .filter(({ name }) => names.includes(name) && !Object.hasOwn(own, name))
+      .map(({ name, operands, about, text }) => `# ${`${name} ${operands}`.trim()}: ${about}\n${line(name, text)}\n`),
   ].join('');
 }
 

@@ -1,0 +1,66 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: shells write their arguments so
+import type { Shell } from '../../cli/aliases/shells';
+import { t } from '../../views/model/l10n';
+
+/** A short name for daily work on a swarm. */
+export interface DailyAlias {
+  readonly name: string;
+  readonly operands: string;
+  readonly about: string;
+  /** Written for bash. */
+  readonly text: string;
+  /** The function's body in shells that need more than other names for the arguments. */
+  readonly bodies?: Readonly<Partial<Record<Shell, string>>>;
+}
+
+const failures = `docker service ps --no-trunc --format '{{if .Error}}{{.Name}}  {{.Node}}  {{.CurrentState}}  {{.Error}}{{end}}'`;
+const container = (service: string) =>
+  `docker ps -q -n 1 -f status=running -f "label=com.docker.swarm.service.name=${service}"`;
+const notHere = `'No task of this service runs on this node. Its tasks:'`;
+const places = `docker service ps -f desired-state=running --format '{{.Name}}  {{.Node}}'`;
+
+export function dailyAliases(): DailyAlias[] {
+  const alias = (usage: string, about: string, text: string, bodies?: DailyAlias['bodies']): DailyAlias => {
+    const [name = '', ...operands] = usage.split(' ');
+    return { name, operands: operands.join(' '), about, text, bodies };
+  };
+  return [
+    alias('drls', t('Lists the services'), 'docker service ls'),
+    alias('drps SERVICE', t('Lists the current tasks of a service'), 'docker service ps -f desired-state=running "$@"'),
+    alias('drfailed SERVICE', t('Lists failed tasks with their whole errors'), `${failures} "$@" | grep .`, {
+      powershell: `${failures} @args | Where-Object { $_ }`,
+    }),
+    alias('drlogs SERVICE', t('Follows the logs of a service'), 'docker service logs --follow --tail 50 "$@"'),
+    alias(
+      'drsh SERVICE [SHELL]',
+      t('Opens a shell in a task on this node, or names the nodes that have one'),
+      `local id="$(${container('$1')})"; if [ -n "$id" ]; then docker exec -it "$id" "\${2:-sh}"; else echo ${notHere}; ${places} "$1"; return 1; fi`,
+      {
+        fish: `set -l id (${container('$argv[1]')}); set -a argv sh; if test -n "$id"; docker exec -it $id $argv[2]; else; echo ${notHere}; ${places} $argv[1]; return 1; end`,
+        powershell: `param($service, $shell = 'sh') $id = ${container('$service')}; if ($id) { docker exec -it $id $shell } else { ${notHere}; ${places} $service }`,
+      },
+    ),
+    alias('drrestart SERVICE', t('Restarts the tasks, one after another'), 'docker service update --force "$@"'),
+    alias('drscale SERVICE NUMBER', t('Sets the number of tasks'), 'docker service scale "${@:3}" "$1=$2"'),
+    alias('drimage SERVICE IMAGE', t('Rolls out another image'), 'docker service update --image "$2" "${@:3}" "$1"'),
+    alias('drrollback SERVICE', t('Undoes the last update'), 'docker service rollback "$@"'),
+    alias(
+      'drvip SERVICE',
+      t('Prints the virtual addresses of a service'),
+      `docker service inspect --format '{{range .Endpoint.VirtualIPs}}{{.Addr}} {{end}}' "$@"`,
+    ),
+    alias(
+      'drdeploy FILE STACK',
+      t('Deploys a stack, with your registry logins'),
+      'docker stack deploy --with-registry-auth -c "$@"',
+    ),
+    alias('drstack STACK', t('Lists the current tasks of a stack'), 'docker stack ps -f desired-state=running "$@"'),
+    alias('drnodes', t('Lists the nodes'), 'docker node ls'),
+    alias(
+      'drdrain NODE',
+      t('Moves the tasks of a node to other nodes'),
+      'docker node update --availability drain "$@"',
+    ),
+    alias('dractive NODE', t('Lets a node take tasks again'), 'docker node update --availability active "$@"'),
+  ];
+}
