@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { parseDocument } from 'yaml';
+import chinese from '../l10n/bundle.l10n.zh-cn.json';
 
 interface Snippet {
   readonly prefix: string;
@@ -30,22 +30,16 @@ function expand(body: readonly string[]): string {
 }
 
 describe('snippets', () => {
-  it.each(read('stack.json'))('%s is YAML without errors', (_, snippet) => {
-    const document = parseDocument(expand(snippet.body));
-    expect(document.errors).toEqual([]);
-    expect(document.toJS()).toBeTypeOf('object');
-    expect(snippet.prefix).toMatch(/^swarm-/);
-  });
-
   it.each(read('shell.json'))('%s is a script that bash accepts', (_, snippet) => {
     const text = expand(snippet.body);
     expect(() => execFileSync('bash', ['-n'], { input: text, stdio: ['pipe', 'pipe', 'pipe'] })).not.toThrow();
     expect(snippet.prefix).toMatch(/^docker-/);
+    expect(Object.keys(chinese)).toContain(snippet.description);
     expect(text).not.toMatch(/\$\{\d/);
   });
 
-  it.each(['stack.json', 'shell.json'])('%s has no prefix twice', (name) => {
-    const prefixes = read(name).map(([, snippet]) => snippet.prefix);
+  it('have no prefix twice', () => {
+    const prefixes = read('shell.json').map(([, snippet]) => snippet.prefix);
     expect(new Set(prefixes).size).toBe(prefixes.length);
   });
 

@@ -14,6 +14,7 @@ import { registerNetworkDb } from './networkdb';
 import { registerRollout } from './rollout';
 import { registerScenarios } from './scenarios';
 import { registerSharing } from './sharing';
+import { registerSnippets } from './snippets';
 import { registerStackFiles } from './stack-files';
 import { registerStacks } from './stacks';
 import { registerStatusBar } from './status-bar';
@@ -43,6 +44,7 @@ export function activate(context: vscode.ExtensionContext): SwarmscopeApi {
   registerNetworkDb(shared);
   registerHttp(shared);
   const documents = registerStackFiles(shared);
+  registerSnippets(context, documents);
   registerStacks(shared, documents);
   registerExamples(shared, documents);
   registerScenarios(shared);

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { code } from '../../views/model/markdown';
 import type { App } from '../app';
 import { lessonLanguage } from '../manifest/lesson-language';
-import { scriptContext, shellScripts } from './context';
+import { scriptContext, shellScripts, usesDocker } from './context';
 
 /** The command line knows what may stand where. */
 const shell = () => import('../terminals/swarm/shell-bundle');
@@ -21,14 +21,12 @@ function before(document: vscode.TextDocument, position: vscode.Position): strin
 /** Docker's commands, options and objects while a script is written: what Tab does in the Swarm terminal. */
 function completion(app: App): vscode.CompletionItemProvider {
   return {
-    async provideCompletionItems(document, position, _token, { triggerCharacter }) {
+    async provideCompletionItems(document, position) {
       const text = before(document, position);
-      const prefix = /(^|\s)(docker-[\w-]*)$/.exec(text)?.[2];
-      if (prefix && triggerCharacter === '-')
-        return snippets(app, new vscode.Range(position.translate(0, -prefix.length), position));
       const { commandAt, completeAt } = await shell();
       const { words, word } = commandAt(text, text.length);
       if (words.length === 0 ? !/^d/.test(word) : !helped.test(words[0]!)) return [];
+      if (words.length === 0 && !word.startsWith('dock') && !usesDocker(document)) return [];
       const { from, choices, onlyListed } = await completeAt(text, text.length, scriptContext(app, document));
       if (onlyListed) return [];
       const range = new vscode.Range(position.translate(0, from - text.length), position);
@@ -44,20 +42,6 @@ function completion(app: App): vscode.CompletionItemProvider {
       });
     },
   };
-}
-
-/** The snippets for shell scripts. After a hyphen the editor asks only for what registered that key, so not for its snippets. */
-async function snippets({ context }: App, range: vscode.Range): Promise<vscode.CompletionItem[]> {
-  const file = vscode.Uri.joinPath(context.extensionUri, 'media/snippets/shell.json');
-  const all: Record<string, { prefix: string; description: string; body: string[] }> = JSON.parse(
-    new TextDecoder().decode(await vscode.workspace.fs.readFile(file)),
-  );
-  return Object.values(all).map(({ prefix, description, body }) => {
-    const item = new vscode.CompletionItem({ label: prefix, description }, vscode.CompletionItemKind.Snippet);
-    item.insertText = new vscode.SnippetString(body.join('\n'));
-    item.range = range;
-    return item;
-  });
 }
 
 function kindOf(text: string, depth: number): vscode.CompletionItemKind {

@@ -1,0 +1,53 @@
+import * as vscode from 'vscode';
+import shellSnippets from '../../../media/snippets/shell.json';
+import { stackSnippets } from '../../stack/language/snippets';
+import { t } from '../../views/model/l10n';
+import { lessonLanguage } from '../manifest/lesson-language';
+import { usesDocker } from '../scripts/context';
+import { rangeOf, say } from '../stack-files/diagnostics';
+import type { StackDocuments } from '../stack-files/documents';
+
+function snippetItem(label: string, description: string, body: string, range: vscode.Range): vscode.CompletionItem {
+  const item = new vscode.CompletionItem({ label, description }, vscode.CompletionItemKind.Snippet);
+  item.insertText = new vscode.SnippetString(body);
+  item.documentation = description;
+  item.range = range;
+  return item;
+}
+
+function inStackFile(document: vscode.TextDocument, position: vscode.Position, isStack: boolean) {
+  const found = stackSnippets(document.getText(), document.offsetAt(position), isStack);
+  return found.map(({ prefix, detail, body, range, declaration }) => {
+    const item = snippetItem(prefix, say(detail), body, rangeOf(document, range));
+    if (declaration)
+      item.additionalTextEdits = [vscode.TextEdit.insert(document.positionAt(declaration.offset), declaration.text)];
+    return item;
+  });
+}
+
+/** A script gets the snippets at the start of a command, if it uses docker or the user types their prefix. */
+function inScript(document: vscode.TextDocument, position: vscode.Position) {
+  const before = document.lineAt(position).text.slice(0, position.character);
+  const typed = /(?:^|[;&|(]|\b(?:sudo|then|else|do) )\s*([a-z][\w-]*|)$/.exec(before.slice(-200))?.[1];
+  if (typed === undefined || !(typed.startsWith('dock') || usesDocker(document))) return [];
+  const range = new vscode.Range(position.translate(0, -typed.length), position);
+  return Object.values(shellSnippets).map(({ prefix, description, body }) =>
+    snippetItem(prefix, t(description), body.join('\n'), range),
+  );
+}
+
+/** Registers the snippets. The manifest can't hold them: it would offer each one at every place of every YAML file and script. */
+export function registerSnippets(context: vscode.ExtensionContext, documents: StackDocuments): void {
+  context.subscriptions.push(
+    vscode.languages.registerCompletionItemProvider(
+      ['yaml', 'dockercompose'],
+      { provideCompletionItems: (document, position) => inStackFile(document, position, documents.isMeant(document)) },
+      '-',
+    ),
+    vscode.languages.registerCompletionItemProvider(
+      ['shellscript', lessonLanguage],
+      { provideCompletionItems: inScript },
+      '-',
+    ),
+  );
+}

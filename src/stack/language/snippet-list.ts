@@ -1,0 +1,199 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: snippets write their fields so
+import type { Message } from '../checks/diagnostic';
+import { say } from '../checks/diagnostic';
+
+type Section = 'services' | 'networks' | 'secrets' | 'configs';
+
+/** The names that a file declares in a section. */
+export type FileNames = (section: Section) => readonly string[];
+
+export interface StackSnippet {
+  readonly prefix: string;
+  readonly detail: Message;
+  /** The keys above it; `*` is a service's name. */
+  readonly under: readonly string[];
+  readonly lines: readonly string[];
+  /** It doesn't work for a service with a port in the routing mesh. */
+  readonly avoidsIngress?: true;
+  /** The object that it uses in a file that has none of that kind. */
+  readonly uses?: { readonly section: Section; readonly name: string };
+}
+
+const service = ['services', '*'];
+const deploy = [...service, 'deploy'];
+
+/** The snippets for a file: they offer its names as choices, and their own names are new in it. */
+export function snippetList(names: FileNames): StackSnippet[] {
+  const fresh = (section: Section, wanted: string): string => {
+    const taken = new Set(names(section));
+    let name = wanted;
+    for (let number = 2; taken.has(name); number++) name = `${wanted}${number}`;
+    return `\${1:${name}}`;
+  };
+  const choice = (field: number, section: Section, otherwise: string): string => {
+    const own = names(section).map((name) => name.replace(/[,|\\]/g, '\\$&'));
+    return own.length > 0 ? `\${${field}|${own.join(',')}|}` : otherwise;
+  };
+  return [
+    {
+      prefix: 'swarm-stack',
+      detail: say('A whole stack file: one service on an overlay network'),
+      under: [],
+      lines: [
+        'services:',
+        '\t${1:web}:',
+        '\t\timage: ${2:nginx:alpine}',
+        '\t\tnetworks: [${3:front}]',
+        '\t\tports:',
+        '\t\t\t- target: ${4:80}',
+        '\t\t\t  published: ${5:8080}',
+        '\t\tdeploy:',
+        '\t\t\treplicas: ${6:2}',
+        '',
+        'networks:',
+        '\t${3:front}:',
+        '\t\tdriver: overlay',
+      ],
+    },
+    {
+      prefix: 'swarm-service',
+      detail: say('A replicated service with its deploy section'),
+      under: ['services'],
+      lines: [
+        `${fresh('services', 'web')}:`,
+        '\timage: ${2:nginx:alpine}',
+        `\tnetworks: [${choice(3, 'networks', 'default')}]`,
+        '\tdeploy:',
+        '\t\treplicas: ${4:3}',
+        '\t\tendpoint_mode: ${5|vip,dnsrr|}',
+        '\t\tresources:',
+        '\t\t\tlimits:',
+        "\t\t\t\tcpus: '${6:0.50}'",
+        '\t\t\t\tmemory: ${7:128M}',
+        '\t\t\treservations:',
+        '\t\t\t\tmemory: ${8:64M}',
+        '\t\trestart_policy:',
+        '\t\t\tcondition: ${9|any,on-failure,none|}',
+        '\t\t\tdelay: 5s',
+      ],
+    },
+    {
+      prefix: 'swarm-global',
+      detail: say('One task on every node, as for agents and debugging'),
+      under: ['services'],
+      lines: [
+        `${fresh('services', 'util')}:`,
+        '\timage: ${2:alpine:3}',
+        '\tcommand: ${3:sleep infinity}',
+        `\tnetworks: [${choice(4, 'networks', 'default')}]`,
+        '\tdeploy:',
+        '\t\tmode: global',
+      ],
+    },
+    {
+      prefix: 'swarm-network',
+      detail: say('An encrypted overlay network'),
+      under: ['networks'],
+      lines: [
+        `${fresh('networks', 'collabnet')}:`,
+        '\tdriver: overlay',
+        '\tattachable: ${2|false,true|}',
+        '\tdriver_opts:',
+        "\t\tencrypted: 'true'",
+      ],
+    },
+    {
+      prefix: 'swarm-subnet',
+      detail: say('The range of addresses of this network'),
+      under: ['networks', '*'],
+      lines: ['ipam:', '\tconfig:', `\t\t- subnet: \${1:10.20.${names('networks').length % 256}.0/24}`],
+    },
+    {
+      prefix: 'swarm-secrets',
+      detail: say('A secret that the swarm has already, or one from a file'),
+      under: ['secrets'],
+      lines: [`${fresh('secrets', 'db_password')}:`, '\t${2|external: true,file: ./db_password.txt|}'],
+    },
+    {
+      prefix: 'swarm-configs',
+      detail: say('A config that the swarm has already, or one from a file'),
+      under: ['configs'],
+      lines: [`${fresh('configs', 'site')}:`, '\t${2|external: true,file: ./site.conf|}'],
+    },
+    {
+      prefix: 'swarm-use-network',
+      detail: say('Puts the service on a network of this file'),
+      under: service,
+      lines: ['networks:', `\t- ${choice(1, 'networks', 'default')}`],
+    },
+    {
+      prefix: 'swarm-use-secret',
+      detail: say('Gives the service a secret, as a file under /run/secrets'),
+      under: [...service, 'secrets'],
+      lines: [`- source: ${choice(1, 'secrets', 'db_password')}`, '  mode: ${2:0400}'],
+      uses: { section: 'secrets', name: 'db_password' },
+    },
+    {
+      prefix: 'swarm-use-config',
+      detail: say('Gives the service a config, as a file at the path that you choose'),
+      under: [...service, 'configs'],
+      lines: [`- source: ${choice(1, 'configs', 'site')}`, '  target: ${2:/etc/nginx/conf.d/site.conf}'],
+      uses: { section: 'configs', name: 'site' },
+    },
+    {
+      prefix: 'swarm-healthcheck',
+      detail: say('A task gets into the DNS after this check succeeds'),
+      under: service,
+      lines: [
+        'healthcheck:',
+        '\ttest: ["CMD", "${1:wget}", "${2:-qO-}", "${3:http://127.0.0.1/}"]',
+        '\tinterval: ${4:10s}',
+        '\ttimeout: ${5:3s}',
+        '\tretries: ${6:3}',
+        '\tstart_period: ${7:10s}',
+      ],
+    },
+    {
+      prefix: 'swarm-dnsrr',
+      detail: say('The name gives the addresses of all tasks. Ingress ports don’t work with it.'),
+      under: deploy,
+      lines: ['endpoint_mode: dnsrr'],
+      avoidsIngress: true,
+    },
+    {
+      prefix: 'swarm-update',
+      detail: say('Speed and order of a rolling update, and the reaction to a failure'),
+      under: deploy,
+      lines: [
+        'update_config:',
+        '\tparallelism: ${1:1}',
+        '\tdelay: ${2:5s}',
+        '\torder: ${3|stop-first,start-first|}',
+        '\tmonitor: ${4:5s}',
+        '\tfailure_action: ${5|pause,rollback,continue|}',
+        '\tmax_failure_ratio: ${6:0}',
+        'rollback_config:',
+        '\tparallelism: ${7:1}',
+        '\torder: ${8|stop-first,start-first|}',
+      ],
+    },
+    {
+      prefix: 'swarm-resources',
+      detail: say('The memory that a task reserves, and the most that it may use'),
+      under: deploy,
+      lines: ['resources:', '\treservations:', '\t\tmemory: ${1:64M}', '\tlimits:', '\t\tmemory: ${2:512M}'],
+    },
+    {
+      prefix: 'swarm-placement',
+      detail: say('Nodes for the tasks, and their spread'),
+      under: deploy,
+      lines: [
+        'placement:',
+        '\tconstraints:',
+        '\t\t- ${1|node.role == worker,node.role == manager,node.labels.zone == a,node.platform.os == linux|}',
+        '\tpreferences:',
+        '\t\t- spread: node.labels.${2:zone}',
+      ],
+    },
+  ];
+}

@@ -1,0 +1,78 @@
+import { load } from 'js-yaml';
+import type { Message, TextRange } from '../checks/diagnostic';
+import { cursorAt } from './cursor';
+import type { FileNames, StackSnippet } from './snippet-list';
+import { snippetList } from './snippet-list';
+
+/** A snippet that fits at the cursor. */
+export interface PlacedSnippet {
+  readonly prefix: string;
+  readonly detail: Message;
+  /** In the snippet syntax of editors. A tab is one level of indentation. */
+  readonly body: string;
+  readonly range: TextRange;
+  /** Declares the object that the snippet uses, where the file has none. */
+  readonly declaration?: { readonly offset: number; readonly text: string };
+}
+
+type Mapping = Readonly<Record<string, unknown>>;
+
+/** Stands in for the typed word, so that the file can be read. */
+const cursorKey = 'x-cursor';
+const composeKey = /^(version|name|include|services|networks|volumes|secrets|configs|x-.*)$/;
+
+const mapping = (value: unknown): Mapping => (typeof value === 'object' && value !== null ? (value as Mapping) : {});
+
+/**
+ * The snippets that can stand at an offset. A file that isn't a stack yet gets them only when the user types their prefix, and
+ * only if it is empty or a Compose file.
+ */
+export function stackSnippets(text: string, offset: number, isStack: boolean): PlacedSnippet[] {
+  const cursor = cursorAt(text, offset);
+  if (!cursor?.isKey || !(isStack ? /^[\w-]*$/ : /^sw[\w-]*$/).test(cursor.typed)) return [];
+  const file = read(`${text.slice(0, cursor.start)}${cursorKey}: []${text.slice(offset)}`);
+  if (!file || !(isStack || Object.keys(file).every((key) => composeKey.test(key)))) return [];
+  const here = cursor.keys.reduce((outer, key) => mapping(outer[key]), file);
+  if (!(cursorKey in here)) return [];
+  const place = cursor.keys.map((key, depth) => (depth === 1 ? '*' : key));
+  const names: FileNames = (section) => Object.keys(mapping(file[section])).filter((key) => key !== cursorKey);
+  const { ports } = mapping(mapping(file.services)[cursor.keys[1] ?? '']);
+  const hasIngress = Array.isArray(ports) && ports.some((port) => mapping(port).mode !== 'host');
+  return snippetList(names).flatMap((snippet) => {
+    if (snippet.avoidsIngress && hasIngress) return [];
+    const lines = linesAt(place, snippet);
+    const keys = lines?.flatMap((line) => /^(\w+):/.exec(line)?.[1] ?? []);
+    if (!lines || keys?.some((key) => key in here)) return [];
+    const { prefix, detail, uses } = snippet;
+    const placed = { prefix, detail, body: lines.join('\n'), range: { start: cursor.start, end: offset } };
+    if (!uses || names(uses.section).length > 0) return [placed];
+    const declaration = declare(text, uses, uses.section in file);
+    return declaration ? [{ ...placed, declaration }] : [];
+  });
+}
+
+/** Undefined where the text isn't YAML, as when no key can stand at the cursor. */
+function read(text: string): Mapping | undefined {
+  try {
+    return mapping(load(text, { json: true }));
+  } catch {
+    return undefined;
+  }
+}
+
+/** One level above its own place, a snippet brings the missing key along. */
+function linesAt(place: readonly string[], { under, lines }: StackSnippet): readonly string[] | undefined {
+  if (!place.every((key, depth) => key === under[depth])) return undefined;
+  const [missing, ...more] = under.slice(place.length);
+  if (missing === undefined) return lines;
+  return missing === '*' || more.length > 0 ? undefined : [`${missing}:`, ...lines.map((line) => `\t${line}`)];
+}
+
+function declare(text: string, { section, name }: NonNullable<StackSnippet['uses']>, hasSection: boolean) {
+  const entry = `\n  ${name}:\n    external: true`;
+  const found = (hasSection ? new RegExp(`^${section}: *$`, 'm') : /^["']?services\b/m).exec(text);
+  if (!found) return undefined;
+  return hasSection
+    ? { offset: found.index + found[0].length, text: entry }
+    : { offset: found.index, text: `${section}:${entry}\n\n` };
+}
