@@ -1,7 +1,7 @@
 // The DNS panel as one who works with it: keyboard, completion, history, many questions, small and narrow, in all colours.
 import assert from 'node:assert/strict';
 import { Resolver } from 'node:dns/promises';
-import { makeNetwork, makeWeb } from './web-service.mjs';
+import { createService, makeNetwork, makeWeb } from './web-service.mjs';
 
 export const options = { theme: 'light', viewport: { width: 1280, height: 800 }, settings: { 'swarmscope.speed': 10 } };
 export const follows = 'first-minute';
@@ -16,6 +16,12 @@ export default async function walk(workbench, step) {
   };
   const count = async () => (await panel()).locator('#history li').count();
   const grows = async (before) => workbench.until(async () => (await count()) > before, 'an answer');
+  const ask = async (name, sentence) => {
+    const frame = await panel();
+    await frame.locator('#name').fill(name);
+    await frame.locator('#name').press('Enter');
+    await frame.locator('#summary', { hasText: sentence }).waitFor();
+  };
 
   await step('a network with a service on it', async () => {
     await workbench.openContainer('Swarmscope');
@@ -39,20 +45,13 @@ export default async function walk(workbench, step) {
     await workbench.press('Enter');
     await grows(0);
     assert.match(await frame.locator('#answer').innerText(), /ANSWER: 3/);
-    assert.match(await frame.locator('#summary').innerText(), /^tasks\.web A: NOERROR \d/);
+    assert.match(await frame.locator('#summary').innerText(), /^tasks\.web resolves straight to 3 tasks/);
     const order = [];
-    for (let i = 0; i < 4; i++) {
+    for (let i = 0; i < 6; i++) {
       await workbench.press('Tab');
-      order.push(
-        await frame.evaluate(
-          () =>
-            document.activeElement?.id ||
-            document.activeElement?.dataset.text ||
-            document.activeElement?.getAttribute('aria-labelledby'),
-        ),
-      );
+      order.push(await frame.evaluate(() => document.activeElement?.id || document.activeElement?.dataset.text));
     }
-    assert.deepEqual(order, ['type', 'ask', 'more', 'answer-title']);
+    assert.deepEqual(order, ['type', 'ask', 'watch-toggle', 'every-service', 'more', 'result']);
     await workbench.shot('answer');
   });
 
@@ -127,7 +126,7 @@ export default async function walk(workbench, step) {
     await (await more('#cache')).selectOption('ttl');
     await frame.locator('#name').press('Enter');
     await frame.locator('#note', { hasText: 'The client caches this answer for 600 s' }).waitFor();
-    await (await more('#watch-toggle')).click();
+    await frame.locator('#watch-toggle').click();
     await frame.locator('#watch li').first().waitFor();
     assert.equal(await frame.locator('#watch li').count(), 1);
     await workbench.rowAction('Services', /^web/, 'Scale Service…');
@@ -138,6 +137,54 @@ export default async function walk(workbench, step) {
     await frame.locator('#note.stale', { hasText: 'It is out of date' }).waitFor();
     await workbench.clearNotifications();
     await workbench.shot('watch');
+  });
+
+  await step(
+    'the picture leads from the name over the virtual address to the tasks, and follows a change',
+    async () => {
+      const frame = await panel();
+      await frame.locator('#watch-toggle').click();
+      await (await more('#cache')).selectOption('none');
+      await frame.locator('#name').click();
+      await ask('http://web/', 'which leads to 4 tasks');
+      assert.match(
+        await frame.locator('.picture').innerText(),
+        /web\s+virtual address on backend\s+[\d.]+ web\s+swarm-1\s+[\d.]+ web\.\d/,
+      );
+      assert.equal(await frame.locator('#answer [data-owner=web]').count(), 1);
+      await workbench.shot('picture');
+      await frame.locator('#watch-toggle').click();
+      await workbench.rowAction('Services', /^web/, 'Scale Service…');
+      await workbench.answer('Number of tasks', '3');
+      await frame.locator('#summary', { hasText: 'which leads to 3 tasks' }).waitFor();
+      await frame.locator('#watch .removed .target').waitFor();
+      await workbench.shot('live');
+      await frame.locator('#watch-toggle').click();
+    },
+  );
+
+  await step('a typo and a missing network have their fixes; each service has its own answer', async () => {
+    await makeNetwork(workbench, 'data');
+    await createService(workbench, { name: 'store', networks: ['data'] });
+    await workbench.row('Services', /store\s*1\/1/);
+    await workbench.clearNotifications();
+    await workbench.themeOfShots('dark');
+    const frame = await panel();
+    await ask('stoer', 'stoer doesn’t resolve');
+    await frame.getByRole('button', { name: 'Ask for store' }).click();
+    await frame.locator('.cause', { hasText: 'No shared network' }).waitFor();
+    assert.deepEqual(await workbench.accessibility('body', frame), []);
+    await workbench.shot('cause');
+    await frame.locator('#every-service').click();
+    await frame.locator('#everywhere th.good', { hasText: 'store' }).waitFor();
+    await workbench.shot('everywhere');
+    await frame.getByRole('button', { name: 'Connect web to data' }).click();
+    await workbench.dialog('Add web to the network data?', 'Add');
+    await frame.locator('#summary.good', { hasText: 'the virtual address of store' }).waitFor();
+    await workbench.notification('web is on the network data');
+    await workbench.clearNotifications();
+    await workbench.shot('connected');
+    await ask('web', 'the virtual address of web');
   });
 
   await step(

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { readQuestion } from '../../views/dns/protocol';
-import type { DnsHost } from './panel';
+import type { App } from '../app';
 import { DnsPanel } from './panel';
 
 /** What a tree item may hand over: the container of its task, or the name of its service. */
@@ -21,15 +21,17 @@ function readTarget(value: unknown): AskTarget {
 }
 
 /** Registers the DNS panel and its commands. */
-export function registerDns(context: vscode.ExtensionContext, host: DnsHost): void {
-  const panel = new DnsPanel(context, host);
+export function registerDns(context: vscode.ExtensionContext, app: App): void {
+  const panel = new DnsPanel(app);
   context.subscriptions.push(
     panel,
-    vscode.window.registerWebviewViewProvider(DnsPanel.viewType, panel),
+    vscode.window.registerWebviewViewProvider(DnsPanel.viewType, panel, {
+      webviewOptions: { retainContextWhenHidden: true },
+    }),
     // With a question as argument it is asked at once and the answer returned; else the panel opens, filled as far as known.
     vscode.commands.registerCommand('swarmscope.askDns', async (argument?: unknown) => {
       const question = readQuestion(argument);
-      if (question) return panel.ask(question);
+      if (question) return panel.host.ask(question);
       const { containerID, serviceName } = readTarget(argument);
       await panel.open({ from: containerID, name: serviceName });
       return undefined;

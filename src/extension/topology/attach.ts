@@ -6,11 +6,11 @@ import type { App } from '../app';
 import { showConvergence } from '../ui/convergence';
 import { confirm } from '../ui/undo';
 
-/** Puts a service on a further network, after a question: all its tasks are replaced. Can be undone. */
-export async function attachNetwork(app: App, service: RowObject, network: RowObject): Promise<void> {
+/** Puts a service on a further network, after a question: all its tasks are replaced. Can be undone. False when declined. */
+export async function attachNetwork(app: App, service: RowObject, network: RowObject): Promise<boolean> {
   const title = t('Add {0} to the network {1}?', service.name, network.name);
   const detail = t('The swarm replaces its tasks one after another, because running containers can’t change networks.');
-  if (!(await confirm(title, t('Add'), app.real ? `${t('REAL: {0}', app.real)}. ${detail}` : detail))) return;
+  if (!(await confirm(title, t('Add'), app.real ? `${t('REAL: {0}', app.real)}. ${detail}` : detail))) return false;
   const before = await app.client.services.inspect(service.id);
   await update(app, before, withNetwork(before.Spec, network.id));
   const undo = async () => {
@@ -19,6 +19,7 @@ export async function attachNetwork(app: App, service: RowObject, network: RowOb
   };
   const done = t('{0} is on the network {1}.', service.name, network.name);
   showConvergence(app, service.id, t('Updating {0}', service.name), { text: done, run: undo });
+  return true;
 }
 
 async function update(app: App, { ID, Version }: Service, spec: ServiceSpec): Promise<void> {

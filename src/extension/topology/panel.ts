@@ -83,7 +83,7 @@ export class TopologyPanel implements vscode.Disposable {
 
   /** A swarm that can only be looked at is changed by no button. */
   #offer(actions: readonly Action[]): readonly Action[] {
-    if (!this.#app.session.guest && this.#app.file === undefined) return actions;
+    if (!this.#app.readOnly) return actions;
     return actions.map((action) => (changesSwarm(action.id) ? { ...action, disabled: true } : action));
   }
 

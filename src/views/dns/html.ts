@@ -17,28 +17,46 @@ export function dnsHtml(options: PageOptions): string {
   const body = `<form id="form" aria-labelledby="question-title">
 <h1 id="question-title" data-text="question">DNS question</h1>
 <label><span data-text="from">Ask from</span><select id="from"></select></label>
-<label><span data-text="name">Name</span><input id="name" list="names" autocomplete="off" spellcheck="false" maxlength="300"></label>
+<label><span data-text="name">Name</span><input id="name" list="names" autocomplete="off" spellcheck="false" maxlength="300" data-hint="nameHint"></label>
 <datalist id="names"></datalist>
 <label><span data-text="type">Type</span><select id="type">${recordTypes.map((type) => `<option>${type}</option>`).join('')}</select></label>
 <button class="ask primary" data-text="ask">Ask</button>
+<button type="button" id="watch-toggle" data-text="watch">Watch</button>
+<button class="ask" type="button" id="every-service" data-text="everyService">Ask from Everywhere</button>
 <details id="more"><summary data-text="more">More</summary>
 <div>
-<span class="many"><button class="ask" type="button" id="ask-many" data-text="askMany">Ask many times</button><label><span data-text="times">Times</span><input id="times" type="number" min="1" max="1000" value="100"></label></span>
+<span class="many" id="many"><button class="ask" type="button" id="ask-many" data-text="askMany">Ask many times</button><label><span data-text="times">Times</span><input id="times" type="number" min="1" max="1000" value="100"></label></span>
 <button class="ask" type="button" id="everywhere-ask" data-text="everywhere">Ask every node</button>
-<button type="button" id="watch-toggle" data-text="watch">Watch</button>
 <button type="button" id="copy-dig" data-text="copyDig">Copy as dig</button>
 <button type="button" id="open-resolver" data-text="openResolver">Open for real dig</button>
-<label><span data-text="cache">Client caches</span><select id="cache">${caches.map(([value, text]) => `<option value="${value}" data-text="${text}">${value}</option>`).join('')}</select></label>
+<label id="cache-label"><span data-text="cache">Client caches</span><select id="cache">${caches.map(([value, text]) => `<option value="${value}" data-text="${text}">${value}</option>`).join('')}</select></label>
 </div>
 </details>
 <button type="button" id="cancel" hidden data-text="cancel">Cancel</button>
+<strong id="real" hidden></strong>
 <span id="status" role="status"></span>
+<span id="spoken" class="unseen" role="status"></span>
 </form>
 <main>
-<div class="column"><h2 id="answer-title"><span data-text="answer">Answer</span></h2><div class="scroll" tabindex="0" role="region" aria-labelledby="answer-title"><div id="everywhere"></div><p id="summary" hidden></p><p id="note" hidden></p><div id="spread"></div><pre id="answer"></pre><ul id="resolvers" hidden></ul></div></div>
-<div class="column" id="trace-column"><h2 id="trace-title"><span data-text="trace">How the lookup went</span></h2><div class="scroll" tabindex="0" role="region" aria-labelledby="trace-title"><ol id="trace"></ol></div></div>
-<div class="column" id="watch-column" hidden><h2 id="watch-title"><span data-text="watchTitle">Watched name</span></h2><div class="scroll" tabindex="0" role="region" aria-labelledby="watch-title"><p id="watched"></p><div role="log" aria-labelledby="watch-title"><ol id="watch"></ol></div></div></div>
-<div class="column narrow"><h2 id="history-title"><span data-text="history">History</span><button type="button" id="clear" data-text="clear">Clear</button></h2><div class="scroll" tabindex="0" role="region" aria-labelledby="history-title"><ul id="history"></ul></div></div>
+<div id="result" class="scroll" tabindex="0" role="region" aria-labelledby="answer-title">
+<h2 id="answer-title" class="unseen" data-text="answer">Answer</h2>
+<p id="failure" class="cause" role="alert" hidden></p>
+<div id="start" hidden></div>
+<div id="everywhere"></div>
+<div id="findings"></div>
+<ul id="resolvers" hidden></ul>
+<div id="details" hidden>
+<p id="note" hidden></p><div id="spread"></div>
+<div class="pair">
+<div id="trace-column"><h2 data-text="trace">Steps of the lookup</h2><ol id="trace"></ol></div>
+<div id="dig-column"><h2 data-text="dig">As dig prints it</h2><pre id="answer"></pre></div>
+</div>
+</div>
+</div>
+<div id="side">
+<div class="column" id="watch-column" hidden><h2 id="watch-title"><span data-text="watchTitle">Watched name</span><button type="button" id="watched"></button></h2><div class="scroll" tabindex="0" role="region" aria-labelledby="watch-title"><div role="log" aria-labelledby="watch-title"><ol id="watch"></ol></div><p class="quiet" data-text="watching"></p></div></div>
+<div class="column"><h2 id="history-title"><span data-text="history">History</span><button type="button" id="clear" data-text="clear">Clear</button></h2><div class="scroll" tabindex="0" role="region" aria-labelledby="history-title"><ul id="history"></ul></div></div>
+</div>
 </main>`;
   return pageHtml('DNS', body, options);
 }

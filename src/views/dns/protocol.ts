@@ -1,5 +1,6 @@
 import type { ClientCache } from './model/client-cache';
 import { clientCaches } from './model/client-cache';
+import { isAddress, readTyped } from './model/typed';
 
 /** Messages between the DNS panel's page and the extension. Both sides treat what comes as hostile. */
 
@@ -11,6 +12,9 @@ export interface Question {
   /** Container ID of who asks. */
   readonly from: string;
   readonly name: string;
+  /** The port and path, where the user typed `web:80` or a URL. */
+  readonly port?: number;
+  readonly path?: string;
   readonly type: string;
   readonly times: number;
   /** What the client that asks does with answers. */
@@ -25,6 +29,47 @@ export interface Asker {
   readonly networks: readonly string[];
 }
 
+/** An address with its owner. */
+export interface Target {
+  readonly address: string;
+  readonly kind: 'vip' | 'task' | 'container' | 'gone' | 'unknown';
+  readonly owner: string;
+  readonly node?: string;
+  /** The network of a virtual address, and the tasks that it leads to. */
+  readonly network?: string;
+  readonly behind?: readonly Target[];
+}
+
+/** A button below a cause. Services and networks are named by their IDs. */
+export type Fix = { readonly label: string } & (
+  | { readonly kind: 'ask'; readonly change: Partial<Question> }
+  | { readonly kind: 'connect'; readonly service: string; readonly network: string }
+  | {
+      readonly kind: 'command';
+      readonly command: 'showLogs' | 'scaleService' | 'updateService';
+      readonly service: string;
+    }
+);
+
+export interface Cause {
+  readonly text: string;
+  readonly advice?: string;
+  readonly fixes?: readonly Fix[];
+  /** It is worth knowing, and nothing fails. */
+  readonly isNote?: boolean;
+}
+
+/** An answer as people read it. */
+export interface Finding {
+  readonly name: string;
+  /** The container that asked, with its node. */
+  readonly from: string;
+  readonly sentence: string;
+  readonly isGood: boolean;
+  readonly targets: readonly Target[];
+  readonly causes: readonly Cause[];
+}
+
 export interface TraceLine {
   readonly title: string;
   readonly detail: string;
@@ -33,9 +78,11 @@ export interface TraceLine {
   readonly place?: string;
 }
 
-/** What one node says to a question that all nodes were asked. */
+/** The answer that one node or service gets to a question that all of them ask. */
 export interface NodeAnswer {
+  /** The node or service that the row stands for. */
   readonly node: string;
+  readonly finding?: Finding;
   /** Name of the container that asked; empty where none could. */
   readonly asker: string;
   readonly answer: string;
@@ -44,8 +91,9 @@ export interface NodeAnswer {
   readonly differs: boolean;
 }
 
-/** The same question from every node. */
+/** The same question from every node or from every service. */
 export interface Everywhere {
+  readonly by: 'node' | 'service';
   readonly question: Question;
   readonly at: string;
   readonly answers: readonly NodeAnswer[];
@@ -57,6 +105,15 @@ export interface WatchLine {
   readonly at: string;
   readonly text: string;
   readonly bad: boolean;
+  readonly added: readonly Target[];
+  readonly removed: readonly Target[];
+}
+
+export interface Watched {
+  readonly question: Question;
+  /** The present answer. */
+  readonly finding?: Finding;
+  readonly lines: readonly WatchLine[];
 }
 
 /** A container's resolver that real programs can ask. */
@@ -81,6 +138,12 @@ export interface Answer {
   readonly question: Question;
   /** Name of the container that asked. */
   readonly asker: string;
+  /** Answers that earlier releases stored don't have it. */
+  readonly finding?: Finding;
+  /** The real swarm from whose copy the answer comes. */
+  readonly expectedOn?: string;
+  /** The real swarm's own answer, and how it compares. */
+  readonly real?: { readonly finding: Finding; readonly verdict: Cause; readonly text: string };
   /** The first reply as dig prints it. */
   readonly text: string;
   readonly trace: readonly TraceLine[];
@@ -102,25 +165,32 @@ export type ToPage =
       /** Whether a question is still being asked. */
       readonly busy: boolean;
       readonly everywhere?: Everywhere;
-      readonly watch?: { readonly question: Question; readonly lines: readonly WatchLine[] };
+      readonly watch?: Watched;
+      /** Name of the real swarm on show; empty for a simulation. */
+      readonly real: string;
+      readonly readOnly: boolean;
+      /** Whether a resolver can be opened to programs of this machine. */
+      readonly opensResolvers: boolean;
       readonly resolvers: readonly OpenResolver[];
       readonly strings: Readonly<Record<string, string>>;
     }
   | { readonly kind: 'busy'; readonly done: number; readonly of: number }
+  /** Brings the newest answer of this kind to the front. */
+  | { readonly kind: 'show'; readonly what: 'answer' | 'everywhere' | 'watch' }
   /** Said aloud and shown beside the buttons. */
   | { readonly kind: 'told'; readonly message: string }
   | { readonly kind: 'failed'; readonly message: string }
   /** Fill the form, and ask at once if wanted. */
   | { readonly kind: 'fill'; readonly from?: string; readonly name?: string; readonly type?: string };
 
-const aboutQuestion = ['ask', 'everywhere', 'watch', 'copyDig', 'openResolver'] as const;
+const aboutQuestion = ['ask', 'askForReal', 'everyNode', 'everyService', 'watch', 'copyDig', 'openResolver'] as const;
 
 export type FromPage =
   | { readonly kind: 'ready' }
   | { readonly kind: 'select'; readonly from: string }
-  | { readonly kind: 'ask'; readonly question: Question }
-  | { readonly kind: 'watch'; readonly question: Question }
-  | { readonly kind: 'everywhere' | 'copyDig' | 'openResolver'; readonly question: Question }
+  | { readonly kind: (typeof aboutQuestion)[number]; readonly question: Question }
+  /** The user pressed the button of a fix. The host runs only fixes that it has offered. */
+  | { readonly kind: 'fix'; readonly label: string }
   | { readonly kind: 'unwatch' }
   | { readonly kind: 'closeResolver' | 'copyResolver'; readonly id: string }
   | { readonly kind: 'cancel' }
@@ -133,10 +203,11 @@ function isText(value: unknown, longest: number): value is string {
 /** Reads a message of the page; undefined for anything that is not one. */
 export function readFromPage(message: unknown): FromPage | undefined {
   if (typeof message !== 'object' || message === null) return undefined;
-  const { kind, from, question, id } = message as Record<string, unknown>;
+  const { kind, from, question, id, label } = message as Record<string, unknown>;
   if (kind === 'ready' || kind === 'cancel' || kind === 'clear' || kind === 'unwatch') return { kind };
   if (kind === 'select' && isText(from, 200)) return { kind, from };
   if ((kind === 'closeResolver' || kind === 'copyResolver') && isText(id, 200)) return { kind, id };
+  if (kind === 'fix' && isText(label, 1_000)) return { kind, label };
   const about = aboutQuestion.find((known) => known === kind);
   if (about) {
     const read = readQuestion(question);
@@ -153,5 +224,7 @@ export function readQuestion(value: unknown): Question | undefined {
   if (typeof times !== 'number' || !Number.isInteger(times) || times < 1 || times > mostAsks) return undefined;
   const kept = clientCaches.find((known) => known === cache);
   if (!kept) return undefined;
-  return { from, cache: kept, name: name.trim(), type: type.trim().toUpperCase(), times };
+  const { host, ...request } = readTyped(name);
+  const wanted = type.trim().toUpperCase();
+  return { from, cache: kept, name: host, ...request, type: isAddress(host) ? 'PTR' : wanted, times };
 }

@@ -1,4 +1,5 @@
 import type { LabHttpRequest, LabHttpResponse } from '../../../api';
+import { troubleCauses } from '../../../views/dns/model/causes';
 import { traceText } from '../../../views/dns/model/trace-text';
 import { moment } from '../../../views/model/age';
 import { outcomeText } from '../../../views/model/http-outcome';
@@ -13,6 +14,9 @@ export function httpPage(request: LabHttpRequest, from: string, response: LabHtt
     `# ${escapeMarkdown(t('HTTP request to {0}', request.url))}`,
     escapeMarkdown(from === '' ? t('from outside the cluster') : t('from {0}', from)),
     `**${response.outcome === 'answer' ? '✓' : '✗'} ${escapeMarkdown(outcomeText(response))}**`,
+    ...troubleCauses(response.troubles).map(
+      ({ text, advice = '' }) => `> **${escapeMarkdown(text)}**\n>\n> ${escapeMarkdown(advice)}`,
+    ),
     `## ${t('Path of the request')}\n\n${numbered(response.hops.map(escapeMarkdown))}`,
     response.dns?.length &&
       `## ${t('Lookup of the name')}\n\n${numbered(

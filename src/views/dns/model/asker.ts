@@ -1,5 +1,3 @@
-import type { NetworkResource, Service } from '../../../api';
-import type { Translate } from '../../model/l10n';
 import type { Asker } from '../protocol';
 
 /** Who asked last, so that the one that replaces it can be found. */
@@ -36,39 +34,4 @@ export function successorOf(last: LastAsker | undefined, askers: readonly Asker[
     askers.find((asker) => asker.networks.some((network) => networks.includes(network))) ??
     askers[0]
   );
-}
-
-/** Why a service that exists has no name for a container: they share no network. Undefined where that is not so. */
-export function apartText(
-  question: string,
-  asker: Asker | undefined,
-  services: readonly Service[],
-  networks: readonly Pick<NetworkResource, 'Id' | 'Name'>[],
-  t: Translate,
-): string | undefined {
-  const wanted = question
-    .toLowerCase()
-    .replace(/\.$/, '')
-    .replace(/^tasks\./, '');
-  const service = services.find(({ Spec }) => {
-    const name = Spec.Name.toLowerCase();
-    return wanted === name || networks.some((network) => wanted === `${name}.${network.Name.toLowerCase()}`);
-  });
-  if (!service || !asker) return undefined;
-  const { Name, TaskTemplate, Networks } = service.Spec;
-  const own = (TaskTemplate.Networks ?? Networks ?? []).map(
-    ({ Target }) => networks.find(({ Id, Name: name }) => Id === Target || name === Target)?.Name ?? Target ?? '',
-  );
-  if (own.length === 0)
-    return t('The service {0} exists, but is on no network of its own: no container finds it by name.', Name);
-  if (asker.networks.some((network) => own.includes(network))) return undefined;
-  const here = asker.networks.filter((network) => network !== 'ingress' && network !== 'docker_gwbridge');
-  return here.length === 0
-    ? t('The service {0} exists on {1}, but this container is on no network with names.', Name, own.join(', '))
-    : t(
-        'The service {0} exists, but shares no network with this container: {0} is on {1}, the container on {2}.',
-        Name,
-        own.join(', '),
-        here.join(', '),
-      );
 }

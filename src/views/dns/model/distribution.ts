@@ -2,7 +2,7 @@ import type { DnsReply } from '../../../api';
 import type { Distribution } from '../protocol';
 
 /** What a reply amounts to in one word: its rcode, `NODATA` for an empty NOERROR, or `silence`. */
-export function outcomeOf(reply: DnsReply): string {
+export function outcomeOf(reply: Pick<DnsReply, 'silent' | 'rcode' | 'answers'>): string {
   if (reply.silent) return 'silence';
   return reply.rcode === 'NOERROR' && reply.answers.length === 0 ? 'NODATA' : reply.rcode;
 }

@@ -1,13 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { LabContainer } from '../../../api';
+import type { Asker } from '../protocol';
 import { askersByNode, markDifferences } from './everywhere';
 
-const container = (name: string, node: string, networks: string[], state = 'running'): LabContainer => ({
+const container = (name: string, node: string, networks: string[]): Asker => ({
   id: `id-${name}`,
   name,
   node,
-  image: 'nginx',
-  state,
   networks,
 });
 
@@ -19,7 +17,6 @@ describe('the same question from every node', () => {
       container('b', 'swarm-2', ['front']),
       container('c', 'swarm-2', ['front', 'back']),
       container('d', 'swarm-3', ['other']),
-      container('e', 'swarm-3', ['front'], 'exited'),
     ]);
     expect([...best].map(([node, { name }]) => `${node} ${name}`).sort()).toEqual(['swarm-1 client', 'swarm-2 c']);
   });

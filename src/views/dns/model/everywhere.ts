@@ -1,18 +1,18 @@
-import type { DnsHop, DnsReply, LabContainer } from '../../../api';
+import type { DnsHop, DnsReply } from '../../../api';
 import { moment } from '../../model/age';
 import type { Translate } from '../../model/l10n';
-import type { NodeAnswer } from '../protocol';
+import type { Asker, NodeAnswer } from '../protocol';
 import { outcomeOf } from './distribution';
 
 /**
  * Who asks on each node in place of a container: itself on its own node, elsewhere the one that shares the most networks
  * with it, first by name. Nodes on which nobody shares any are left out.
  */
-export function askersByNode(asker: LabContainer, containers: readonly LabContainer[]): Map<string, LabContainer> {
-  const shared = (other: LabContainer) => other.networks.filter((network) => asker.networks.includes(network)).length;
-  const best = new Map<string, LabContainer>();
+export function askersByNode(asker: Asker, containers: readonly Asker[]): Map<string, Asker> {
+  const shared = (other: Asker) => other.networks.filter((network) => asker.networks.includes(network)).length;
+  const best = new Map<string, Asker>();
   for (const container of containers) {
-    if (container.state !== 'running' || shared(container) === 0) continue;
+    if (shared(container) === 0) continue;
     const known = best.get(container.node);
     const better =
       !known ||
@@ -26,7 +26,7 @@ export function askersByNode(asker: LabContainer, containers: readonly LabContai
 /** The answer as one text that does not depend on the order in which addresses came. */
 export function answerText(reply: Pick<DnsReply, 'silent' | 'rcode' | 'answers'>): string {
   const data = reply.silent ? [] : reply.answers.map((answer) => answer.data).sort(byOctets);
-  return data.length > 0 ? data.join(', ') : outcomeOf(reply as DnsReply);
+  return data.length > 0 ? data.join(', ') : outcomeOf(reply);
 }
 
 const collator = new Intl.Collator('en', { numeric: true });

@@ -3,8 +3,9 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { DnsReply, Service, Task } from '../../../api';
 import { readFromPage, readQuestion } from '../protocol';
+import { digArguments, questionName } from './dig';
 import { distribute, outcomeOf } from './distribution';
-import { digArguments, knownNames, questionName } from './names';
+import { knownNames } from './names';
 import { traceText } from './trace-text';
 import { placeText, whyText } from './why-text';
 

@@ -1,48 +1,68 @@
-/** Beside question and answer: the same question from every node, the watched name, and open resolvers. */
+/** Beside question and answer: the same question from everywhere, the watched name, and open resolvers. */
 
 import { element, make, say } from '../../webview/dom';
 import { shortName } from '../model/names';
-import type { Everywhere, FromPage, OpenResolver, Question, WatchLine } from '../protocol';
+import type { Everywhere, FromPage, OpenResolver, Target, Watched } from '../protocol';
+import type { Fixer } from './finding';
+import { causeView, few, ownersIn, targetView, withOwners } from './finding';
 
-export function showEverywhere(everywhere: Everywhere | undefined): void {
-  const place = element('everywhere');
-  // One answer at a time: that of the last single question is in the history.
-  document.body.classList.toggle('every-node', everywhere !== undefined);
-  place.replaceChildren();
-  if (!everywhere) return;
-  const { question, at, answers } = everywhere;
+export function tableOf(caption: string, heads: readonly string[]): HTMLTableElement {
   const table = make('table');
-  const title = say('everyNode', `${question.name} ${question.type}`);
-  table.append(make('caption', '', `${title} · ${at}`));
   const head = make('tr');
-  for (const key of ['node', 'askedBy', 'answer', 'learned']) {
-    const cell = make('th', '', say(key));
-    cell.scope = 'col';
-    head.append(cell);
-  }
-  table.append(head);
-  for (const { node, asker, answer, learned, differs } of answers) {
-    const row = make('tr', differs ? 'differs' : '');
-    const label = make('th', '', node);
-    label.scope = 'row';
-    const said = make('td', '', answer || '–');
-    if (differs) said.append(make('span', 'badge', say('differs')));
-    row.append(label, make('td', '', shortName(asker)), said, make('td', 'quiet', learned));
-    table.append(row);
-  }
-  place.append(table);
+  head.append(...heads.map((key) => Object.assign(make('th', '', say(key)), { scope: 'col' })));
+  table.append(make('caption', '', caption), head);
+  return table;
 }
 
-export function showWatch(
-  watch: { readonly question: Question; readonly lines: readonly WatchLine[] } | undefined,
-): void {
+export function everywhereView({ by, question, at, answers }: Everywhere, real: string, fixer: Fixer): HTMLElement {
+  const title = say(by === 'node' ? 'everyNode' : 'fromEveryService', `${question.name} ${question.type}`);
+  const hasLearned = by === 'node' && !real;
+  const table = tableOf(`${title} · ${real ? say('expected', real) : at}`, [
+    by,
+    'askedBy',
+    'answer',
+    ...(hasLearned ? ['learned'] : []),
+  ]);
+  for (const { node, asker, answer, learned, differs, finding } of answers) {
+    const isOdd = differs && by === 'node';
+    const row = make('tr', isOdd ? 'differs' : '');
+    const label = make('th', finding ? (finding.isGood ? 'good' : 'bad') : 'quiet', node);
+    label.scope = 'row';
+    const said = make('td', finding ? '' : 'quiet');
+    if (!finding) said.append(learned);
+    else if (finding.targets.length > 0) said.append(few(finding.targets, 6, (some) => some.map(withNetwork)));
+    else if (finding.causes.length === 0) said.append(answer);
+    if (isOdd) said.append(make('span', 'badge', say('differs')));
+    said.append(...(finding?.causes ?? []).map((cause) => causeView(cause, fixer)));
+    row.append(label, make('td', 'quiet', by === 'node' ? shortName(asker) : finding?.from), said);
+    if (hasLearned) row.append(withOwners(make('td', 'quiet'), finding ? learned : '', ownersIn(finding)));
+    table.append(row);
+  }
+  return table;
+}
+
+const withNetwork = (target: Target): HTMLElement =>
+  targetView(target, target.network ? say('virtual', target.network) : target.node);
+
+export function showWatch(watch: Watched | undefined): void {
   element('watch-column').hidden = !watch;
   if (!watch) return;
-  element('watched').textContent = `${watch.question.name} ${watch.question.type}. ${say('watching')}`;
+  element('watched').textContent = `${watch.question.name} ${watch.question.type}`;
+  const changes = (targets: readonly Target[], kind: string) => {
+    const list = few(targets, 5, (some) => some.map(withNetwork));
+    list.classList.add(kind);
+    return list;
+  };
   element('watch').replaceChildren(
-    ...watch.lines.map(({ at, text, bad }) => {
+    ...watch.lines.map(({ at, text, bad, added, removed }) => {
       const line = make('li', bad ? 'miss' : 'hit');
-      line.append(make('time', '', at), make('span', '', text));
+      line.append(
+        make('time', '', at),
+        ' ',
+        make('span', '', text),
+        changes(added, 'added'),
+        changes(removed, 'removed'),
+      );
       return line;
     }),
   );

@@ -1,11 +1,16 @@
-/** The DNS panel's page: a form, the answer as dig prints it, the trace beside it, and the history. */
+/** The DNS panel's page: a form, the answer with its picture and steps, the watched name and the history. */
 
-import { element, make, say, speak } from '../../webview/dom';
+import { element, make, say, showReal, speak } from '../../webview/dom';
 import { shortName } from '../model/names';
-import type { Answer, Asker, Distribution, FromPage, Question, ToPage } from '../protocol';
-import { showEverywhere, showResolvers, showWatch } from './extras';
+import { isAddress, typedText } from '../model/typed';
+import type { Answer, Asker, FromPage, Question, ToPage } from '../protocol';
+import { showDetails } from './details';
+import { everywhereView, showResolvers, showWatch } from './extras';
+import type { Fixer } from './finding';
+import { button, causeView, findingView } from './finding';
 import '../../webview/page.css';
 import './style.css';
+import './finding.css';
 
 declare function acquireVsCodeApi(): { postMessage(message: FromPage): void };
 
@@ -20,23 +25,21 @@ const times = element<HTMLInputElement>('times');
 const askMany = element<HTMLButtonElement>('ask-many');
 const cache = element<HTMLSelectElement>('cache');
 const watchToggle = element<HTMLButtonElement>('watch-toggle');
-const note = element<HTMLElement>('note');
 const cancel = element<HTMLButtonElement>('cancel');
 const status = element<HTMLElement>('status');
-const summary = element<HTMLElement>('summary');
-const answerText = element<HTMLElement>('answer');
-const trace = element<HTMLOListElement>('trace');
-const spread = element<HTMLElement>('spread');
+const failure = element<HTMLElement>('failure');
 const history = element<HTMLElement>('history');
 
-let answers: readonly Answer[] = [];
-let shown = 0;
+type State = Extract<ToPage, { kind: 'state' }>;
+let state: State | undefined;
+/** The thing in front: an answer by its place in the history, the table, or the watched name. */
+let shown: number | 'everywhere' | 'watch' = 0;
 /** The container that the user chose, until the extension knows. */
 let picked = '';
 /** The name gets the focus as soon as the panel has it: somebody may have gone elsewhere while the page loaded. */
 let awaitsFocus = false;
 /** What the lists were last made of: they are made anew only when that changes, so that focus and selection stay. */
-let drawn = { askers: '', history: '', extras: '' };
+let drawn = { askers: '', history: '', watch: '', resolvers: '', names: '', result: '', strings: '' };
 
 /** Sends what the form says, once it has a name. */
 function sendQuestion(kind: Extract<FromPage, { question: Question }>['kind'], count = 1): void {
@@ -46,8 +49,21 @@ function sendQuestion(kind: Extract<FromPage, { question: Question }>['kind'], c
     return;
   }
   status.textContent = ''; // it was about the earlier question
+  failure.hidden = true;
   const kept = cache.value as Question['cache'];
   send({ kind, question: { from: from.value, name: name.value, type: type.value, times: count, cache: kept } });
+}
+
+function fillWith({ from: asker, name: host, port, path, type: wanted }: Question): void {
+  // An address is a reverse lookup whatever the type, so the next name isn't asked for as PTR.
+  fill(asker, typedText({ host, port, path }), isAddress(host) ? undefined : wanted);
+}
+
+/** Puts an earlier question into the form and asks it; the chosen container stands in for one that is gone. */
+function repeat(question: Question, kind: 'ask' | 'askForReal' | 'everyService' | 'everyNode' | 'watch' = 'ask'): void {
+  fillWith(question);
+  cache.value = question.cache;
+  sendQuestion(kind, question.times);
 }
 
 function showAskers(askers: readonly Asker[], selected: string): void {
@@ -77,93 +93,89 @@ function showAskers(askers: readonly Asker[], selected: string): void {
   if (chosen) from.value = chosen;
 }
 
-function showDistribution(distribution: Distribution | undefined): void {
-  spread.replaceChildren();
-  if (!distribution) return;
-  const table = make('table');
-  table.append(make('caption', '', say('distribution', String(distribution.asked))));
-  const head = make('tr');
-  for (const key of ['address', 'cameFirst', 'inAnswers']) {
-    const cell = make('th', '', say(key));
-    cell.scope = 'col';
-    head.append(cell);
-  }
-  table.append(head);
-  for (const { address, first, present } of distribution.addresses) {
-    const row = make('tr');
-    const label = make('th', '', address);
-    label.scope = 'row';
-    const bar = make('td', 'bar');
-    const meter = make('span', 'fill');
-    meter.style.width = `${(100 * first) / distribution.asked}%`;
-    bar.append(meter, make('span', 'count', `${first} (${Math.round((100 * first) / distribution.asked)} %)`));
-    row.append(label, bar, make('td', '', String(present)));
-    table.append(row);
-  }
-  for (const { outcome, count } of distribution.others) {
-    const row = make('tr');
-    row.append(make('th', '', outcome), make('td', '', String(count)), make('td'));
-    table.append(row);
-  }
-  spread.append(table);
+function bringToFront(next: typeof shown): void {
+  shown = next;
+  failure.hidden = true;
+  element('result').scrollTop = 0;
+  showResult();
+  element('spoken').textContent = document.getElementById('summary')?.textContent ?? '';
 }
 
-function showAnswer(index: number): void {
-  for (const part of [answerText, trace]) part.parentElement!.scrollTop = 0;
-  shown = index;
-  const answer = answers[index];
-  answerText.textContent = answer ? answer.text : say('nothingYet');
-  answerText.classList.toggle('hint', !answer);
-  const last = answer?.trace.at(-1);
-  summary.hidden = !last;
-  summary.className = last?.outcome ?? '';
-  summary.textContent = answer && last ? `${answer.question.name} ${answer.question.type}: ${last.detail}` : '';
-  note.hidden = !answer?.note;
-  note.className = answer?.stale ? 'stale' : '';
-  note.textContent = answer?.note ?? '';
-  trace.replaceChildren();
-  let place = '';
-  for (const line of answer?.trace ?? []) {
-    // A heading stands where the way comes to another place (TALK-8).
-    if (line.place && line.place !== place) trace.append(make('li', 'place', line.place));
-    place = line.place ?? place;
-    const item = make('li', line.outcome);
-    item.append(make('strong', '', line.title), make('span', '', line.detail));
-    trace.append(item);
-  }
-  showDistribution(answer?.distribution);
-  markEntry(index);
+function showResult(): void {
+  if (!state) return;
+  const { real, readOnly, names, askers } = state;
+  if (!(typeof shown === 'number' ? state.history[shown] : state[shown])) shown = 0;
+  const answer = typeof shown === 'number' ? state.history[shown] : undefined;
+  const everywhere = shown === 'everywhere' ? state.everywhere : undefined;
+  const watch = shown === 'watch' ? state.watch : undefined;
+  for (const [index, entry] of [...history.querySelectorAll('.entry')].entries())
+    entry.setAttribute('aria-current', String(index === shown));
+  const question = (answer ?? everywhere ?? watch)?.question;
+  const examples = question || askers.length === 0 ? undefined : names.slice(0, 6);
+  const live = watch && (watch.finding ?? watch.lines[0]?.text);
+  if (!isNew('result', [answer, everywhere, live, examples, real, readOnly])) return;
+
+  const again = watch ? 'watch' : !everywhere ? 'ask' : everywhere.by === 'node' ? 'everyNode' : 'everyService';
+  const fixer: Fixer = {
+    readOnly,
+    run: (fix) =>
+      fix.kind === 'ask' ? repeat({ ...question!, ...fix.change }, again) : send({ kind: 'fix', label: fix.label }),
+  };
+  const expected = real && say('expected', real);
+  const views: HTMLElement[] = [];
+  if (typeof live === 'string') views.push(make('p', 'quiet', live));
+  else if (live) views.push(findingView(live, [say('live'), expected].filter(Boolean).join(' · '), fixer));
+  if (answer?.finding) views.push(findingView(answer.finding, expected, fixer));
+  if (answer && real) views.push(realView(answer, fixer));
+  views[0]?.querySelector('.sentence')?.setAttribute('id', 'summary');
+  element('findings').replaceChildren(...views);
+  element('everywhere').replaceChildren(...(everywhere ? [everywhereView(everywhere, real, fixer)] : []));
+  showDetails(answer);
+  element('start').hidden = question !== undefined;
+  element('start').replaceChildren(
+    make('p', 'quiet', say(examples ? 'nothingYet' : 'startFirst')),
+    ...(examples ?? []).map((example) =>
+      button(example, () => repeat({ from: '', name: example, type: 'A', times: 1, cache: 'none' })),
+    ),
+  );
 }
 
-/** Marks the answer of the history that is on the screen. */
-function markEntry(index: number | undefined): void {
-  for (const [position, button] of [...history.querySelectorAll('button.entry')].entries()) {
-    button.setAttribute('aria-current', String(position === index));
+/** The real swarm's own answer, or the button that gets it. */
+function realView({ question, real }: Answer, fixer: Fixer): HTMLElement {
+  const view = real ? findingView(real.finding, say('measured'), fixer) : make('section', 'offer');
+  view.id = 'real-answer';
+  if (real) {
+    view.append(causeView(real.verdict, fixer), make('pre', '', real.text));
+    return view;
   }
+  const ask = button(say('askForReal'), () => repeat(question, 'askForReal'));
+  ask.disabled = fixer.readOnly;
+  view.append(
+    make('h2', '', say('measured')),
+    make('p', 'quiet', say(fixer.readOnly ? 'readOnly' : 'askForRealHint')),
+    ask,
+  );
+  return view;
 }
 
-function showHistory(): void {
+function showHistory(answers: readonly Answer[]): void {
   history.replaceChildren();
   for (const [index, answer] of answers.entries()) {
     const row = make('li');
     const entry = make('button', 'entry');
     entry.append(
-      make('span', `outcome ${answer.outcome === 'NOERROR' ? 'good' : 'bad'}`, answer.outcome),
-      make('span', 'what', `${answer.question.name} ${answer.question.type}`),
-      make('span', 'who', shortName(answer.asker)),
+      make('span', `outcome ${(answer.finding?.isGood ?? answer.outcome === 'NOERROR') ? 'good' : 'bad'}`),
+      make('span', 'what', `${typedText({ ...answer.question, host: answer.question.name })} ${answer.question.type}`),
+      make('span', 'who', `${shortName(answer.asker)} · ${answer.outcome}`),
     );
     entry.addEventListener('click', () => {
-      showEverywhere(undefined);
-      showAnswer(index);
-      fill(answer.question.from, answer.question.name, answer.question.type);
+      bringToFront(index);
+      fillWith(answer.question);
     });
     const again = make('button', 'again', '↻');
     again.title = say('again');
     again.setAttribute('aria-label', `${say('again')}: ${answer.question.name}`);
-    again.addEventListener('click', () => {
-      fill(answer.question.from, answer.question.name, answer.question.type);
-      send({ kind: 'ask', question: answer.question });
-    });
+    again.addEventListener('click', () => repeat(answer.question));
     row.append(entry, again);
     history.append(row);
   }
@@ -191,50 +203,48 @@ function choose(): void {
 }
 
 function setBusy(busy: boolean): void {
+  if (!busy && !cancel.hidden) status.textContent = '';
   cancel.hidden = !busy;
-  for (const button of form.querySelectorAll<HTMLButtonElement>('button.ask')) button.disabled = busy;
+  for (const one of form.querySelectorAll<HTMLButtonElement>('button.ask')) one.disabled = busy;
+}
+
+function showState(next: State): void {
+  state = next;
+  if (isNew('strings', next.strings)) speak(next.strings);
+  showReal(next.real);
+  element('open-resolver').hidden = !next.opensResolvers;
+  for (const id of ['many', 'cache-label']) element(id).hidden = next.real !== '';
+  if (isNew('watch', [next.watch?.question, next.watch?.lines])) showWatch(next.watch);
+  watchToggle.textContent = say(next.watch ? 'unwatch' : 'watch');
+  if (isNew('resolvers', next.resolvers)) showResolvers(next.resolvers, send);
+  if (isNew('askers', [next.askers, next.selected])) showAskers(next.askers, next.selected);
+  if (isNew('names', next.names))
+    element('names').replaceChildren(...next.names.map((value) => Object.assign(make('option'), { value })));
+  if (isNew('history', next.history)) showHistory(next.history);
+  showResult();
+  setBusy(next.busy);
 }
 
 window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
   switch (data.kind) {
-    case 'state': {
-      speak(data.strings);
-      const newest = answers[0] !== data.history[0] && JSON.stringify(answers[0]) !== JSON.stringify(data.history[0]);
-      answers = data.history;
-      if (isNew('extras', [data.everywhere, data.watch, data.resolvers, data.strings])) {
-        showEverywhere(data.everywhere);
-        showWatch(data.watch);
-        showResolvers(data.resolvers, send);
-        watchToggle.dataset.text = data.watch ? 'unwatch' : 'watch';
-        watchToggle.textContent = say(watchToggle.dataset.text);
-      }
-      if (isNew('askers', [data.askers, data.selected, data.strings])) showAskers(data.askers, data.selected);
-      element('names').replaceChildren(
-        ...data.names.map((known) => {
-          const option = make('option');
-          option.value = known;
-          return option;
-        }),
-      );
-      if (isNew('history', [answers, data.strings])) {
-        showHistory();
-        showAnswer(newest ? 0 : Math.min(shown, Math.max(0, answers.length - 1)));
-        if (newest) status.textContent = answers[0] ? `${answers[0].question.name}: ${answers[0].outcome}` : '';
-      }
-      if (document.body.classList.contains('every-node')) markEntry(undefined);
-      setBusy(data.busy);
+    case 'state':
+      showState(data);
       break;
-    }
+    case 'show':
+      bringToFront(data.what === 'answer' ? 0 : data.what);
+      break;
     case 'busy':
       setBusy(true);
-      status.textContent = `${data.done}/${data.of}`;
+      status.textContent = data.of > 1 ? `${data.done}/${data.of}` : say('asking');
       break;
     case 'told':
       status.textContent = data.message;
       break;
     case 'failed':
       setBusy(false);
-      status.textContent = data.message;
+      failure.textContent = data.message;
+      failure.hidden = false;
+      element('result').scrollTop = 0;
       break;
     case 'fill':
       fill(data.from, data.name, data.type);
@@ -271,11 +281,13 @@ more.addEventListener('keydown', (event) => {
 document.addEventListener('click', ({ target }) => {
   if (!more.contains(target as Node)) closeMore();
 });
-element('everywhere-ask').addEventListener('click', () => sendQuestion('everywhere'));
+element('everywhere-ask').addEventListener('click', () => sendQuestion('everyNode'));
+element('every-service').addEventListener('click', () => sendQuestion('everyService'));
+element('watched').addEventListener('click', () => bringToFront('watch'));
 element('copy-dig').addEventListener('click', () => sendQuestion('copyDig'));
 element('open-resolver').addEventListener('click', () => sendQuestion('openResolver'));
 watchToggle.addEventListener('click', () => {
-  if (watchToggle.dataset.text === 'unwatch') send({ kind: 'unwatch' });
+  if (state?.watch) send({ kind: 'unwatch' });
   else sendQuestion('watch');
 });
 cancel.addEventListener('click', () => send({ kind: 'cancel' }));

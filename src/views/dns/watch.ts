@@ -1,13 +1,16 @@
 import type { DnsReply } from '../../api';
-import type { EngineClient } from '../../client/engine-client';
 import { EngineApiError } from '../../client/transport';
 import { parseTimestamp, second } from '../../sim';
-import { ClientCaches, cacheKey } from '../../views/dns/model/client-cache';
-import { answerText } from '../../views/dns/model/everywhere';
-import { questionName } from '../../views/dns/model/names';
-import type { Question, WatchLine } from '../../views/dns/protocol';
-import { moment } from '../../views/model/age';
-import { t } from '../../views/model/l10n';
+import { moment } from '../model/age';
+import { t } from '../model/l10n';
+import type { Resolver } from './asking';
+import { ownedText, replyOf } from './asking';
+import { ClientCaches, cacheKey } from './model/client-cache';
+import { questionName } from './model/dig';
+import { answerText } from './model/everywhere';
+import type { Viewpoint } from './model/finding';
+import { findingOf } from './model/finding';
+import type { Finding, Question, Target, WatchLine } from './protocol';
 
 /** When to look, in wall milliseconds: soon after something happened, then slower while news is under way. */
 const pace = { debounce: 60, fastest: 200, slowest: 5_000, atMost: 2 ** 30 } as const;
@@ -15,19 +18,40 @@ const pace = { debounce: 60, fastest: 200, slowest: 5_000, atMost: 2 ** 30 } as 
 const patience = 60 * second;
 const mostLines = 200;
 
+export interface WatchOptions {
+  /** The container that asks now: the first one, or its successor. Undefined while there is none. */
+  readonly look: () => Promise<{ readonly resolver: Resolver; readonly view: Viewpoint } | undefined>;
+  /** Called after each look. */
+  readonly changed: () => void;
+}
+
+/** The addresses at which connections end. */
+const endsOf = (finding: Finding | undefined): Target[] => finding?.targets.flatMap((one) => one.behind ?? one) ?? [];
+
+function missingIn(others: readonly Target[], targets: readonly Target[]): Target[] {
+  const known = new Set(others.map(({ address }) => address));
+  return targets.filter(({ address }) => !known.has(address));
+}
+
+/** An answer in a few words. The line lists the addresses that came and went below it. */
+function briefText(finding: Finding): string {
+  const { length } = endsOf(finding);
+  const vips = finding.targets.filter(({ behind }) => behind).map(({ address, owner }) => `${address} (${owner})`);
+  if (vips.length > 0) return `${vips.join(', ')} → ${length === 1 ? t('1 task') : t('{0} tasks', length)}`;
+  return length === 1 ? t('1 address') : t('{0} addresses', length);
+}
+
 /**
  * Looks at what a container would be answered whenever something happened that may change it, and once more when the
  * gossip says that news will be there. While nothing happens it does nothing; and looking leaves no mark.
  */
 export class NameWatch {
   readonly question: Question;
-  readonly #client: EngineClient;
-  readonly #changed: () => void;
-  readonly #successor: () => Promise<string | undefined>;
+  readonly #options: WatchOptions;
   readonly #caches = new ClientCaches();
-  #from: string;
+  #finding: Finding | undefined;
+  #ends: readonly Target[] = [];
   #lines: WatchLine[] = [];
-  #last = '';
   #timer: ReturnType<typeof setTimeout> | undefined;
   #wait: number = pace.fastest;
   #since = 0;
@@ -35,23 +59,19 @@ export class NameWatch {
   #again = false;
   #over = false;
 
-  /** `successor`: another container to ask from when the one that asked is gone; `changed` is called after each new line. */
-  constructor(
-    client: EngineClient,
-    question: Question,
-    options: { readonly successor: () => Promise<string | undefined>; readonly changed: () => void },
-  ) {
-    this.#client = client;
+  constructor(question: Question, options: WatchOptions) {
     this.question = question;
-    this.#from = question.from;
-    this.#changed = options.changed;
-    this.#successor = options.successor;
+    this.#options = options;
     this.touch();
   }
 
   /** The newest first. */
   get lines(): readonly WatchLine[] {
     return this.#lines;
+  }
+
+  get finding(): Finding | undefined {
+    return this.#finding;
   }
 
   /** Whether nothing is planned before something happens. */
@@ -95,7 +115,9 @@ export class NameWatch {
       const delay = await this.#once();
       if (delay !== undefined && !this.#timer) this.#plan(delay);
     } catch (error) {
-      if (!(await this.#moveOn(error))) this.#note('', error instanceof Error ? error.message : String(error), true);
+      // A container that ended during the look has its successor at the next one.
+      if (error instanceof EngineApiError && error.status === 404) this.#plan(pace.fastest);
+      else this.#note('', error instanceof Error ? error.message : String(error), true);
     } finally {
       this.#looking = false;
       if (this.#again) {
@@ -108,16 +130,18 @@ export class NameWatch {
   /** Looks and notes; gives how long until it is worth another look. */
   async #once(): Promise<number | undefined> {
     const { name, type, cache } = this.question;
-    const request = { from: this.#from, name: questionName(name, type), type };
-    const found = await this.#client.lab.lookUp(request);
-    const clock = await this.#client.lab.clock();
+    const look = await this.#options.look();
+    if (!look) {
+      this.#note('', t('Waiting: the container that asks is gone.'), true);
+      return undefined;
+    }
+    const { resolver, view } = look;
+    const request = { from: view.asker.id, name: questionName(name, type), type };
+    const found = await resolver.lookUp(request);
+    const clock = await resolver.clock();
     const now = parseTimestamp(found.now);
     this.#since ||= now;
-    const reply = {
-      silent: found.rcode === 'silence',
-      rcode: found.rcode === 'silence' ? 'SERVFAIL' : found.rcode,
-      answers: found.answers,
-    } as DnsReply;
+    const reply = replyOf(found) as DnsReply;
     const truth = answerText(reply);
     // A client with a cache goes on with what it has, however wrong it became.
     const key = cacheKey(cache, { ...request, from: this.question.from });
@@ -126,10 +150,16 @@ export class NameWatch {
       this.#caches.put(key, cache, reply, now);
       kept = this.#caches.get(key, now);
     }
-    const believed = kept ? answerText(kept.reply) : truth;
-    const bad = found.answers.length === 0 || believed !== truth;
-    const text = believed === truth ? truth : `${truth} · ${t('the client still uses {0}', believed)}`;
-    this.#note(found.now, text, bad);
+    const finding = await findingOf(this.question, { reply }, view);
+    const text = reply.answers.length > 0 && finding.targets.length > 0 ? briefText(finding) : truth;
+    if (kept && answerText(kept.reply) !== truth)
+      this.#note(
+        found.now,
+        `${text} · ${t('the client still uses {0}', await ownedText(kept.reply, view))}`,
+        true,
+        finding,
+      );
+    else this.#note(found.now, text, !finding.isGood, finding);
     if (clock.paused) return undefined;
     const waits = [this.#untilSteady(found.steadyUntil, now, clock.speed)];
     if (kept && Number.isFinite(kept.until))
@@ -148,24 +178,15 @@ export class NameWatch {
     return wait;
   }
 
-  /** Who asked is gone: another of the same service takes its place, if there is one. */
-  async #moveOn(error: unknown): Promise<boolean> {
-    if (!(error instanceof EngineApiError) || error.status !== 404) return false;
-    const next = await this.#successor().catch(() => undefined);
-    if (next === undefined) {
-      this.#note('', t('stopped: the container is gone'), true);
-      return true;
-    }
-    if (next === this.#from) return false;
-    this.#from = next;
-    this.#plan(pace.debounce);
-    return true;
-  }
-
-  #note(at: string, text: string, bad: boolean): void {
-    if (text === this.#last || this.#over) return;
-    this.#last = text;
-    this.#lines = [{ at: at === '' ? '' : moment(at).slice(11), text, bad }, ...this.#lines].slice(0, mostLines);
-    this.#changed();
+  #note(at: string, text: string, bad: boolean, finding?: Finding): void {
+    if (this.#over) return;
+    const ends = finding ? endsOf(finding) : this.#ends;
+    const [added, removed] = [missingIn(this.#ends, ends), missingIn(ends, this.#ends)];
+    if (text !== this.#lines[0]?.text || added.length + removed.length > 0)
+      this.#lines = [{ at: at && moment(at).slice(11), text, bad, added, removed }, ...this.#lines].slice(0, mostLines);
+    // A task that goes keeps the name under which it came.
+    this.#ends = [...missingIn(removed, this.#ends), ...added];
+    this.#finding = finding;
+    this.#options.changed();
   }
 }

@@ -1,0 +1,103 @@
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Panel } from './testing/testbed';
+import { openPanel } from './testing/testbed';
+
+let panel: Panel;
+beforeAll(async () => {
+  panel = await openPanel();
+});
+afterAll(() => panel.close());
+
+it('answers with the virtual address, and the tasks behind it on their nodes', async () => {
+  const { sentence, targets, isGood } = await panel.ask('web');
+  expect(sentence).toMatch(/^web resolves to 10\.0\.1\.\d+, the virtual address of web, which leads to 3 tasks\.$/);
+  expect(isGood).toBe(true);
+  const behind = targets[0]!.behind!;
+  expect(behind.map(({ owner }) => owner)).toEqual(['web.1', 'web.2', 'web.3']);
+  expect(behind.map(({ node }) => node).sort()).toEqual(['swarm-1', 'swarm-2', 'swarm-3']);
+  expect((await panel.ask('tasks.web')).targets).toEqual(behind);
+});
+
+it('makes a reverse lookup of an address', async () => {
+  const [vip] = (await panel.ask('web')).targets;
+  const { address, node } = vip!.behind![1]!;
+  expect((await panel.ask(address)).sentence).toBe(`${address} belongs to web.2 on ${node}.`);
+  expect((await panel.ask(vip!.address)).sentence).toBe(`${vip!.address} is the virtual address of web.`);
+  expect((await panel.ask(address, { from: 'shop_db' })).causes[0]?.text).toMatch(/is on front, and shop_db.1 isn’t/);
+  expect((await panel.ask('10.0.1.200')).sentence).toContain('no known owner on front');
+  expect((await panel.ask('2001:db8::1')).sentence).toContain('outside the swarm');
+});
+
+it.each([
+  ['wbe', 'Did you mean web?', 'Ask for web'],
+  ['tasks.wep', 'Did you mean tasks.web?', 'Ask for tasks.web'],
+  ['task.web', 'Did you mean tasks.web?', 'Ask for tasks.web'],
+  ['db', 'shop_db is on shop_back, and client is on front', 'Connect client to shop_back'],
+  ['tasks.SHOP_DB.shop_back.', 'No shared network', 'Connect client to shop_back'],
+  ['lonely', 'lonely isn’t on any network', 'Connect lonely to front'],
+  ['idle', 'scaled to 0', 'Scale idle…'],
+  ['sick', 'no healthy task', 'Show the Logs of sick'],
+  ['api', 'The stack shop puts its name in front', 'Ask for shop_api'],
+  ['shop-api-1', 'The stack shop', 'Ask for shop_api'],
+  ['api.shop', 'The stack shop', 'Ask for shop_api'],
+  ['prod_api', 'The stack shop', 'Ask for shop_api'],
+  ['web.shop_back', 'On front, the network that both share', 'Ask for web'],
+  ['web.2', 'ends in its ID', expect.stringMatching(/^Ask for web\.2\.\w{25}$/)],
+  ['mailserver', 'No service, alias or container', undefined],
+])('names the cause for %s, and offers the fix', async (name, cause, label) => {
+  const { isGood, causes } = await panel.ask(name);
+  expect(isGood).toBe(false);
+  expect(causes.map(({ text }) => text)).toEqual([expect.stringContaining(cause)]);
+  const fix = causes[0]!.fixes?.[0];
+  expect(fix?.label).toEqual(label);
+  if (fix?.kind === 'ask') expect((await panel.ask(fix.change.name!)).isGood).toBe(true);
+});
+
+it('tries the port of `web:80` and of a URL, and keeps no password', async () => {
+  expect(await panel.ask('web:80')).toMatchObject({ isGood: true, causes: [{ text: 'web:80 takes connections.' }] });
+  expect((await panel.ask('http://web/')).causes[0]?.text).toBe('Request to http://web/: status 200.');
+  expect(await panel.ask('web:8080')).toMatchObject({
+    isGood: false,
+    causes: [{ text: expect.stringContaining('refused') }, { fixes: [{ change: { port: 80 } }] }],
+  });
+  for (const url of ['jdbc:postgresql://me:hunter/2@web:5432/shop', 'http://me:hunter@web:5432/@me?key=hunter']) {
+    const { history } = await panel.press('ask', url);
+    expect(history[0]?.question).toMatchObject({ name: 'web', port: 5432 });
+    expect(JSON.stringify(history)).not.toContain('hunter');
+  }
+});
+
+it('shows a name as each service sees it', async () => {
+  const { everywhere } = await panel.press('everyService', 'web');
+  const rows = everywhere!.answers.map(({ node, finding, learned }) => [
+    node,
+    finding?.targets[0]?.owner ?? finding?.causes[0]?.fixes?.[0]?.label ?? learned,
+  ]);
+  expect(Object.fromEntries(rows)).toEqual({
+    client: 'web',
+    idle: 'no running task',
+    lonely: 'Connect lonely to front',
+    shop_api: 'web',
+    shop_db: 'Connect shop_db to front',
+    sick: 'web',
+    web: 'web',
+  });
+});
+
+it('names a container that isn’t a task', async () => {
+  const post = (path: string, body?: object) => panel.client.transport.request({ method: 'POST', path, body });
+  await post('/containers/create?name=box', {
+    Image: (await panel.client.lab.containers())[0]!.image,
+    HostConfig: { NetworkMode: 'front' },
+  });
+  await Promise.all([post('/containers/box/start'), panel.settle()]);
+  expect((await panel.ask('box')).sentence).toMatch(/\(box on swarm-1\)/);
+  expect((await panel.ask('box', { from: 'shop_db' })).causes[0]?.text).toMatch(/^No shared network: box is on front/);
+});
+
+it('Connect joins the network, and then watches the name from the new task', async () => {
+  expect((await panel.send({ kind: 'fix', label: 'Connect web to shop_back' })).watch).toBeUndefined();
+  await panel.ask('db');
+  await panel.send({ kind: 'fix', label: 'Connect client to shop_back' });
+  expect(await panel.line(1)).toMatchObject({ bad: false, added: [{ owner: 'shop_db.1' }] });
+});

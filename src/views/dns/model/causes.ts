@@ -1,0 +1,174 @@
+/** The reasons why a name has no address, each with its fix. */
+import type { Service, Trouble } from '../../../api';
+import { closest } from '../../../formats/spelling';
+import { shortName as nameInStack, stackLabel } from '../../../stack/convert/namespace';
+import { t } from '../../model/l10n';
+import { isByDesign, troubleText } from '../../model/trouble-text';
+import type { Asker, Cause, Fix } from '../protocol';
+import type { Directory } from './directory';
+import { shortName } from './names';
+
+const same = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
+const stackOf = (service: Service | undefined): string => service?.Spec.Labels?.[stackLabel] ?? '';
+
+export const askFor = (name: string): Fix => ({ kind: 'ask', label: t('Ask for {0}', name), change: { name } });
+
+/** The troubles that the simulation met on the way of a name or a request. */
+export function troubleCauses(troubles: readonly Trouble[] = []): Cause[] {
+  const causes = troubles.map((trouble): Cause => {
+    const { cause, fix } = troubleText(trouble, t);
+    return { text: cause, advice: fix, ...(isByDesign(trouble) && { isNote: true }) };
+  });
+  return [...new Map(causes.map((cause) => [cause.text, cause])).values()];
+}
+
+/** Undefined where nothing in the cluster has this name or a similar one. */
+export function whyUnknown(question: string, asker: Asker, directory: Directory): Cause | undefined {
+  const [, tasks = '', name = ''] = /^(tasks\.)?(.*?)\.?$/is.exec(question)!;
+  const near = directory.networksOf(asker);
+  const own = directory.serviceOf(asker);
+  const hosts = own?.Spec.TaskTemplate.ContainerSpec?.Hosts ?? [];
+  if (['localhost', ...hosts.flatMap((line) => line.split(/\s+/).slice(1))].some((host) => same(host, name)))
+    return { text: t('Programs find {0} in the container’s /etc/hosts, and don’t ask the DNS.', name), isNote: true };
+
+  // Of several services with a name, the user most likely means one of the same stack, or else one within reach.
+  const ranked = directory.services
+    .map((service) => {
+      const all = directory.memberships(service);
+      const shared = all.filter(({ network }) => near.includes(network.Name));
+      const { Name } = service.Spec;
+      const names = [Name, nameInStack(stackOf(service), Name), ...all.flatMap((one) => one.names)];
+      return {
+        service,
+        all,
+        shared,
+        names,
+        rank: Number(stackOf(service) === stackOf(own)) * 2 + Number(shared.length > 0),
+      };
+    })
+    .sort((a, b) => b.rank - a.rank);
+  const named = (wanted: string) => ranked.find(({ names }) => names.some((one) => same(one, wanted)));
+
+  const [host = '', ...domain] = name.split('.');
+  const suffix = domain.join('.');
+  const found = named(name) ?? (directory.network(suffix) && named(host));
+  if (found) {
+    const { service, all, shared } = found;
+    const { Name } = service.Spec;
+    const hasName = ({ names, network }: (typeof all)[number]) =>
+      names.some((one) => same(one, name) || same(`${one}.${network.Name}`, name));
+    if (shared.some(hasName)) return whyNoTask(service, directory) ?? notLearned(service, asker);
+    if (shared.length === 0) return apart(service, asker, directory, all.find(hasName)?.network.Name);
+    const text = same(`${stackOf(service)}_${name}`, Name)
+      ? t('The stack {0} puts its name in front: from here, the service is called {1}.', stackOf(service), Name)
+      : t('On {0}, the network that both share, the service is called {1}.', shared[0]!.network.Name, Name);
+    return { text, fixes: [askFor(tasks + Name)] };
+  }
+
+  const container = directory.askers.find((one) => same(one.name, name) || same(shortName(one.name), name));
+  if (container && !same(container.name, name))
+    return { text: t('The name of a task ends in its ID.'), fixes: [askFor(container.name)] };
+  if (container && !tasks) return containersApart(container, asker, directory);
+
+  const spelled = name.replace(/[._-]\d+$/, '').replace(/[.-]/g, '_');
+  const prefixed =
+    ranked.find(({ service: { Spec }, service }) => {
+      const stack = stackOf(service);
+      const forms = [Spec.Name, `${nameInStack(stack, Spec.Name)}_${stack}`];
+      return stack !== '' && forms.some((form) => same(form.replaceAll('-', '_'), spelled));
+    }) ?? named(name.replace(/^[^_]*_/, ''));
+  if (prefixed && stackOf(prefixed.service)) {
+    const { Name } = prefixed.service.Spec;
+    const text = t(
+      'The stack {0} puts its name in front: from here, the service is called {1}.',
+      stackOf(prefixed.service),
+      Name,
+    );
+    return { text, fixes: [askFor(tasks + Name)] };
+  }
+
+  const reachable = ranked.flatMap(({ shared }) =>
+    shared.flatMap(({ names, network }) => names.flatMap((one) => [one, `tasks.${one}`, `${one}.${network.Name}`])),
+  );
+  const others = [...ranked.flatMap(({ names }) => names), ...directory.askers.map((one) => one.name)];
+  const meant =
+    reachable.find((one) => suffix !== '' && one.startsWith(`${host}.`) && one.endsWith(`_${suffix}`)) ??
+    prefixed?.service.Spec.Name ??
+    closest(name, [...reachable, ...others]);
+  return meant === undefined
+    ? undefined
+    : { text: t('Did you mean {0}?', tasks + meant), fixes: [askFor(tasks + meant)] };
+}
+
+/** Undefined while a task of the service runs. */
+export function whyNoTask({ ID, Spec }: Service, { state }: Directory): Cause | undefined {
+  const tasks = state.tasksOfService(ID).sort((a, b) => (a.CreatedAt < b.CreatedAt ? 1 : -1));
+  const wanted = tasks.filter(({ DesiredState }) => DesiredState === 'running');
+  if (wanted.some(({ Status }) => Status.State === 'running')) return undefined;
+  if (Spec.Mode?.Replicated?.Replicas === 0) {
+    return {
+      text: t('{0} is scaled to 0, and a service without tasks has no name.', Spec.Name),
+      fixes: [{ kind: 'command', label: t('Scale {0}…', Spec.Name), command: 'scaleService', service: ID }],
+    };
+  }
+  const error = tasks.find(({ Status }) => Status.Err)?.Status.Err;
+  const isIn = (one: string) => tasks.some(({ Status }) => Status.State === one);
+  const advice = error
+    ? t('The last error: {0}', error)
+    : isIn('starting')
+      ? t('A task is starting. It gets into the DNS when its health check succeeds.')
+      : isIn('complete')
+        ? t('Its command ends by itself. A service needs a command that keeps running.')
+        : t('No task has started yet.');
+  const hasRun = tasks.some(({ Status }) => Status.ContainerStatus?.ContainerID);
+  const fix: Fix = hasRun
+    ? { kind: 'command', label: t('Show the Logs of {0}', Spec.Name), command: 'showLogs', service: ID }
+    : { kind: 'command', label: t('Change {0}…', Spec.Name), command: 'updateService', service: ID };
+  return { text: t('{0} has no healthy task, and the DNS lists only those.', Spec.Name), advice, fixes: [fix] };
+}
+
+export function notLearned({ Spec }: Service, { node }: Asker): Cause {
+  return {
+    text: t('{0} runs, but {1} knows none of its tasks on the shared network.', Spec.Name, node),
+    advice: t('Wait until a running update has ended. If it stays so, check port 7946 between the nodes.'),
+  };
+}
+
+/** The asker joins the service's network, so that the service itself keeps running. */
+function apart(service: Service, asker: Asker, directory: Directory, preferred: string | undefined): Cause {
+  const { Name } = service.Spec;
+  const there = directory.memberships(service).map(({ network }) => network.Name);
+  const here = directory.networksOf(asker);
+  const own = directory.serviceOf(asker);
+  const text = apartText(Name, there, own?.Spec.Name ?? shortName(asker.name), here);
+  if (own && directory.memberships(own).some(({ network }) => there.includes(network.Name)))
+    return { text, advice: t('{0} is joining that network. Its new tasks will find the name.', own.Spec.Name) };
+  const connect = (joiner: Service | undefined, names: readonly string[]): Fix | undefined => {
+    const network = names.map((name) => directory.network(name)).find((one) => one?.Driver === 'overlay');
+    if (!joiner || !network) return undefined;
+    // A service on the host's network can't join another one.
+    if ((joiner.Spec.TaskTemplate.Networks?.length ?? 0) > directory.memberships(joiner).length) return undefined;
+    const label = t('Connect {0} to {1}', joiner.Spec.Name, network.Name);
+    return { kind: 'connect', label, service: joiner.ID, network: network.Id };
+  };
+  const fix = connect(own, preferred ? [preferred] : there) ?? connect(service, here);
+  if (fix) return { text, fixes: [fix] };
+  return { text, advice: t('Put both on one overlay network. A container that isn’t a task needs an attachable one.') };
+}
+
+function containersApart(container: Asker, asker: Asker, directory: Directory): Cause {
+  const [there, here] = [directory.networksOf(container), directory.networksOf(asker)];
+  const name = shortName(container.name);
+  if (there.some((network) => here.includes(network)))
+    return { text: t('{0} runs on {1}, but {2} has no record of it.', name, container.node, asker.node) };
+  return {
+    text: apartText(name, there, shortName(asker.name), here),
+    advice: t('Put both on a network that you have created. The default bridge has no names.'),
+  };
+}
+
+function apartText(name: string, there: readonly string[], asker: string, here: readonly string[]): string {
+  if (there.length === 0 || here.length === 0)
+    return t('No shared network: {0} isn’t on any network that has names.', there.length === 0 ? name : asker);
+  return t('No shared network: {0} is on {1}, and {2} is on {3}.', name, there.join(', '), asker, here.join(', '));
+}

@@ -1,0 +1,115 @@
+import ipaddr from 'ipaddr.js';
+import type { NetworkResource, Service, Task } from '../../../api';
+import { familyOf, hostOf } from '../../../network/address';
+import type { ClusterState } from '../../model/cluster-state';
+import { t } from '../../model/l10n';
+import { hostname } from '../../model/node-rows';
+import type { Asker, Target } from '../protocol';
+
+/** A service on one of its networks, with the names that it has there. */
+export interface Membership {
+  readonly network: NetworkResource;
+  readonly names: readonly string[];
+}
+
+/** The service that has an address: as its virtual one, or by a task. */
+export interface Owner {
+  readonly target: Target;
+  readonly service: Service;
+  readonly network: string;
+}
+
+const hasEnded = ({ Status }: Task): boolean =>
+  /^(complete|shutdown|failed|rejected|remove|orphaned)$/.test(Status.State);
+
+/** The names and addresses of a cluster at one moment, as its managers list them. */
+export class Directory {
+  readonly services: readonly Service[];
+
+  constructor(
+    readonly state: ClusterState,
+    readonly askers: readonly Asker[],
+  ) {
+    this.services = state.services.values();
+  }
+
+  network(idOrName = ''): NetworkResource | undefined {
+    const { networks } = this.state;
+    return networks.get(idOrName) ?? networks.values().find(({ Name }) => Name === idOrName);
+  }
+
+  /** The networks on which a service has a name. */
+  memberships({ Spec }: Service): Membership[] {
+    return (Spec.TaskTemplate.Networks ?? Spec.Networks ?? []).flatMap(({ Target, Aliases }) => {
+      const network = this.network(Target);
+      return network && hasNames(network) ? [{ network, names: [Spec.Name, ...(Aliases ?? [])] }] : [];
+    });
+  }
+
+  /** The networks in which a container looks for names. */
+  networksOf({ networks }: Asker): string[] {
+    return networks.filter((name) => hasNames(this.network(name) ?? { Name: name }));
+  }
+
+  /** A task's container has the task's ID at the end of its name. */
+  serviceOf({ name }: Asker): Service | undefined {
+    return this.state.services.get(this.state.tasks.get(name.slice(-25))?.ServiceID ?? '');
+  }
+
+  /** Finds the owners of addresses. Networks may overlap, so those in `near` count first. */
+  owners(addresses: readonly string[], near: readonly string[]): Map<string, Owner> {
+    const found = new Map<string, Owner>();
+    const wanted = new Set(addresses);
+    const rank = ({ target, network }: Owner) => Number(!near.includes(network)) * 2 + Number(target.kind === 'gone');
+    const offer = (owner: Owner): void => {
+      const { address } = owner.target;
+      const known = found.get(address);
+      if (!known || rank(owner) < rank(known)) found.set(address, owner);
+      if (rank(owner) === 0) wanted.delete(address);
+    };
+    for (const service of this.services) {
+      for (const { Addr = '', NetworkID } of service.Endpoint.VirtualIPs ?? []) {
+        if (!wanted.has(hostOf(Addr))) continue;
+        const target: Target = { address: hostOf(Addr), kind: 'vip', owner: service.Spec.Name };
+        offer({ target, service, network: this.network(NetworkID)?.Name ?? '' });
+      }
+    }
+    // The search usually ends within the near services, long before it has seen every task.
+    const isNear = (service: Service) => this.memberships(service).some(({ network }) => near.includes(network.Name));
+    for (const service of wanted.size === 0 ? [] : new Set([...this.services.filter(isNear), ...this.services])) {
+      if (wanted.size === 0) break;
+      for (const task of this.state.tasksOfService(service.ID))
+        for (const { Network, Addresses } of task.NetworksAttachments ?? [])
+          for (const address of (Addresses ?? []).map(hostOf))
+            if (wanted.has(address))
+              offer({ target: this.#taskTarget(service, task, address), service, network: Network.Spec.Name });
+    }
+    return found;
+  }
+
+  /** Words for an address that no service and no container has. */
+  placeOf(address: string): string {
+    const node = this.state.nodes.values().find(({ Status }) => Status.Addr === address);
+    if (node) return t('the node {0}', hostname(node));
+    const isIn = ({ Subnet = '' }) =>
+      ipaddr.isValid(address) &&
+      ipaddr.isValidCIDR(Subnet) &&
+      familyOf(Subnet) === familyOf(address) &&
+      ipaddr.parse(address).match(ipaddr.parseCIDR(Subnet));
+    const network = this.state.networks.values().find(({ IPAM }) => IPAM?.Config?.some(isIn));
+    return network ? t('no known owner on {0}', network.Name) : t('outside the swarm');
+  }
+
+  #taskTarget({ Spec }: Service, task: Task, address: string): Target {
+    const name = task.Slot ? `${Spec.Name}.${task.Slot}` : Spec.Name;
+    const node = this.state.nodes.get(task.NodeID ?? '');
+    const place = { address, ...(node && { node: hostname(node) }) };
+    return hasEnded(task)
+      ? { ...place, kind: 'gone', owner: t('{0}, gone', name) }
+      : { ...place, kind: 'task', owner: name };
+  }
+}
+
+function hasNames({ Name, Ingress }: { readonly Name: string; readonly Ingress?: boolean }): boolean {
+  return !Ingress && !['bridge', 'host', 'none', 'docker_gwbridge'].includes(Name);
+}

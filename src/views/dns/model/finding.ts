@@ -1,0 +1,171 @@
+/** Turns a reply into what people want to know: a sentence, the owners of its addresses, and the cause of a failure. */
+import type { DnsReply, Trouble } from '../../../api';
+import { t } from '../../model/l10n';
+import { byName } from '../../model/rows';
+import type { Asker, Cause, Finding, Question, Target } from '../protocol';
+import { notLearned, troubleCauses, whyNoTask, whyUnknown } from './causes';
+import { questionName } from './dig';
+import type { Directory } from './directory';
+import { outcomeOf } from './distribution';
+import { shortName } from './names';
+import { isAddress } from './typed';
+
+export type Reply = Pick<DnsReply, 'silent' | 'rcode' | 'answers'>;
+
+/** The container that asks, and what is known around it. */
+export interface Viewpoint {
+  readonly asker: Asker;
+  readonly directory: Directory;
+  /** The answers come from a copy of a real swarm, which knows neither the outside nor containers that aren't tasks. */
+  readonly isExpected: boolean;
+  /** The data of the records that the asker gets for a further name. */
+  readonly lookUp: (name: string, type: string) => Promise<readonly string[]>;
+}
+
+export async function findingOf(
+  question: Pick<Question, 'name' | 'type'>,
+  { reply, troubles }: { readonly reply: Reply; readonly troubles?: readonly Trouble[] },
+  view: Viewpoint,
+): Promise<Finding> {
+  const { name, type } = question;
+  const data = reply.silent ? [] : reply.answers.map((record) => record.data);
+  const known = troubleCauses(troubles);
+  const part =
+    type === 'PTR' && isAddress(name)
+      ? await reverse(name, data, view)
+      : data.length === 0
+        ? failure(
+            question,
+            outcomeOf(reply),
+            view,
+            known.some(({ isNote }) => !isNote),
+          )
+        : await success(question, data, view);
+  const causes = [...known, ...part.causes];
+  const hasGone = part.targets.flatMap((one) => one.behind ?? one).some(({ kind }) => kind === 'gone');
+  const isGood = data.length > 0 && !hasGone && causes.every(({ isNote }) => isNote);
+  return { ...part, causes, isGood, name, from: `${shortName(view.asker.name)} · ${view.asker.node}` };
+}
+
+type Part = Pick<Finding, 'sentence' | 'targets' | 'causes'>;
+
+/** Managers list only tasks. The asker's resolver names the other containers. */
+export async function targetsOf(
+  addresses: readonly string[],
+  { asker, directory, lookUp }: Viewpoint,
+): Promise<Target[]> {
+  const owners = directory.owners(addresses, asker.networks);
+  const targets = addresses.map(async (address): Promise<Target> => {
+    const listed = owners.get(address);
+    if (listed && listed.target.kind !== 'gone' && asker.networks.includes(listed.network)) return listed.target;
+    const [pointer = ''] = await lookUp(questionName(address, 'PTR'), 'PTR');
+    const network = asker.networks.find((one) => pointer.endsWith(`.${one}.`));
+    if (network === undefined) return listed?.target ?? { address, kind: 'unknown', owner: directory.placeOf(address) };
+    const name = pointer.slice(0, -network.length - 2);
+    const node = directory.askers.find((one) => one.name === name)?.node;
+    if (node === undefined) return listed?.target ?? { address, kind: 'gone', owner: t('{0}, gone', shortName(name)) };
+    return { address, kind: name === shortName(name) ? 'container' : 'task', owner: shortName(name), node };
+  });
+  return (await Promise.all(targets)).sort((a, b) => byName(a.owner, b.owner) || byName(a.address, b.address));
+}
+
+async function success(
+  { name, type }: Pick<Question, 'name' | 'type'>,
+  data: readonly string[],
+  view: Viewpoint,
+): Promise<Part> {
+  const { asker, directory } = view;
+  const targets: Target[] = [];
+  const causes: Cause[] = [];
+  for (const target of await targetsOf(data.filter(isAddress), view)) {
+    const owner = target.kind === 'vip' && directory.owners([target.address], asker.networks).get(target.address);
+    if (!owner) {
+      targets.push(target);
+      continue;
+    }
+    // The asker's node balances over the tasks that it has heard of, which may differ from the managers' list.
+    const behind = await targetsOf(await view.lookUp(`tasks.${target.owner}.${owner.network}`, 'A'), view);
+    targets.push({ ...target, network: owner.network, behind });
+    if (behind.length === 0) causes.push(whyNoTask(owner.service, directory) ?? notLearned(owner.service, asker));
+  }
+  const sentence =
+    targets.length > 0 ? sentenceOf(name, targets) : t('{0} has the {1} record {2}', name, type, data.join(', '));
+  return { sentence, targets, causes };
+}
+
+const ownerText = ({ owner, node }: Target): string => (node === undefined ? owner : t('{0} on {1}', owner, node));
+
+function sentenceOf(name: string, targets: readonly Target[]): string {
+  if (targets.length > 1) {
+    return targets.every(({ kind }) => kind === 'task')
+      ? t('{0} resolves straight to {1} tasks, and the client picks one.', name, targets.length)
+      : t('{0} resolves to {1} addresses, and the client picks one.', name, targets.length);
+  }
+  const { address, owner, behind } = targets[0]!;
+  if (!behind) return t('{0} resolves to {1} ({2}).', name, address, ownerText(targets[0]!));
+  return behind.length === 1
+    ? t('{0} resolves to {1}, the virtual address of {2}, which leads to 1 task.', name, address, owner)
+    : t(
+        '{0} resolves to {1}, the virtual address of {2}, which leads to {3} tasks.',
+        name,
+        address,
+        owner,
+        behind.length,
+      );
+}
+
+async function reverse(address: string, names: readonly string[], view: Viewpoint): Promise<Part> {
+  const { asker, directory } = view;
+  const target = (await targetsOf([address], view))[0]!;
+  const targets = target.kind === 'unknown' ? [] : [target];
+  const belongs = t('{0} belongs to {1}.', address, targets.length > 0 ? ownerText(target) : names.join(', '));
+  if (names.length > 0) return { sentence: belongs, targets, causes: [] };
+  const network = directory.owners([address], asker.networks).get(address)?.network;
+  if (target.kind === 'vip') {
+    const causes = [{ text: t('Virtual addresses have no reverse record, so the DNS gives no name.'), isNote: true }];
+    return { sentence: t('{0} is the virtual address of {1}.', address, target.owner), targets, causes };
+  }
+  const text =
+    network && !asker.networks.includes(network)
+      ? t('The address is on {0}, and {1} isn’t on that network.', network, shortName(asker.name))
+      : t('The resolver names only healthy containers on the networks of {0}.', shortName(asker.name));
+  return { sentence: t('The DNS has no name for {0} ({1}).', address, ownerText(target)), targets, causes: [{ text }] };
+}
+
+function failure(
+  { name, type }: Pick<Question, 'name' | 'type'>,
+  outcome: string,
+  { asker, directory, isExpected }: Viewpoint,
+  isExplained: boolean,
+): Part {
+  const from = shortName(asker.name);
+  if (isExpected && outcome === 'NXDOMAIN') {
+    const cause = type === 'A' && !isExplained && whyUnknown(name, asker, directory);
+    const unchecked = {
+      text: t('Not checked: DNS servers outside the swarm, and containers that aren’t tasks.'),
+      isNote: true,
+    };
+    const sentence = t('No service gives {0} an answer for {1}, type {2}.', from, name, type);
+    return { sentence, targets: [], causes: cause ? [cause, unchecked] : [unchecked] };
+  }
+  if (type !== 'A') {
+    const cause: Cause = {
+      text: t('Services have A records. AAAA needs a network with IPv6, and the swarm has no SRV, TXT or MX records.'),
+      fixes: [{ kind: 'ask', label: t('Ask for Type A'), change: { type: 'A' } }],
+    };
+    return {
+      sentence: t('{0} gets no {1} record for {2} ({3}).', from, type, name, outcome),
+      targets: [],
+      causes: [cause],
+    };
+  }
+  const sentence = t('{0} doesn’t resolve from {1} ({2}).', name, from, outcome);
+  if (isExplained) return { sentence, targets: [], causes: [] };
+  const cause = whyUnknown(name, asker, directory) ?? {
+    text: t('No service, alias or container has this name.'),
+    advice: /^(NXDOMAIN|NODATA)$/.test(outcome)
+      ? undefined
+      : t('No DNS server outside the swarm answered either. The steps below show why.'),
+  };
+  return { sentence, targets: [], causes: [cause] };
+}

@@ -1,0 +1,43 @@
+import type { LabHttpResponse } from '../../../api';
+import { outcomeText } from '../../model/http-outcome';
+import { t } from '../../model/l10n';
+import type { Cause, Finding, Question } from '../protocol';
+import { troubleCauses } from './causes';
+import type { Viewpoint } from './finding';
+import { typedText } from './typed';
+
+/** Adds what became of the port or URL of a question. `response` is absent where no request can be sent. */
+export function withPort(
+  finding: Finding,
+  question: Question,
+  response: LabHttpResponse | undefined,
+  { asker, directory }: Viewpoint,
+): Finding {
+  const { name, port, path } = question;
+  const typed = typedText({ host: name, port, path });
+  const isAnswered = response?.outcome === 'answer' && (path === undefined || (response.status ?? 0) < 400);
+  const text = !response
+    ? t('The DNS knows no ports: {0} wasn’t tried.', typed)
+    : isAnswered && path === undefined
+      ? t('{0} takes connections.', typed)
+      : t('Request to {0}: {1}.', typed, outcomeText(response));
+  const causes: Cause[] = [{ text, isNote: isAnswered || !response }, ...troubleCauses(response?.troubles)];
+
+  const address = finding.targets[0]?.address ?? '';
+  const ports = directory.owners([address], asker.networks).get(address)?.service.Endpoint.Ports ?? [];
+  const inner = ports.find(({ PublishedPort }) => PublishedPort === port)?.TargetPort;
+  if (inner && response?.outcome !== 'answer' && !ports.some(({ TargetPort }) => TargetPort === port)) {
+    causes.push({
+      text: t('{0} is the port that the nodes publish. Other services use the container’s port, {1}.', port!, inner),
+      fixes: [
+        { kind: 'ask', label: t('Ask for {0}', typedText({ host: name, port: inner, path })), change: { port: inner } },
+      ],
+    });
+  }
+  const added = causes.filter((cause) => !finding.causes.some((known) => known.text === cause.text));
+  return {
+    ...finding,
+    causes: [...finding.causes, ...added],
+    isGood: finding.isGood && added.every(({ isNote }) => isNote),
+  };
+}

@@ -1,0 +1,38 @@
+/** The parts of a text that people type for a name: `web`, `web:80`, a URL or an address. */
+export interface Typed {
+  readonly host: string;
+  readonly port?: number;
+  /** Only a URL of plain HTTP has it. */
+  readonly path?: string;
+}
+
+const usualPorts = new Map([
+  ['http', 80],
+  ['https', 443],
+]);
+
+export const isAddress = (text: string): boolean => /^(\d{1,3}(\.\d{1,3}){3}|[\da-f]*(:[\da-f]*){2,7})$/i.test(text);
+
+/** Drops a URL's login and query, which may hold credentials: the history keeps questions. */
+export function readTyped(text: string): Typed {
+  const whole = text.trim().replace(/^(["'`])(.*)\1$/, '$2');
+  if (isAddress(whole)) return { host: whole };
+  const [, scheme = '', rest = ''] = /^(?:([\w+.:-]+):\/\/)?(.*)$/s.exec(whole)!;
+  const isHttp = /^https?$/i.test(scheme);
+  // The password of a database may have a slash in it, and the path of a page an @.
+  const place = rest.replace(isHttp ? /^[^/?#]*@/ : /^.*@/s, '');
+  const [, bracketed, plain = '', digits, path = '/'] = /^(?:\[([^\]]*)\]|([^:/?#]*))(?::(\d*))?(\/[^?#]*)?/.exec(
+    place,
+  )!;
+  const port = digits ? Number(digits) : usualPorts.get(scheme.toLowerCase());
+  const host = bracketed ?? plain;
+  if (!port || port > 65_535) return { host };
+  return { host, port, ...(scheme.toLowerCase() === 'http' && { path }) };
+}
+
+/** The text that `readTyped` reads as these parts. */
+export function typedText({ host, port, path }: Typed): string {
+  if (port === undefined) return host;
+  const name = host.includes(':') ? `[${host}]` : host;
+  return path === undefined ? `${name}:${port}` : `http://${name}${port === 80 ? '' : `:${port}`}${path}`;
+}

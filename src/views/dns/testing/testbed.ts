@@ -1,0 +1,97 @@
+import { expect } from 'vitest';
+import type { ServiceSpec } from '../../../api';
+import { EngineClient } from '../../../client/engine-client';
+import { openSimulation } from '../../../client/simulation';
+import { nodeTimers } from '../../../engine/listeners/host-timers';
+import { stackLabel } from '../../../stack/convert/namespace';
+import { ClusterModel } from '../../model/cluster-model';
+import { withNetwork } from '../../model/spec';
+import type { DnsPlace } from '../host';
+import { DnsHost } from '../host';
+import type { ToPage } from '../protocol';
+import { readFromPage } from '../protocol';
+
+/** A panel on a paused swarm with the networks `front` and `shop_back`. Its container `client` is on `front`. */
+export async function openPanel(
+  more: (shown: { client: EngineClient; model: ClusterModel }) => Partial<DnsPlace> = () => ({}),
+) {
+  const simulation = await openSimulation({ host: nodeTimers, paused: true });
+  const client = new EngineClient(simulation.transportFor('swarm-1'));
+  const model = new ClusterModel(client);
+  for (const Name of ['front', 'shop_back'])
+    await client.networks.create({ Name, Driver: 'overlay', Attachable: true });
+  const create = (Name: string, Target: string, Replicas: number, spec = {}, container = {}, Aliases: string[] = []) =>
+    client.services.create({
+      Name,
+      Mode: { Replicated: { Replicas } },
+      TaskTemplate: { ContainerSpec: { Image: 'nginx', ...container }, Networks: Target ? [{ Target, Aliases }] : [] },
+      ...spec,
+    });
+  const shop = { Labels: { [stackLabel]: 'shop' } };
+  await create('client', 'front', 1);
+  await create('web', 'front', 3, { EndpointSpec: { Ports: [{ PublishedPort: 8080, TargetPort: 80 }] } });
+  await create('shop_db', 'shop_back', 1, shop, {}, ['db']);
+  await create('shop_api', 'front', 1, shop);
+  await create('idle', 'front', 0);
+  await create('lonely', '', 1);
+  await create('sick', 'front', 1, {}, { Healthcheck: { Test: ['CMD', 'false'], Interval: 3_600e9 } });
+
+  const settle = async (milliseconds = 60_000) => {
+    await client.lab.step({ milliseconds });
+    await model.refresh();
+    host.changed();
+  };
+  const update = async (service: string, change: (spec: ServiceSpec) => ServiceSpec) => {
+    const { ID, Version, Spec } = await client.services.inspect(service);
+    await client.services.update(ID, Version.Index, change(Spec));
+    await settle();
+  };
+  const posted: ToPage[] = [];
+  const host = new DnsHost(
+    { client, model },
+    {
+      visible: true,
+      readOnly: false,
+      opensResolvers: false,
+      memory: { get: () => undefined, update: () => {} },
+      start: async () => {},
+      post: (message) => posted.push(message),
+      copy: async () => {},
+      connect: (service, network) => update(service.id, (spec) => withNetwork(spec, network.id)).then(() => true),
+      run: async () => {},
+      ...more({ client, model }),
+    },
+  );
+  await model.start();
+  await settle();
+
+  /** Sends a message as the page does, and gives the state that the page gets back. */
+  const send = async (message: object) => {
+    await host.receive(readFromPage(message)!);
+    const got = posted.splice(0);
+    for (const one of got) if (one.kind === 'failed') throw new Error(one.message);
+    return got.findLast((one) => one.kind === 'state')!;
+  };
+  const press = (kind: string, name: string, rest = {}) => send({ kind, question: { from: 'client', name, ...rest } });
+  const watched = async () => (await send({ kind: 'ready' })).watch!;
+  return {
+    client,
+    settle,
+    update,
+    send,
+    press,
+    ask: async (name: string, rest = {}) => (await press('ask', name, rest)).history[0]!.finding!,
+    /** Waits until the watch has so many lines, and gives the newest. */
+    async line(count: number) {
+      await expect.poll(async () => (await watched()).lines.length).toBe(count);
+      return (await watched()).lines[0]!;
+    },
+    async close() {
+      host.leave();
+      model.stop();
+      await simulation.close();
+    },
+  };
+}
+
+export type Panel = Awaited<ReturnType<typeof openPanel>>;

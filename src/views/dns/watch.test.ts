@@ -1,0 +1,47 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { scaled } from '../model/spec';
+import type { Panel } from './testing/testbed';
+import { openPanel } from './testing/testbed';
+
+let panel: Panel;
+beforeEach(async () => {
+  panel = await openPanel();
+});
+afterEach(() => panel.close());
+
+const scale = (service: string, replicas: number) => panel.update(service, (spec) => scaled(spec, replicas));
+
+it('lists the tasks that come and go behind a virtual address, and leaves no mark in the journal', async () => {
+  const before = await panel.client.lab.journal();
+  await panel.press('watch', 'web');
+  expect((await panel.line(1)).text).toMatch(/\(web\) → 3 tasks$/);
+  expect(await panel.client.lab.journal()).toBe(before);
+  await scale('web', 4);
+  expect(await panel.line(2)).toMatchObject({ added: [{ owner: 'web.4' }], removed: [] });
+  const { ID, Version, Spec } = await panel.client.nodes.inspect('swarm-3');
+  await panel.client.nodes.update(ID, Version.Index, { ...Spec, Availability: 'drain' });
+  await panel.settle();
+  const { added, removed } = await panel.line(3);
+  expect(new Set(removed.map(({ node }) => node))).toEqual(new Set(['swarm-3']));
+  expect(added.map(({ owner }) => owner)).toEqual(removed.map(({ owner }) => owner));
+});
+
+it('DISC-11: a client that caches for the TTL goes on with addresses that are gone', async () => {
+  await panel.press('watch', 'tasks.web', { cache: 'ttl' });
+  const { added } = await panel.line(1);
+  await scale('web', 1);
+  const { text, bad } = await panel.line(2);
+  expect(bad).toBe(true);
+  for (const { address } of added) expect(text.split('the client still uses')[1]).toContain(address);
+  await panel.settle(600_000);
+  expect(await panel.line(3)).toMatchObject({ bad: false, text: '1 address' });
+});
+
+it('waits while the container that asks is gone, and goes on with its successor', async () => {
+  await panel.press('watch', 'web');
+  const { text } = await panel.line(1);
+  await scale('client', 0);
+  expect((await panel.line(2)).text).toMatch(/^Waiting/);
+  await scale('client', 1);
+  expect(await panel.line(3)).toMatchObject({ text, added: [] });
+});

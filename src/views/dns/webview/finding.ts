@@ -1,0 +1,108 @@
+/** An answer as a sentence, its causes with their fixes, and a picture: name → virtual address → tasks on their nodes. */
+
+import { make, say } from '../../webview/dom';
+import type { Cause, Finding, Fix, Target } from '../protocol';
+
+export interface Fixer {
+  readonly readOnly: boolean;
+  run(fix: Fix): void;
+}
+
+/** Names of owners, by their addresses. */
+export type Owners = ReadonlyMap<string, string>;
+
+export function button(label: string, pressed: () => void, className = ''): HTMLButtonElement {
+  const made = make('button', className, label);
+  made.type = 'button';
+  made.addEventListener('click', pressed);
+  return made;
+}
+
+function box(className: string, ...parts: (Node | string)[]): HTMLElement {
+  const made = make('div', className);
+  made.append(...parts);
+  return made;
+}
+
+export function findingView(finding: Finding, title: string, fixer: Fixer): HTMLElement {
+  const view = make('section');
+  if (title) view.append(make('h2', '', title));
+  view.append(
+    make('p', `sentence ${finding.isGood ? 'good' : 'bad'}`, finding.sentence),
+    ...finding.causes.map((cause) => causeView(cause, fixer)),
+  );
+  if (finding.targets.length > 0 || !finding.isGood) view.append(picture(finding));
+  return view;
+}
+
+export function causeView({ text, advice, fixes = [], isNote }: Cause, fixer: Fixer): HTMLElement {
+  const words = box('', make('p', '', text), ...(advice ? [make('p', 'quiet', advice)] : []));
+  const buttons = fixes.map((fix) => {
+    const made = button(fix.label, () => fixer.run(fix), 'primary');
+    const changes = fix.kind === 'connect' || (fix.kind === 'command' && fix.command !== 'showLogs');
+    if (changes && fixer.readOnly) Object.assign(made, { disabled: true, title: say('readOnly') });
+    return made;
+  });
+  return box(isNote ? 'cause note' : 'cause', words, ...buttons);
+}
+
+function picture({ name, from, targets }: Finding): HTMLElement {
+  const next = (stage: HTMLElement) => box('next', box('arrow'), stage);
+  const ends = (tasks: readonly Target[], none: string) =>
+    next(tasks.length > 0 ? few(tasks, 15, byNode) : box('stage none', say(none)));
+  const ways = targets.flatMap((target) => {
+    if (!target.behind) return [];
+    const vip = box('stage vip', make('small', '', say('virtual', target.network ?? '')), targetView(target));
+    return box('way', next(vip), ends(target.behind, 'noTask'));
+  });
+  const direct = targets.filter(({ behind }) => !behind);
+  if (direct.length > 0 || ways.length === 0) ways.push(box('way', ends(direct, 'noAddress')));
+  return box(
+    'picture',
+    box('stage', make('small', '', say('askedFrom', from)), make('strong', '', name)),
+    box('ways', ...ways),
+  );
+}
+
+function byNode(targets: readonly Target[]): HTMLElement[] {
+  const nodes = [...new Set(targets.map(({ node = '' }) => node))].sort(
+    new Intl.Collator('en', { numeric: true }).compare,
+  );
+  return nodes.map((name) => {
+    const here = targets.filter(({ node = '' }) => node === name);
+    return box('stage node', make('small', '', name), ...here.map((target) => targetView(target)));
+  });
+}
+
+export function targetView({ address, owner, kind }: Target, detail = ''): HTMLElement {
+  const view = box(kind === 'gone' ? 'target gone' : 'target', make('code', '', address), ' ', make('span', '', owner));
+  if (detail) view.append(' ', make('span', 'quiet', detail));
+  return view;
+}
+
+/** Draws the first targets, with a button for the rest. */
+export function few(
+  targets: readonly Target[],
+  most: number,
+  draw: (some: readonly Target[]) => HTMLElement[],
+): HTMLElement {
+  const view = box('few', ...draw(targets.slice(0, most)));
+  if (targets.length > most)
+    view.append(button(say('showAll', targets.length), () => view.replaceChildren(...draw(targets)), 'small'));
+  return view;
+}
+
+export const ownersIn = (finding: Finding | undefined): Owners =>
+  new Map(finding?.targets.map(({ address, owner }) => [address, owner]));
+
+/** Fills an element with a text. The style sheet shows each owner beside its address, so a copy of the text stays exact. */
+export function withOwners<Place extends HTMLElement>(place: Place, text: string, owners: Owners): Place {
+  place.replaceChildren();
+  for (const word of text.split(/([\s,;，；：（）]+)/)) {
+    const owner = owners.get(word);
+    if (owner === undefined) place.append(word);
+    else place.appendChild(make('span', '', word)).dataset.owner = owner;
+  }
+  place.normalize();
+  return place;
+}
