@@ -1,3 +1,4 @@
+import type { Cause } from '../dns/protocol';
 import type { NetworkLook, NodeLook, ServiceLook } from './model/look';
 
 /** Messages between the topology's page and the extension. What comes from the page is treated as hostile. */
@@ -50,6 +51,7 @@ export interface Path {
   readonly title: string;
   readonly outcome: string;
   readonly good: boolean;
+  readonly causes: readonly Cause[];
   readonly stops: readonly Stop[];
 }
 

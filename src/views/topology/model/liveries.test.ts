@@ -84,8 +84,15 @@ describe.each(['dark', 'light'] as const)('the %s palette', (kind) => {
   it.each(Object.keys(sights))('has colours that are told apart with %s', (name) => {
     const seen = colours.map((colour) => times(sights[name]!, colour));
     const distances = seen.flatMap((one, index) => seen.slice(0, index).map((other) => distance(one, other)));
-    expect(distances).toHaveLength(28);
+    expect(distances).toHaveLength((hues * (hues - 1)) / 2);
     expect(Math.min(...distances)).toBeGreaterThan(0.12);
+  });
+
+  it('has no green, yellow, orange or red, which stand for health', () => {
+    for (const [red, green, blue] of colours) {
+      expect(blue).toBeGreaterThan(green);
+      expect(blue).toBeGreaterThan(0.75 * red);
+    }
   });
 
   it('stands out from the background', () => {

@@ -2,7 +2,7 @@
 import { hashText } from '../../../sim/hash';
 
 /** Colours that are told apart; a livery is a main colour with a second one for services beyond them. */
-export const hues = 8;
+export const hues = 5;
 /** Liveries that look different. */
 export const liveryCount = hues * hues;
 const mostRemembered = 2_000;

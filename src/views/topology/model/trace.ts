@@ -1,4 +1,5 @@
 import type { DnsHop, LabDnsResponse, LabHttpResponse } from '../../../api';
+import { troubleCauses } from '../../dns/model/causes';
 import { traceText } from '../../dns/model/trace-text';
 import type { ClusterState } from '../../model/cluster-state';
 import { outcomeText } from '../../model/http-outcome';
@@ -67,12 +68,13 @@ const stop = (text: Pick<Stop, 'title' | 'detail' | 'outcome'>, keys: readonly n
 });
 
 /** The way of a DNS question. */
-export function dnsPath(question: string, { reply, trace }: LabDnsResponse, places: Places): Path {
+export function dnsPath(question: string, { reply, trace, troubles }: LabDnsResponse, places: Places): Path {
   const addresses = reply.answers.map(({ data }) => data).join(', ');
   return {
     title: question,
     good: !reply.silent && reply.rcode === 'NOERROR' && reply.answers.length > 0,
     outcome: reply.silent ? t('no answer') : `${reply.rcode} ${addresses}`.trim(),
+    causes: troubleCauses(troubles),
     stops: dnsStops(trace, places),
   };
 }
@@ -111,7 +113,13 @@ export function httpPath(url: string, response: LabHttpResponse, places: Places)
   const { outcome, status = 0, dns = [], hops } = response;
   const good = outcome === 'answer' && status < 400;
   const stops = hops.map((text, index) => httpStop(text, places, !good && index === hops.length - 1));
-  return { title: url, good, outcome: outcomeText(response), stops: [...lookup(dns, places), ...stops] };
+  return {
+    title: url,
+    good,
+    outcome: outcomeText(response),
+    causes: troubleCauses(response.troubles),
+    stops: [...lookup(dns, places), ...stops],
+  };
 }
 
 /** Of the lookup only what found something: a request has hops enough. */

@@ -107,3 +107,13 @@ describe('places of things', () => {
     expect(some.lanes[0]!.blocks[0]!.count).toBe(1);
   });
 });
+
+it('unfolded rails have a place for every service, above the nodes', () => {
+  const cast = makeCast(3, 14, 14);
+  expect(arrange(cast, options(600, 500)).rails[0]!.more).toBeGreaterThan(0);
+  const { rails, lanes, foot } = arrange(cast, options(600, 500, { unfolded: true }));
+  const rail = rails[0]!;
+  expect(rail.pills.filter((pill) => inside(pill, rail))).toHaveLength(14);
+  for (const pill of rail.pills) expect(rail.pills.filter((other) => overlaps(pill, other))).toEqual([pill]);
+  expect(lanes[0]!.y).toBeGreaterThan(foot!.y + 20);
+});

@@ -23,6 +23,8 @@ export interface Rail extends Rect {
   /** Key of the network; 0 for services on none. */
   readonly network: number;
   readonly pills: readonly Pill[];
+  /** Height of its first row, which has the name and the line. */
+  readonly step: number;
   /** Where the line begins, after the name. */
   readonly line: number;
   /** Services for which there is no room. */
@@ -66,6 +68,8 @@ export interface Arrangement {
   readonly rails: readonly Rail[];
   /** Networks for which there is no room. */
   readonly moreRails: number;
+  /** The place of the button below the rails, which unfolds or folds them. */
+  readonly foot?: { readonly x: number; readonly y: number };
   readonly lanes: readonly Lane[];
   /** Lanes side by side. */
   readonly columns: number;
@@ -84,6 +88,8 @@ export interface ArrangeOptions {
   readonly only?: Finder;
   /** Services that are to be seen on rails that have no room for all. */
   readonly first?: (service: number) => boolean;
+  /** All ports, networks and services are shown, in as many rows as they need. */
+  readonly unfolded?: boolean;
   /** Tasks without a node are shown: not those that get one in a moment. */
   readonly waiting: boolean;
   /** What was shown before: it stays where it is as long as that is sensible. */

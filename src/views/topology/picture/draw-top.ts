@@ -30,9 +30,9 @@ export function drawEdge(scene: Scene, pen: Pen, emphasis: Emphasis): void {
 /** A network: its name, a line, and on it its services with their addresses. */
 export function drawRail(scene: Scene, pen: Pen, rail: Rail, emphasis: Emphasis): void {
   const { cast, theme, say, selected, hovered, targets } = scene;
-  const { x, y, width, height, network, pills, line } = rail;
+  const { x, y, width, height, network, pills, line, step } = rail;
   const look = cast.networks.get(network);
-  const middle = y + height / 2;
+  const middle = y + step / 2;
   pen.fade(emphasis.network(network));
   if (network !== 0 && (targets?.has(network) || hovered === network || selected === network)) {
     pen.box(x - 6, y + 2, width + 12, height - 4, {
@@ -47,7 +47,7 @@ export function drawRail(scene: Scene, pen: Pen, rail: Rail, emphasis: Emphasis)
   const name = look?.name ?? say('noNetwork');
   if (look?.encrypted) pen.shape('lock', x + 6, middle - 1, 10, theme.quiet);
   const inset = look?.encrypted ? 15 : 0;
-  const detail = look && height > 32 ? look.subnet : '';
+  const detail = look && step > 32 ? look.subnet : '';
   pen.text(name, x + inset, detail ? middle - 7 : middle, line - x - inset - 6, {
     color: look ? theme.text : theme.quiet,
     bold: look !== undefined,

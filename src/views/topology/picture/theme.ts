@@ -20,11 +20,11 @@ export interface Theme {
 
 /**
  * Colours of services. Chosen by a search so that any two are told apart by people with any kind of colour blindness, and
- * stand out from the background (tested beside this file).
+ * stand out from the background (tested with the liveries). All are blue or violet: green, yellow and red mean health.
  */
 export const palettes: Readonly<Record<'dark' | 'light', readonly string[]>> = {
-  dark: ['#4d73ee', '#f78906', '#3cc59c', '#b4e9fa', '#cc3a06', '#fae35a', '#a24b9a', '#b79eff'],
-  light: ['#466de6', '#f59105', '#44c7a1', '#004179', '#642916', '#5b6e00', '#b45d8c', '#b598ff'],
+  dark: ['#33aaff', '#bb22aa', '#aaeeff', '#4466ff', '#aa88aa'],
+  light: ['#0077ff', '#550055', '#ccaadd', '#1122bb', '#886688'],
 };
 
 export function serviceColour(theme: Theme, hue: number): string {

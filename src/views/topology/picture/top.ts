@@ -11,7 +11,7 @@ const pillGap = 8;
 
 /** Published ports at the edge of the cluster, and below it a rail for each network with its services. */
 export function arrangeTop(cast: Cast, format: Format, options: ArrangeOptions) {
-  const { width, height, view } = options;
+  const { width, height, view, unfolded } = options;
   const services = cast.sortedServices().filter(({ key }) => isWanted(cast, key, options));
   const published = services.flatMap((service) => service.ports.map((port) => ({ service, port })));
   const name = width < 260 ? 80 : width < 560 ? 110 : railName;
@@ -22,26 +22,31 @@ export function arrangeTop(cast: Cast, format: Format, options: ArrangeOptions) 
     width - 2 * margin - name,
     options,
   );
-  let y = published.length > 0 ? 10 + pillHeight + 8 : margin;
+  let y = published.length > 0 ? 10 + pillHeight + 8 + furtherRows(ports.pills) : margin;
   const edge = published.length > 0 ? 10 + pillHeight / 2 : 0;
   const rails: Rail[] = [];
   let moreRails = 0;
   if (view === 'nodes') {
     const step = format.chip.height > 30 ? 36 : 30;
-    const most = Math.max(1, Math.floor((height * 0.32) / step));
+    const most = unfolded ? Number.POSITIVE_INFINITY : Math.max(1, Math.floor((height * 0.32) / step));
     const all = railsOf(cast, services);
     for (const { network, on } of all.slice(0, all.length > most ? most : undefined)) {
       const pills = row(on, margin + name, y + (step - pillHeight) / 2, width - 2 * margin - name, options);
       const line = margin + name - 8;
-      rails.push({ network, x: margin, y, width: width - 2 * margin, height: step, line, ...pills });
-      y += step;
+      const whole = step + furtherRows(pills.pills);
+      rails.push({ network, x: margin, y, width: width - 2 * margin, height: whole, step, line, ...pills });
+      y += whole;
     }
     moreRails = Math.max(0, all.length - rails.length);
-    if (moreRails > 0) y += 18;
-    if (rails.length > 0) y += 10;
   }
-  return { edge, ports: ports.pills, morePorts: ports.more, rails, moreRails, bottom: y };
+  const foot = moreRails > 0 || unfolded ? { x: margin - 2, y: y - 2 } : undefined;
+  if (foot) y += 18;
+  if (rails.length > 0 || foot) y += 10;
+  return { edge, ports: ports.pills, morePorts: ports.more, rails, moreRails, foot, bottom: y };
 }
+
+/** The height that pills need below their first row. */
+const furtherRows = (pills: readonly Pill[]): number => (pills.at(-1)?.y ?? 0) - (pills[0]?.y ?? 0);
 
 type Named = { readonly service: ServiceLook; readonly text: string; readonly detail: string };
 
@@ -81,7 +86,7 @@ function row(
   return pillsOf([...asked, ...rest], x, y, width, options);
 }
 
-function pillsOf(items: readonly Named[], x: number, y: number, width: number, { measure }: ArrangeOptions) {
+function pillsOf(items: readonly Named[], x: number, y: number, width: number, { measure, unfolded }: ArrangeOptions) {
   const pills: Pill[] = [];
   let at = x;
   for (const [index, { service, text, detail: more }] of items.entries()) {
@@ -90,7 +95,11 @@ function pillsOf(items: readonly Named[], x: number, y: number, width: number, {
     const size = pillWidth(text, detail, measure);
     const last = index === items.length - 1;
     // The count of the rest needs room as well.
-    if (at + size > x + width - (last ? 0 : 44) && pills.length > 0) break;
+    if (at + size > x + width - (last || unfolded ? 0 : 44) && pills.length > 0) {
+      if (!unfolded) break;
+      at = x;
+      y += pillHeight + 4;
+    }
     pills.push({ service: service.key, text, detail, x: at, y, width: Math.min(size, width), height: pillHeight });
     at += size + pillGap;
   }

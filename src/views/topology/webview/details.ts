@@ -81,7 +81,12 @@ export class DetailsPane {
     if (!this.#isNew(path)) return;
     this.#kind.textContent = say('trace');
     this.#title.textContent = path.title;
-    this.#actions.replaceChildren(make('p', path.good ? 'good' : 'bad', path.outcome));
+    const causes = path.causes.map(({ text, advice, isNote }) => {
+      const cause = make('p', isNote ? 'cause note' : 'cause', text);
+      cause.append(make('span', '', advice));
+      return cause;
+    });
+    this.#actions.replaceChildren(make('p', path.good ? 'good' : 'bad', path.outcome), ...causes);
     this.#facts.replaceChildren();
     this.#stops.replaceChildren(
       ...path.stops.map((stop) => {

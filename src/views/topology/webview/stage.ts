@@ -12,6 +12,7 @@ import { spotAt, spotsOf } from '../picture/places';
 import type { PathStop, Scene } from '../picture/scene';
 import { SvgPen } from '../picture/svg-pen';
 import { CanvasPen } from './canvas-pen';
+import { Folds } from './folds';
 import { readTheme } from './theme';
 
 /** How long the points on a path go round, in milliseconds. */
@@ -57,6 +58,11 @@ export class Stage {
   readonly #context = this.#canvas.getContext('2d', { alpha: false })!;
   readonly #pen: CanvasPen;
   readonly #widths = new Map<string, number>();
+  readonly #folds = new Folds(() => {
+    this.#unfolded = !this.#unfolded;
+    this.refresh();
+  });
+  #unfolded = false;
   #theme = readTheme();
   #arrangement: Arrangement | undefined;
   /** The view that it is of: another one has other places. */
@@ -196,6 +202,7 @@ export class Stage {
       width: Math.max(180, this.scroller.clientWidth),
       height: Math.max(200, this.scroller.clientHeight),
       measure: this.#measure,
+      unfolded: this.#unfolded,
       waiting: this.#isWaiting(),
       first: (key) => key === service || (finder?.thing(key) ?? false),
       ...(format !== undefined && { format }),
@@ -203,6 +210,7 @@ export class Stage {
       ...(before && { before }),
     });
     this.#ground.style.height = `${Math.max(this.#arrangement.height, this.scroller.clientHeight)}px`;
+    this.#folds.show(this.#arrangement, this.#unfolded);
     this.onArranged();
   }
 
