@@ -39,7 +39,7 @@ export async function buildSite() {
   const [pages, worker, library] = await Promise.all([
     esbuild.build({
       ...common,
-      entryPoints: ['main', 'topology', 'timeline'].map((name) => `src/site/page/${name}.ts`),
+      entryPoints: ['main', 'topology', 'dns', 'timeline'].map((name) => `src/site/page/${name}.ts`),
       tsconfig: 'tsconfig.webview.json',
     }),
     esbuild.build({
@@ -93,6 +93,7 @@ async function writePictures() {
     absWorkingDir: root,
     stdin: {
       contents: `export { topologyHtml as topology } from './src/views/topology/html';
+        export { dnsHtml as dns } from './src/views/dns/html';
         export { timelineHtml as timeline } from './src/views/timeline/html';`,
       resolveDir: root,
     },
@@ -103,7 +104,7 @@ async function writePictures() {
   const html = await import(
     `data:text/javascript;base64,${Buffer.from(made.outputFiles[0].contents).toString('base64')}`
   );
-  for (const name of ['topology', 'timeline']) {
+  for (const name of ['topology', 'dns', 'timeline']) {
     const page = html[name]({ script: `${name}.js`, style: `${name}.css`, cspSource: "'self'" });
     fs.writeFileSync(path.join(folder, `${name}.html`), page);
   }

@@ -1,13 +1,14 @@
+import type { FromPage as FromDns, ToPage as ToDns } from '../views/dns/protocol';
 import type { FromPage as FromTimeline, ToPage as ToTimeline } from '../views/timeline/protocol';
 import type { FromPage as FromTopology, ToPage as ToTopology } from '../views/topology/protocol';
 
 /** What the page and its worker say to each other. The worker has the swarm, the shells and all that is known of them. */
 
 /** The pictures, each in a frame of its own that speaks with the worker through a port. */
-export const pictures = ['topology', 'timeline'] as const;
+export const pictures = ['topology', 'dns', 'timeline'] as const;
 export type Picture = (typeof pictures)[number];
-export type ToPicture = ToTopology | ToTimeline;
-export type FromPicture = FromTopology | FromTimeline;
+export type ToPicture = ToTopology | ToDns | ToTimeline;
+export type FromPicture = FromTopology | FromDns | FromTimeline;
 
 /** The browser's end of a channel, as far as the worker uses it. */
 export interface PicturePort {

@@ -6,6 +6,8 @@ export function siteStrings(): Record<string, string> {
     terminal: t('Terminal'),
     terminals: t('Terminals of the nodes'),
     topology: t('Topology'),
+    dns: 'DNS',
+    panels: t('Panels'),
     timeline: t('Timeline'),
     lesson: t('Lesson'),
     noLesson: t('No lesson'),

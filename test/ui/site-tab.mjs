@@ -47,6 +47,15 @@ export class SiteTab {
     await page.frameLocator(`#${picture}`).locator('body', { hasText: text }).waitFor();
   }
 
+  /** Takes a picture in each colour scheme, but not in CI. */
+  async shot(name) {
+    for (const colorScheme of process.env.CI ? [] : ['dark', 'light']) {
+      await this.page.emulateMedia({ colorScheme });
+      await this.page.waitForTimeout(300);
+      await this.page.screenshot({ path: path.join(this.shotsDir, `${name}-${colorScheme}.png`) });
+    }
+  }
+
   /** What axe-core finds wrong in the page and its pictures. */
   async accessibility() {
     const found = [];

@@ -7,15 +7,42 @@ export const options = { viewport: { width: 1024, height: 768 } };
 
 export default async function walk(site, step) {
   const { page } = site;
-  await step('shows a swarm, which everybody can read and use', async () => {
-    await site.shows('topology', '3 nodes');
-    await site.shows('timeline', 'Present');
+  await step('opens with the example running and its name resolved, and everybody can read and use it', async () => {
+    await site.shows('topology', '13 tasks');
+    await site.shows('dns', 'the virtual address of demo_go-demo, which leads to 5 tasks');
+    await site.shot('first');
     assert.deepEqual(await site.accessibility(), []);
+  });
+
+  await step('"+2" in the topology opens, and closes again', async () => {
+    const topology = page.frameLocator('#topology');
+    const more = topology.getByRole('button', { name: /^\+\d/ }).first();
+    await more.click();
+    await more.waitFor({ state: 'detached' });
+    await site.shot('unfolded');
+    await topology.getByRole('button', { name: 'Show less' }).click();
+    await more.waitFor();
+  });
+
+  await step('the DNS panel follows the terminal, and its fix types a command', async () => {
+    const dns = page.frameLocator('#dns');
+    await dns.locator('#watch-toggle').click();
+    await site.type('docker service scale -d demo_go-demo=0');
+    await dns.getByRole('button', { name: 'Scale demo_go-demo…' }).click();
+    await page.locator('.screen', { hasText: 'docker service scale demo_go-demo=' }).waitFor();
+    await site.type('2 -d');
+    await dns.locator('#summary', { hasText: 'leads to 2 tasks' }).waitFor();
+    await site.shot('watch');
+    await page.getByRole('button', { name: 'Timeline' }).click();
+    await site.shows('timeline', 'Present');
+    await site.shot('timeline');
   });
 
   await step('works without a network after the first visit', async () => {
     await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
     await page.context().setOffline(true);
+    await page.evaluate(() => history.replaceState(null, '', '#empty'));
+    await page.addInitScript(() => window === top && sessionStorage.clear());
     await page.reload();
     await site.prompt();
     await site.type('docker service create -d --name web --replicas 2 nginx');

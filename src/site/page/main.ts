@@ -110,6 +110,16 @@ function leave(from: Element | null, step: number): void {
   else next.focus();
 }
 
+const panelTabs = element('panels').querySelectorAll('button');
+
+function showPanel(id: string | null): void {
+  for (const tab of panelTabs) {
+    const frame = element(tab.getAttribute('aria-controls') ?? '');
+    frame.hidden = frame.id !== id;
+    tab.setAttribute('aria-pressed', String(!frame.hidden));
+  }
+}
+
 let isKept = false;
 
 /** Keeps the site for times without a network, once the first picture is there: before that it would only be in the way. */
@@ -126,6 +136,9 @@ worker.onerror = ({ message }) => {
 };
 send({ kind: 'begin', language: navigator.language, link: location.hash, ...kept.read() });
 for (const picture of pictures) connect(picture);
+for (const tab of panelTabs) tab.addEventListener('click', () => showPanel(tab.getAttribute('aria-controls')));
+// A link to an earlier moment needs the way back to the present.
+if (location.hash.includes('&at=')) showPanel('timeline');
 
 addEventListener('hashchange', () => send({ kind: 'follow', link: location.hash }));
 addEventListener('keydown', (event) => {

@@ -22,6 +22,7 @@ function availability(word: string): Write {
 
 const deeds: Readonly<Record<string, Write>> = {
   scaleService: ({ name }) => ({ text: `docker service scale ${shellQuoted(name)}=`, enter: false }),
+  updateService: ({ name }) => ({ text: `docker service update ${shellQuoted(name)} --`, enter: false }),
   updateImage: ({ name }) => ({ text: `docker service update ${shellQuoted(name)} --image `, enter: false }),
   showLogs(object) {
     const { type, name, id, node } = object;

@@ -78,10 +78,12 @@ class Site {
   readonly #terminals: Terminals;
   readonly #lessons: Lessons;
   #nodes = '';
+  /** The example is being deployed. */
+  #example: Promise<void> | undefined;
   #keeping: ReturnType<typeof setTimeout> | undefined;
 
   constructor(session: Session, { lessons, files }: Content) {
-    this.#shown = showSession(session, () => this.#pictures.changed());
+    this.#shown = showSession(session, (path) => this.#pictures.changed(path));
     this.#terminals = new Terminals(session, new Map(Object.entries(files)), (node, text) =>
       say({ kind: 'output', node, text }),
     );
@@ -105,8 +107,21 @@ class Site {
 
   async begin(link: string, journal?: string): Promise<void> {
     await this.#shown.model.start();
-    if (journal === undefined) await this.#follow(link);
-    else await this.#shown.client.lab.loadJournal(journal);
+    if (journal !== undefined) await this.#shown.client.lab.loadJournal(journal);
+    else if (/[#&](swarm=|lesson=|empty$)/.test(link)) await this.#follow(link);
+    else this.#example = this.#runExample().catch(failed);
+  }
+
+  /** Deploys the example in the terminal, skips the wait for its images, and asks the DNS for its web app. */
+  async #runExample(): Promise<void> {
+    const { client, model } = this.#shown;
+    await (await this.#terminals.first).run('docker stack deploy -d -c examples/demo.yml demo');
+    await client.lab.step({ milliseconds: 60_000 });
+    await client.lab.setClock({ paused: false });
+    await model.refresh();
+    const { dns } = this.#pictures;
+    const { question } = await dns.ask({ from: 'demo_util', name: 'go-demo', type: 'A', times: 1, cache: 'none' });
+    await dns.fill({ from: question.from, name: question.name });
   }
 
   /** Keeps the person's own swarm for the tab; that of a lesson begins anew with the lesson. */
@@ -120,6 +135,7 @@ class Site {
   }
 
   async take(message: ToWorker): Promise<void> {
+    if (message.kind !== 'picture' && message.kind !== 'terminal') await this.#example;
     switch (message.kind) {
       case 'picture':
         this.#pictures.open(message.picture, message.port);

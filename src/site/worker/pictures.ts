@@ -1,3 +1,5 @@
+import { DnsHost } from '../../views/dns/host';
+import { readFromPage as readFromDns } from '../../views/dns/protocol';
 import { t } from '../../views/model/l10n';
 import type { Shown } from '../../views/shown';
 import { TimelineHost } from '../../views/timeline/host';
@@ -21,18 +23,23 @@ export interface PicturesOptions {
   readonly failed: (error: unknown) => void;
 }
 
-/** The topology and the timeline. */
+/** The topology, the DNS panel and the timeline. */
 export class Pictures {
   readonly #options: PicturesOptions;
+  readonly dns: DnsHost;
+  #dnsPort: PicturePort | undefined;
   #topology: TopologyHost | undefined;
   #timeline: TimelineHost | undefined;
 
   constructor(options: PicturesOptions) {
     this.#options = options;
+    this.dns = this.#openDns();
+    options.shown.model.onDidChange(() => this.dns.changed());
   }
 
   /** Something was done to the simulation itself. */
-  changed(): void {
+  changed(path?: string): void {
+    this.dns.changed(path);
     this.#timeline?.soon();
   }
 
@@ -45,6 +52,12 @@ export class Pictures {
         const message = readFromTopology(data);
         if (message) this.#askedOfTopology(host, message).catch(failed);
       };
+    } else if (picture === 'dns') {
+      port.onmessage = ({ data }) => {
+        this.#dnsPort = port;
+        const message = readFromDns(data);
+        if (message) void this.dns.receive(message);
+      };
     } else {
       const host = this.#openTimeline(port);
       port.onmessage = ({ data }) => {
@@ -52,6 +65,29 @@ export class Pictures {
         if (message) this.#askedOfTimeline(host, message).catch(failed);
       };
     }
+  }
+
+  /** Its fixes type their commands, as the topology's buttons do. */
+  #openDns(): DnsHost {
+    const { shown, type } = this.#options;
+    const memory = new Map<string, unknown>();
+    const isOpen = () => this.#dnsPort !== undefined;
+    return new DnsHost(shown, {
+      get visible() {
+        return isOpen();
+      },
+      readOnly: false,
+      opensResolvers: false,
+      memory: { get: (key) => memory.get(key), update: (key, value) => memory.set(key, value) },
+      start: async () => {},
+      post: (message) => this.#dnsPort?.postMessage(message),
+      copy: async (text, node) => type({ text, node, enter: false }),
+      async connect(service, network) {
+        type(joinNetwork(service, network));
+        return true;
+      },
+      run: async (command, service) => type(deedFor(command, service)!),
+    });
   }
 
   #openTopology(port: PicturePort): TopologyHost {

@@ -25,6 +25,11 @@ export class Terminals {
   readonly #userFiles: UserFiles;
   readonly #history = new History();
   readonly #shells = new Map<string, ShellSession>();
+  #opened: (shell: ShellSession) => void = () => {};
+  /** The shell of the terminal that the page opens first. */
+  readonly first = new Promise<ShellSession>((resolve) => {
+    this.#opened = resolve;
+  });
 
   /** `files`: those that are in the home folder from the start. */
   constructor(session: Session, files: ReadonlyMap<string, string>, write: (node: string, text: string) => void) {
@@ -79,6 +84,7 @@ export class Terminals {
       ended: () => this.#begin(node, size),
     });
     this.#shells.set(node, shell);
+    this.#opened(shell);
   }
 
   #machine(node: string): ShellMachine {

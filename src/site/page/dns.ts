@@ -1,0 +1,2 @@
+import './frame';
+import '../../views/dns/webview/main';
