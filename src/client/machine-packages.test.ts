@@ -8,7 +8,11 @@ it("a machine's package leaves the user's real files as they are, also in folder
   real.write('/etc/nginx/nginx.conf', 'mine');
   real.makeFolder('/var/www');
   const before = real.state();
-  const fs = besideDisk(real, new MachineDisk(real), (path) => /^\/(?:etc\/nginx|var\/www)/.test(path));
+  const fs = besideDisk(real, new MachineDisk(real), (path) => /^\/(?:etc\/nginx|var\/www)/.test(path), {
+    changed: new Map(),
+    removed: new Set(),
+    isSimulated: () => false,
+  });
   bringFiles({ fs } as never, 'nginx', 'debian', true);
   expect(fs.read('/etc/nginx/nginx.conf')).toContain('worker_processes');
   expect(fs.read('/var/www/html/index.nginx-debian.html')).toContain('Welcome');
