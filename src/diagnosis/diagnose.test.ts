@@ -263,7 +263,7 @@ describe('reading', () => {
     await swarm.pass(30);
     const methods: string[] = [];
     await read(intercepted(swarm.client, ({ method }) => methods.push(method)));
-    expect(methods).toEqual(Array(8).fill('GET'));
+    expect(methods).toEqual(Array(9).fill('GET'));
   });
 
   it.each([

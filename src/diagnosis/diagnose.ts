@@ -8,6 +8,7 @@ import { groupBy, tasksByService } from './observation';
 import { ambiguousName } from './rules/ambiguous-name';
 import { certificate } from './rules/certificate';
 import { gossip } from './rules/gossip';
+import { leftovers, probeLabel } from './rules/leftovers';
 import { managerCount } from './rules/manager-count';
 import { noManager } from './rules/no-manager';
 import { nodeDown } from './rules/node-down';
@@ -30,12 +31,13 @@ const rules: readonly ((swarm: Observation) => Finding[])[] = [
   subnetOverlap,
   ambiguousName,
   staleName,
+  leftovers,
 ];
 
 /** Finds what is wrong with a swarm. With `counts`, it leaves out the findings that affect only other services. */
 export function diagnose(swarm: Observation, counts?: (service: Service) => boolean): Diagnosis {
   const services = (swarm.services ?? [])
-    .filter(counts ?? (() => true))
+    .filter((service) => !service.Spec.Labels?.[probeLabel] && (counts?.(service) ?? true))
     .sort((a, b) => compareNatural(a.Spec.Name, b.Spec.Name));
   // The list of tasks leaves out those of plugins.
   const judged = swarm.tasks ? services.filter(({ Spec }) => !Spec.TaskTemplate.PluginSpec) : [];

@@ -8,25 +8,26 @@ import type { Observation, Unread } from './observation';
 import { byID, isDown, tasksByService } from './observation';
 import { inLanes, lanes, logOf, NoAnswer, within } from './requests';
 import { diagnoseService } from './service-rules';
-import { isInfo, isNetwork, isNode, isObject, isService, isTask, listOf } from './shapes';
+import { isInfo, isNetwork, isNode, isObject, isService, isTask, isVersion, listOf } from './shapes';
+
+/** Milliseconds that a list may take. A log or a network may take a third of that. */
+const patience = 15_000;
 
 export interface ReadOptions {
   /** Logs are read only for the services that count. */
   readonly counts?: ((service: Service) => boolean) | undefined;
   /** False saves one request for each network; the rules about gossip then find nothing. */
   readonly gossip?: boolean;
-  /** Milliseconds that a list may take. A log or a network may take a third of that. */
-  readonly patience?: number | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
 /**
- * Reads a swarm with GET requests: six, one for each overlay network, and one for each service that crashes. A request
+ * Reads a swarm with GET requests: seven, one for each overlay network, and one for each service that crashes. A request
  * that fails or hangs goes into `unread`. Throws only when the engine answers none.
  */
 export async function read(
   client: EngineClient,
-  { counts, gossip = true, patience = 15_000, signal }: ReadOptions = {},
+  { counts, gossip = true, signal }: ReadOptions = {},
 ): Promise<Observation> {
   const unread: Unread[] = [];
   let firstError: Error | undefined;
@@ -69,14 +70,16 @@ export async function read(
       return body as T;
     };
 
-  const [info, cluster, nodes, services, listed] = await Promise.all([
+  const [info, cluster, nodes, services, listed, version] = await Promise.all([
     attempt('docker info', get<SystemInfo>('/info', isInfo)),
     attempt('docker swarm ca', get<Swarm>('/swarm', isObject)),
     attempt('docker node ls', get<Node[]>('/nodes', listOf(isNode))),
     attempt('docker service ls', get<Service[]>('/services', listOf(isService))),
     attempt('docker network ls', get<NetworkResource[]>('/networks', listOf(isNetwork))),
+    // Without a quorum, all of the others can hang.
+    within(patience, get('/version', isVersion), signal).catch(() => undefined),
   ]);
-  if (!info && !nodes && !services && !listed) {
+  if (!info && !nodes && !services && !listed && !version) {
     const { label } = client.transport;
     const why = firstError?.message ?? '';
     throw new Error(why.includes(label) ? why : `${label}: ${why}`, { cause: firstError });
@@ -102,6 +105,11 @@ export async function read(
   const swarm: Observation = { now, self, trustRoot, nodes, services, tasks, networks, logs, unread };
   const crashed = (services ?? [])
     .filter(counts ?? (() => true))
+    .filter(({ ID }) =>
+      tasksByService(swarm)
+        .get(ID)
+        ?.some(({ Status }) => Status.State === 'failed' || Status.State === 'complete'),
+    )
     .flatMap((service) => diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm))
     .flatMap(({ task }) => (task && byID(tasks, task)) || [])
     .filter((task) => !isDown(byID(nodes, task.NodeID)));

@@ -27,7 +27,7 @@ const stored = (task: Task, Endpoint: Service['Endpoint']): StoredTask => ({
 });
 
 /** A copy of the scheduler's books: the reservations and host ports on each node. A dead node will come back empty. */
-const booksOf = once(({ nodes = [], tasks = [] }: Observation) => {
+export const booksOf = once(({ nodes = [], tasks = [] }: Observation) => {
   const volumes = new VolumeSet();
   const books = new Map(
     nodes.map((node, index) => [node.ID, new NodeInfo(index, { ...node, Role: node.Spec.Role }, volumes)]),
@@ -40,18 +40,24 @@ const booksOf = once(({ nodes = [], tasks = [] }: Observation) => {
   return books;
 });
 
+/** Cluster volumes aren't read, so they are left out. */
+export const needsOf = (task: Task, { Spec }: Service): Requirements => ({
+  ...requirementsOf(stored(task, { Ports: Spec.EndpointSpec?.Ports ?? [] })),
+  volumes: [],
+});
+
 /** Runs the scheduler's own filters for a pending task. The nodes that fail the fewest come first. */
 export function candidatesFor(
   task: Task,
   { service, slots, swarm }: ServiceView,
 ): { needs: Requirements; candidates: Candidate[] } {
-  const needs = requirementsOf(stored(task, { Ports: service.Spec.EndpointSpec?.Ports ?? [] }));
+  const needs = needsOf(task, service);
   const placed = groupBy(
     slots.flatMap(({ tasks }) => tasks.filter(isLive)),
     ({ NodeID }) => NodeID,
   );
-  // Cluster volumes aren't read.
-  const asked = filters.filter((filter) => filter.name !== 'Volumes' && filter.enabled(needs));
+
+  const asked = filters.filter((filter) => filter.enabled(needs));
   const nodes = (swarm.nodes ?? []).filter(({ ID }) => !task.NodeID || ID === task.NodeID);
   const candidates = nodes.map((node) => {
     const info = booksOf(swarm).get(node.ID)!;

@@ -25,6 +25,7 @@ const listHaving = (members: Readonly<Record<string, Check>>) => optional(listOf
 const address = having({ Addr: optional(word) });
 const records = having({ Tasks: listHaving({ Name: text, EndpointIP: text }) });
 
+export const isVersion = having({ ApiVersion: text });
 export const isInfo = having({
   Swarm: having({
     LocalNodeState: text,

@@ -14,6 +14,7 @@ const usage = `Usage: swarmscope COMMAND [OPTIONS]
 
 These commands only read a running swarm:
 
+  doctor    Find out what is wrong with a swarm (only its --probe writes)
   diff      Show where a running stack differs from its files
   export    Write a stack file from running services
   snapshot  Save a description of a swarm, to test against
@@ -31,6 +32,7 @@ const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
   ['sh', async () => (await import('./sh')).sh],
   ['lab', async () => (await import('./lab')).lab],
   ['check', async () => (await import('./check')).check],
+  ['doctor', async () => (await import('./simulations')).doctor],
   ['diff', async () => (await import('./swarms')).diff],
   ['export', async () => (await import('./swarms')).exportCommand],
   ['snapshot', async () => (await import('./swarms')).snapshot],

@@ -26,9 +26,14 @@ export interface SwarmPlace {
  * Does something with a client that can only read: of the swarm that is named, or of the one that the docker command would use.
  * Throws an Error that says why there is none.
  */
-export async function withSwarm<T>(place: SwarmPlace, act: (client: EngineClient) => Promise<T>): Promise<T> {
+export function withSwarm<T>(place: SwarmPlace, act: (client: EngineClient) => Promise<T>): Promise<T> {
+  return withWritableSwarm(place, ({ transport }) => act(new EngineClient(new ReadOnlyTransport(transport))));
+}
+
+/** The same with a client that can write. Only the doctor's probe takes one. */
+export async function withWritableSwarm<T>(place: SwarmPlace, act: (client: EngineClient) => Promise<T>): Promise<T> {
   const { host, tls } = await endpointOf(place);
-  const client = new EngineClient(new ReadOnlyTransport(await realTransport(host, tls)));
+  const client = new EngineClient(await realTransport(host, tls));
   try {
     return await act(client);
   } finally {

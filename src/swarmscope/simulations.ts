@@ -1,5 +1,6 @@
 // The commands that simulate clusters, which share nearly all of their code: one file of the built program.
 export { chaos } from './chaos';
 export { dockerPlan } from './docker-plan';
+export { doctor } from './doctor';
 export { plan } from './plan';
 export { serve } from './serve';

@@ -86,7 +86,7 @@ function absentPeers(nodes: readonly Node[], swarm: Observation): Set<Node> {
   return new Set(nodes.filter((node) => !addressesOf(node).some((address) => peers.has(address))));
 }
 
-export function gossipBlocked(node: Node, evidence: readonly Message[]): Finding {
+function gossipBlocked(node: Node, evidence: readonly Message[]): Finding {
   return {
     code: 'gossip-blocked',
     severity: 'error',

@@ -4,13 +4,14 @@ import { hostnameOf, someOf, theSwarm, verbatim } from '../finding';
 import type { Observation } from '../observation';
 
 /** Half of the managers or more are gone. */
-export function quorum({ self, nodes, unread = [] }: Observation): Finding[] {
+export function quorum({ self, nodes, services, unread = [] }: Observation): Finding[] {
   const errors = [self?.Error ?? '', ...unread.map(({ why }) => english(why))];
   const managers = (nodes ?? []).filter(({ ManagerStatus }) => ManagerStatus);
   const gone = managers.filter(({ ManagerStatus }) => ManagerStatus?.Reachability === 'unreachable');
   // A manager goes on answering for some seconds. Then its requests time out, and only then it misses its leader.
   const refusal = errors.find((error) => error.includes('does not have a leader'));
-  const timeout = nodes ? undefined : errors.find((error) => /deadline ?exceeded/i.test(error));
+  const timeout =
+    nodes || services ? undefined : errors.find((error) => /deadline ?exceeded|no answer within/i.test(error));
   const isSure = refusal !== undefined || (gone.length > 0 && 2 * gone.length >= managers.length);
   if (!isSure && !timeout) return [];
   const others = (self?.RemoteManagers ?? []).filter(({ NodeID }) => NodeID !== self?.NodeID).map(({ Addr }) => Addr);

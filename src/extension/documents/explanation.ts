@@ -1,4 +1,7 @@
 import * as vscode from 'vscode';
+import type { TaskExplanation } from '../../api';
+import { read } from '../../diagnosis';
+import { explainTask } from '../../diagnosis/explain';
 import { explanationPage } from '../../views/model/explain';
 import { escapeMarkdown } from '../../views/model/markdown';
 import type { App } from '../app';
@@ -26,15 +29,23 @@ export class ExplanationDocuments implements vscode.TextDocumentContentProvider,
     await this.#app.start();
     const name = uri.path.replace(/^\/|\.md$/g, '');
     try {
-      return explanationPage(name, await this.#app.client.lab.explain(uri.query));
+      return explanationPage(name, await this.explain(uri.query), this.#app.real !== undefined);
     } catch (error) {
       return `${escapeMarkdown(error instanceof Error ? error.message : String(error))}\n`;
     }
   }
 
+  /** A simulation remembers its scheduler's decision. For a real swarm, the filters run again. */
+  async explain(id: string): Promise<TaskExplanation> {
+    const { client, real } = this.#app;
+    if (real === undefined) return client.lab.explain(id);
+    return explainTask(await read(client, { gossip: false, counts: () => false }), id);
+  }
+
   /** Shows the page of a task, rendered where the editor can do that. */
   async show(id: string, name: string): Promise<void> {
     const uri = vscode.Uri.from({ scheme: SCHEME, path: `/${name.replaceAll('/', '_')}.md`, query: id });
+    this.#changed.fire(uri);
     await vscode.workspace.openTextDocument(uri);
     try {
       await vscode.commands.executeCommand('markdown.showPreview', uri);

@@ -61,7 +61,11 @@ export function explainUndecided(task: StoredTask, at: Timestamp): TaskExplanati
   };
 }
 
-function explainNode(task: Requirements, node: PastNode, branch: readonly string[] | undefined): NodeExplanation {
+export function explainNode(
+  task: Requirements,
+  node: PastNode,
+  branch: readonly string[] | undefined,
+): NodeExplanation {
   const verdicts = filters.map((filter) => {
     if (!filter.enabled(task)) return { filter: filter.name, enabled: false, passed: true };
     return {

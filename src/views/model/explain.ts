@@ -4,15 +4,19 @@ import { t } from './l10n';
 import { cell, escapeMarkdown } from './markdown';
 
 /** Why a task is where it is, or nowhere, as a Markdown page: the verdict, every node against every filter, remedies. */
-export function explanationPage(name: string, explanation: TaskExplanation): string {
+export function explanationPage(name: string, explanation: TaskExplanation, isReal = false): string {
   const chosen = explanation.nodes.find((node) => node.nodeID === explanation.chosen?.nodeID);
   return [
     `# ${escapeMarkdown(explanation.outcome === 'pending' ? t('Why {0} is pending', name) : t('Why {0} is here', name))}`,
-    verdict(explanation, chosen?.hostname),
+    verdict(explanation, isReal, chosen?.hostname),
     explanation.message && `> ${escapeMarkdown(explanation.message)}`,
     remedies(explanation),
     explanation.nodes.length > 0 && `## ${t('Nodes and filters')}\n\n${filterTable(explanation)}`,
     rankTable(explanation),
+    isReal &&
+      t(
+        'This is a real swarm. Swarmscope ran the scheduler’s filters on the nodes as they are now, without cluster volumes.',
+      ),
     `*${escapeMarkdown(t('As of {0} (cluster time).', moment(explanation.at)))}*`,
   ]
     .filter((part) => part)
@@ -20,7 +24,7 @@ export function explanationPage(name: string, explanation: TaskExplanation): str
     .concat('\n');
 }
 
-function verdict({ outcome, chosen }: TaskExplanation, hostname = ''): string {
+function verdict({ outcome, chosen }: TaskExplanation, isReal: boolean, hostname = ''): string {
   const bold = `**${escapeMarkdown(hostname)}**`;
   if (outcome === 'pending') return t('No node passes all filters. The task waits until something changes.');
   if (outcome === 'not scheduled') return t('The scheduler has not placed this task.');
@@ -39,6 +43,7 @@ function verdict({ outcome, chosen }: TaskExplanation, hostname = ''): string {
     case 'spread preference':
       return t('The scheduler chose {0}, because its group of the spread preference had the fewest tasks.', bold);
     default:
+      if (isReal) return t('The task is on {0}. A real engine doesn’t keep the reason for its choice.', bold);
       return t('The scheduler chose {0}. Several nodes were equally good.', bold);
   }
 }

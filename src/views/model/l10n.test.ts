@@ -14,6 +14,8 @@ function messages(): Set<string> {
     ...literals('src/extension', 't'),
     ...literals('src/stack/checks', 'say'),
     ...literals('src/stack/language', 'say'),
+    ...literals('src/diagnosis', 'say'),
+    ...literals('src/stack/doctor', 'say'),
     ...pageTexts,
   ]);
 }

@@ -96,7 +96,7 @@ function nodesFor({ deploy }: ComposeService, nodes: readonly Node[] | undefined
 }
 
 /** Paths that each machine has, with contents of its own. */
-const everywhere =
+export const everywhere =
   /^\/(|dev|proc|sys|boot|tmp|run|var\/run|lib\/modules|var\/log|var\/lib\/docker|etc\/(localtime|timezone|hostname|os-release|machine-id|passwd|group|hosts|resolv\.conf|ssl|docker)|usr\/(share\/zoneinfo|share\/ca-certificates|bin\/docker))(\/|$)/;
 /** Folders where people mount storage that all machines share. */
 const shared =

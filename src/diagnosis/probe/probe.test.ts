@@ -1,0 +1,101 @@
+import { describe, expect, it } from 'vitest';
+import type { LabFaultRequest, ServiceSpec } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
+import { english } from '../../formats/message';
+import { diagnose } from '../diagnose';
+import { read } from '../read';
+import { probeLabel } from '../rules/leftovers';
+import type { TestSwarm } from '../testing/swarm';
+import { intercepted, testSwarm, troubles } from '../testing/swarm';
+import { askForReal } from './ask';
+import { planProbe, probe } from './probe';
+
+const timeOf = (swarm: TestSwarm) => ({ pause: (milliseconds: number) => swarm.pass(milliseconds / 1_000) });
+const probed = async (
+  swarm: TestSwarm,
+  choice?: Parameters<typeof planProbe>[1],
+  client = swarm.client,
+  signal?: AbortSignal,
+) => probe(client, planProbe(await read(client), choice), { ...timeOf(swarm), signal });
+const objectsOf = async ({ services, networks }: EngineClient) =>
+  [
+    ...(await services.list()).map(({ Spec }) => Spec.Name),
+    ...(await networks.list({ scope: ['swarm'] })).map(({ Name }) => Name),
+  ].sort();
+
+describe('the probe', () => {
+  it.each<[string, LabFaultRequest, RegExp]>([
+    ['name', { kind: 'cut', node: 'swarm-3', plane: 'gossip' }, /^error gossip-blocked swarm-3.*7946/],
+    ['small', { kind: 'cut', node: 'swarm-3', plane: 'data' }, /^error vxlan-blocked swarm-3.*4789/],
+  ])('finds the node where the step "%s" fails', async (step, fault, pattern) => {
+    const swarm = await testSwarm();
+    await swarm.client.lab.addFault(fault);
+    await swarm.pass(30);
+    const { matrix, findings } = await probed(swarm);
+    expect(matrix.cells.map(String)).toEqual([`ok,ok,${step}`, `ok,ok,${step}`, `${step},${step},ok`]);
+    expect(troubles(findings)).toEqual([expect.stringMatching(pattern)]);
+    expect(await objectsOf(swarm.client)).toEqual(['ingress']);
+  });
+
+  it('runs without privileges, names the nodes that it leaves out, and removes only its own objects', async () => {
+    const swarm = await testSwarm();
+    await swarm.network('front');
+    await swarm.create('swarmscope-probe-other', { Labels: { [probeLabel]: 'swarmscope-probe-other' } });
+    await swarm.changeNode('swarm-2', { Availability: 'pause' });
+    await swarm.pass(5);
+    const created: ServiceSpec[] = [];
+    const client = intercepted(swarm.client, ({ body }) => body && created.push(body as ServiceSpec));
+    const { matrix, findings, unchecked } = await probed(swarm, { network: 'front' }, client);
+    expect([matrix.nodes, matrix.cells.join(), findings]).toEqual([['swarm-1', 'swarm-3'], 'ok,ok,ok,ok', []]);
+    expect(english(unchecked[0]!)).toContain('swarm-2');
+    expect(created).toMatchObject([
+      { TaskTemplate: { ContainerSpec: { User: '65534:65534', CapabilityDrop: ['ALL'] } } },
+    ]);
+    expect(await objectsOf(swarm.client)).toEqual(['front', 'ingress', 'swarmscope-probe-other']);
+  });
+
+  it.each(['/networks/create', '/services/create', '/logs'])('cleans up when it is cancelled at %s', async (part) => {
+    const swarm = await testSwarm();
+    const stop = new AbortController();
+    const client = intercepted(swarm.client, ({ path }) => path.includes(part) && stop.abort());
+    await expect(probed(swarm, {}, client, stop.signal)).rejects.toThrow('aborted');
+    expect(await objectsOf(swarm.client)).toEqual(['ingress']);
+  });
+
+  it("ends by itself when it can't clean up, and the next diagnosis reports it", async () => {
+    const swarm = await testSwarm({ nodes: 1 });
+    const client = intercepted(swarm.client, ({ method }) => method === 'DELETE' && Promise.reject(new Error('gone')));
+    await expect(probed(swarm, {}, client)).rejects.toThrow(/docker service rm .*; docker network rm/);
+    await swarm.pass(200);
+    expect((await client.tasks.list()).map(({ Status }) => Status.State)).toEqual(['complete']);
+    expect(troubles(diagnose(await read(client)).findings)).toEqual([
+      expect.stringMatching(/^warning probe-leftovers/),
+    ]);
+  });
+
+  it('refuses a missing image, an unknown network and one that it would fill', async () => {
+    const swarm = await testSwarm();
+    await swarm.network('tiny', '10.9.0.0/29');
+    await swarm.client.lab.addFault({ kind: 'failing pull', image: 'box:1' });
+    await expect(probed(swarm, { image: 'box:1' })).rejects.toThrow(/no node could run box:1: No such image/);
+    await expect(probed(swarm, { network: 'ingress' })).rejects.toThrow('These are: tiny');
+    await expect(probed(swarm, { network: 'tiny' })).rejects.toThrow('needs 6 addresses, and tiny has 5');
+    expect(await objectsOf(swarm.client)).toEqual(['ingress', 'tiny']);
+  });
+});
+
+describe('a question asked for real', () => {
+  it('gets the answer that the task gets, and leaves nothing', async () => {
+    const swarm = await testSwarm();
+    await swarm.network('front', '10.9.0.0/24');
+    await swarm.create('web', { network: 'front', replicas: 2 });
+    await swarm.pass(30);
+    const task = (await swarm.client.tasks.list())[0]!.ID;
+    const ask = (name: string, type?: string) => askForReal(swarm.client, { task, name, type }, timeOf(swarm));
+    expect((await ask('tasks.web')).answers.toSorted()).toEqual(['10.9.0.3', '10.9.0.4']);
+    expect((await ask('3.0.9.10.in-addr.arpa', 'PTR')).answers).toEqual([expect.stringMatching(/^web\..*\.front\.$/)]);
+    expect(await ask('wbe')).toMatchObject({ rcode: 'NXDOMAIN', answers: [] });
+    await expect(ask('-x; {{.Node.ID}}')).rejects.toThrow("isn't a valid DNS name");
+    expect(await objectsOf(swarm.client)).toEqual(['front', 'ingress', 'web']);
+  });
+});

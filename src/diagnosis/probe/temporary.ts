@@ -1,0 +1,129 @@
+import type { ContainerSpec, ServiceSpec, TaskSpec } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
+import { isRefusal } from '../../client/transport';
+import { probeLabel } from '../rules/leftovers';
+
+export const probeImage = 'busybox:latest';
+
+export interface RunOptions {
+  /** An image with BusyBox. */
+  readonly image?: string | undefined;
+  /** Ends the run early. Its objects are still removed. */
+  readonly signal?: AbortSignal | undefined;
+  /** Lets the swarm's time pass; by default it waits. */
+  readonly pause?: ((milliseconds: number) => Promise<unknown>) | undefined;
+}
+
+/** Objects of a run couldn't be removed. The message has the commands that remove them. */
+export class LeftBehind extends Error {}
+
+const sleep = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+export const newRunName = (): string => `swarmscope-probe-${crypto.randomUUID().slice(0, 8)}`;
+
+/** Creates the objects of one probe, all with its name and label, and removes exactly those. */
+export class TemporaryRun {
+  readonly #tried = new Set<'service' | 'network'>();
+
+  constructor(
+    private readonly client: EngineClient,
+    private readonly name: string,
+    private readonly options: RunOptions,
+  ) {}
+
+  async createNetwork(): Promise<string> {
+    const request = {
+      Name: this.name,
+      Labels: { [probeLabel]: this.name },
+      Driver: 'overlay',
+      Internal: true,
+      CheckDuplicate: true,
+    };
+    return (await this.#create('network', () => this.client.networks.create(request))).Id;
+  }
+
+  /** The tasks run a script once, without root, capabilities or mounts. */
+  async createService(
+    Mode: ServiceSpec['Mode'],
+    script: string,
+    container: Pick<ContainerSpec, 'Env' | 'DNSConfig'>,
+    task: Pick<TaskSpec, 'Networks' | 'Placement'>,
+  ): Promise<string> {
+    const spec: ServiceSpec = {
+      Name: this.name,
+      Labels: { [probeLabel]: this.name },
+      Mode,
+      EndpointSpec: { Mode: 'dnsrr' },
+      TaskTemplate: {
+        ...task,
+        ContainerSpec: {
+          ...container,
+          Image: this.options.image ?? probeImage,
+          Command: ['sh', '-c', script],
+          User: '65534:65534',
+          CapabilityDrop: ['ALL'],
+          ReadOnly: true,
+          Healthcheck: { Test: ['NONE'] },
+          StopGracePeriod: 1e9,
+        },
+        RestartPolicy: { Condition: 'none' },
+        // The results come through the log, and a node's default driver may keep none.
+        LogDriver: { Name: 'json-file' },
+      },
+    };
+    return (await this.#create('service', () => this.client.services.create(spec))).ID;
+  }
+
+  /** A request without an answer may still have created its object; one that was turned down hasn't. */
+  async #create<T>(kind: 'service' | 'network', request: () => Promise<T>): Promise<T> {
+    this.options.signal?.throwIfAborted();
+    this.#tried.add(kind);
+    try {
+      return await request();
+    } catch (error) {
+      if (isRefusal(error) && error.status < 500) this.#tried.delete(kind);
+      throw error;
+    }
+  }
+
+  #wait(milliseconds: number): Promise<unknown> {
+    return (this.options.pause ?? sleep)(milliseconds);
+  }
+
+  async pause(milliseconds: number): Promise<void> {
+    await this.#wait(milliseconds);
+    this.options.signal?.throwIfAborted();
+  }
+
+  /** Throws LeftBehind. */
+  async remove(): Promise<void> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.#removeOnce();
+      } catch (error) {
+        // The engine refuses to remove a network until the tasks on it have gone.
+        if (attempt < (/in use|active endpoints/.test((error as Error).message) ? 60 : 2)) {
+          await this.#wait(500);
+          continue;
+        }
+        const commands = [...this.#tried].reverse().map((kind) => `docker ${kind} rm ${this.name}`);
+        throw new LeftBehind(`The probe couldn't clean up (${(error as Error).message}). Run: ${commands.join('; ')}`);
+      }
+    }
+  }
+
+  async #removeOnce(): Promise<void> {
+    const { services, networks } = this.client;
+    const filters = { label: [`${probeLabel}=${this.name}`] };
+    if (this.#tried.has('service')) {
+      for (const { ID, Spec } of await services.list({ filters }))
+        if (Spec.Name === this.name) await services.remove(ID);
+      this.#tried.delete('service');
+    }
+    if (this.#tried.has('network')) {
+      for (const { Id, Name } of await networks.list(filters)) if (Name === this.name) await networks.remove(Id);
+      // The manager lists the network until its own container there has stopped.
+      for (let look = 0; look < 30 && (await networks.list(filters)).length > 0; look++) await this.#wait(500);
+    }
+  }
+}

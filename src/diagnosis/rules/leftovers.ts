@@ -1,0 +1,31 @@
+import { say } from '../../formats/message';
+import type { Finding } from '../finding';
+import { someOf, theSwarm } from '../finding';
+import type { Observation } from '../observation';
+
+/** Marks the temporary objects of a probe. Its value is their name, which is new for each run. */
+export const probeLabel = 'swarmscope.probe';
+
+/** A probe was killed before it could clean up. Another user's probe may still run, so nothing is removed here. */
+export function leftovers({ services = [], networks = [] }: Observation): Finding[] {
+  const objects = [
+    ...services.flatMap(({ ID, Spec, CreatedAt }) =>
+      Spec.Labels?.[probeLabel] ? [{ kind: 'service', id: ID, name: Spec.Name, time: CreatedAt }] : [],
+    ),
+    ...networks.flatMap(({ Id, Name, Labels, Created }) =>
+      Labels?.[probeLabel] ? [{ kind: 'network', id: Id, name: Name, time: Created }] : [],
+    ),
+  ];
+  if (objects.length === 0) return [];
+  return [
+    {
+      code: 'probe-leftovers',
+      severity: 'warning',
+      subject: theSwarm,
+      message: say('An earlier probe has left objects behind: {0}.', someOf(objects.map(({ name }) => name))),
+      evidence: objects.map(({ kind, name, time }) => say('{0}, created at {1}', `${kind} ${name}`, time)),
+      fix: say('Remove them, unless that probe is still running.'),
+      command: objects.map(({ kind, id }) => `docker ${kind} rm ${id}`).join('; '),
+    },
+  ];
+}

@@ -1,0 +1,121 @@
+import type { Finding } from '../../diagnosis';
+import { someOf } from '../../diagnosis/finding';
+import { groupBy } from '../../diagnosis/observation';
+import { code, escapeMarkdown } from '../../formats/markdown';
+import type { Message } from '../../formats/message';
+import { english } from '../../formats/message';
+import { oneLine, withoutCommands } from '../../formats/one-line';
+import { alignTabs } from '../../formats/tabs';
+import type { Report } from './report';
+import type { Table } from './sections';
+import { headlineOf, tablesOf } from './sections';
+
+const line = (message: Message): string => oneLine(english(message)).replaceAll('\t', ' ');
+const troublesOf = ({ findings }: Report): Finding[] => findings.filter(({ severity }) => severity !== 'note');
+const blocks = (all: readonly (readonly string[])[]): string =>
+  withoutCommands(
+    `${all
+      .filter((one) => one.length > 0)
+      .map((one) => one.join('\n'))
+      .join('\n\n')}\n`,
+  );
+const titled = (title: string, lines: readonly string[]): string[] => (lines.length > 0 ? [title, ...lines] : []);
+
+/** One line for each kind of note. */
+function notesOf({ findings }: Report): string[] {
+  return [
+    ...groupBy(
+      findings.filter(({ severity }) => severity === 'note'),
+      ({ code }) => code,
+    ).values(),
+  ].map(
+    ([first, ...others]) =>
+      line(first!.message) +
+      (others.length > 0
+        ? oneLine(
+            ` The same goes for ${someOf(
+              others.map(({ subject }) => subject.name),
+              3,
+            )}.`,
+          )
+        : ''),
+  );
+}
+
+export function reportText(report: Report): string {
+  const item = (text: string) => `  - ${text}`;
+  return blocks([
+    [line(headlineOf(report))],
+    ...troublesOf(report).map(({ severity, code, message, evidence, fix, command }) => [
+      `${severity}: ${line(message)} [${code}]`,
+      ...evidence.map((one) => `  ${line(one)}`),
+      `  Fix: ${line(fix)}`,
+      ...(command ? [`    ${oneLine(command)}`] : []),
+    ]),
+    ...tablesOf(report).map(tableText),
+    titled('Notes', notesOf(report).map(item)),
+    titled('Not checked', report.unchecked.map(line).map(item)),
+  ]);
+}
+
+function tableText({ title, header, rows, legend }: Table): string[] {
+  const body = rows.flatMap((row) =>
+    Array.from({ length: Math.max(...row.map(({ lines }) => lines.length)) }, (_, at) =>
+      row.map(({ lines }) => (lines[at] ? line(lines[at]) : '')),
+    ),
+  );
+  const aligned = alignTabs([header.map(line), ...body].map((cells) => `${cells.join('\t')}\n`).join(''), {
+    least: 0,
+    padding: 2,
+  });
+  return [line(title), ...[...aligned.trimEnd().split('\n'), line(legend)].map((one) => `  ${one.trimEnd()}`)];
+}
+
+export function reportMarkdown(report: Report): string {
+  const text = (message: Message) => escapeMarkdown(line(message));
+  const row = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
+  return blocks([
+    [`### ${text(headlineOf(report))}`],
+    ...troublesOf(report).map((one) => [
+      `**${one.severity}** ${code(one.code)}: ${text(one.message)}\n`,
+      ...one.evidence.map((evidence) => `- ${code(line(evidence))}`),
+      `- **Fix:** ${text(one.fix)}${one.command ? ` ${code(oneLine(one.command))}` : ''}`,
+    ]),
+    ...tablesOf(report).map(({ title, header, rows, legend }) => [
+      `#### ${text(title)}\n`,
+      row(header.map(text)),
+      row(header.map(() => '---')),
+      ...rows.map((cells) => row(cells.map(({ lines }) => lines.map(text).join('<br>')))),
+      `\n${text(legend)}`,
+    ]),
+    titled(
+      '#### Notes\n',
+      notesOf(report).map((one) => `- ${escapeMarkdown(one)}`),
+    ),
+    titled(
+      '#### Not checked\n',
+      report.unchecked.map((one) => `- ${text(one)}`),
+    ),
+  ]);
+}
+
+/** The report for programs. The last line of a `fix` with two lines is a command. */
+export function reportData({ findings, unchecked, examined, whatIf, probe }: Report) {
+  return {
+    findings: findings.map(({ code, severity, subject, message, evidence, fix, command }) => ({
+      code,
+      severity,
+      subject: subject.name,
+      message: english(message),
+      evidence: evidence.map(english),
+      fix: line(fix) + (command ? `\n${oneLine(command)}` : ''),
+    })),
+    unchecked: unchecked.map(english),
+    examined: examined ?? null,
+    whatIf: whatIf?.map((loss) => ({
+      ...loss,
+      noPlace: loss.noPlace.map(({ service, reason }) => ({ service, reason: english(reason) })),
+    })),
+    probe,
+  };
+}

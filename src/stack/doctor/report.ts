@@ -1,0 +1,122 @@
+import type { Service } from '../../api';
+import type { Diagnosis, Observation } from '../../diagnosis';
+import { diagnose, folded } from '../../diagnosis/diagnose';
+import { someOf, theSwarm, verbatim } from '../../diagnosis/finding';
+import { stackOf } from '../../diagnosis/observation';
+import type { Matrix, ProbeResult } from '../../diagnosis/probe/probe';
+import { latestChange } from '../../diagnosis/read';
+import { probeLabel } from '../../diagnosis/rules/leftovers';
+import { shownText } from '../../formats/credentials';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { ClusterView } from '../checks';
+import { risksOf } from './risks';
+import type { PowerLoss, WhatIf } from './what-if';
+
+/** All that the doctor says about a swarm. */
+export interface Report extends Diagnosis {
+  /** The numbers of objects that were examined; absent when one of the lists couldn't be read. */
+  readonly examined?: { readonly nodes: number; readonly services: number; readonly networks: number } | undefined;
+  readonly whatIf?: readonly PowerLoss[];
+  readonly probe?: Matrix;
+}
+
+export const ofStack = (stack: string | undefined) =>
+  stack === undefined ? undefined : (service: Service) => stackOf(service) === stack;
+
+const traffic = say('Traffic between nodes: a blocked VXLAN port and a small MTU show only in a probe (--probe).');
+const powerLoss = say('The loss of a node. Try it on a copy (--what-if).');
+
+/** Throws an Error when the swarm has no such stack. */
+export function reportOf(swarm: Observation, stack?: string): Report {
+  const { nodes, networks, tasks } = swarm;
+  const services = swarm.services?.filter(ofStack(stack) ?? (({ Spec }) => !Spec.Labels?.[probeLabel]));
+  if (stack !== undefined && services?.length === 0) {
+    const stacks = someOf(swarm.services!.flatMap((one) => stackOf(one) ?? []).sort(), 20);
+    throw new Error(`the swarm has no stack ${stack}${stacks && `. It has ${stacks}`}`);
+  }
+  const diagnosis = diagnose(swarm, ofStack(stack));
+  const findings = [...diagnosis.findings];
+  const unchecked = [...diagnosis.unchecked];
+  try {
+    if (services && networks) findings.push(...risksOf(swarm, services));
+  } catch (error) {
+    // A spec that no stack file can express must not cost the diagnosis.
+    unchecked.push(
+      say('Risks in the specs ({0}). Run "swarmscope check" on the stack files.', shownText((error as Error).message)),
+    );
+  }
+  unchecked.push(
+    traffic,
+    powerLoss,
+    say('The disks of the nodes (run "df" there), and the answers of programs without a health check (add one).'),
+  );
+  const examined = nodes &&
+    services &&
+    networks &&
+    tasks && { nodes: nodes.length, services: services.length, networks: networks.length };
+  return { findings, unchecked, examined };
+}
+
+/** The same for a swarm that `swarmscope snapshot` has saved. */
+export function reportOfSnapshot(
+  { nodes, services, networks, tasks, time, lacksHistory }: ClusterView,
+  stack?: string,
+): Report {
+  if (!tasks || !nodes)
+    throw new Error('the file has no tasks to examine. Save one with "swarmscope snapshot -o FILE"');
+  const now = Date.parse(time ?? '') || latestChange([...nodes, ...tasks]);
+  const trustRoot = nodes.find(({ ManagerStatus }) => ManagerStatus?.Leader)?.Description?.TLSInfo?.TrustRoot;
+  const report = reportOf(
+    { now, trustRoot, nodes, services, tasks, networks: networks?.filter(({ Scope }) => Scope === 'swarm') },
+    stack,
+  );
+  // Without their history, a one-shot service and one that crashes look alike.
+  const unknown = report.findings.filter(({ code }) => lacksHistory && code === 'tasks-missing');
+  const open = [
+    ...(unknown.length > 0
+      ? [
+          say(
+            'Services that lack tasks, and may have finished or failed: {0}. Take a new snapshot.',
+            someOf(unknown.map(({ subject }) => subject.name)),
+          ),
+        ]
+      : []),
+    ...(lacksHistory ? [say('Crashes: this snapshot has no tasks that ended. Take a new snapshot.')] : []),
+    say("Logs and the gossip, which a snapshot doesn't have. Ask the running swarm (--context or --host)."),
+  ];
+  return {
+    ...report,
+    findings: report.findings.filter((one) => !unknown.includes(one)),
+    unchecked: [...open, ...report.unchecked],
+  };
+}
+
+const replaced = ({ unchecked }: Report, old: Message, by: readonly Message[]) =>
+  unchecked.flatMap((one) => (one.text === old.text ? by : [one]));
+
+export const withWhatIf = (report: Report, { losses, unchecked }: WhatIf): Report => ({
+  ...report,
+  whatIf: losses,
+  unchecked: replaced(report, powerLoss, unchecked),
+});
+
+export const withProbe = (report: Report, { matrix, findings, unchecked }: ProbeResult): Report => ({
+  ...report,
+  probe: matrix,
+  findings: folded([...report.findings, ...findings]),
+  unchecked: replaced(report, traffic, unchecked),
+});
+
+/** A test that was asked for and didn't run is an error, so that no script takes it for a pass. */
+export function withFailure(report: Report, test: 'probe' | 'what-if', error: unknown): Report {
+  const failure = {
+    code: `${test}-failed`,
+    severity: 'error',
+    subject: theSwarm,
+    message: test === 'probe' ? say("The probe didn't finish.") : say("The swarm couldn't be copied."),
+    evidence: [verbatim(shownText((error as Error).message))],
+    fix: say('Correct that, and try again.'),
+  } as const;
+  return { ...report, findings: folded([...report.findings, failure]) };
+}

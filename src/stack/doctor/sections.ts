@@ -1,0 +1,81 @@
+// The parts of a report that the terminal, Markdown and the editor show alike.
+import { verbatim } from '../../diagnosis/finding';
+import type { Cell } from '../../diagnosis/probe/findings';
+import type { Matrix } from '../../diagnosis/probe/probe';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { Report } from './report';
+import type { PowerLoss } from './what-if';
+
+export interface TableCell {
+  readonly lines: readonly Message[];
+  readonly isBad?: boolean;
+}
+
+export interface Table {
+  readonly title: Message;
+  readonly header: readonly Message[];
+  readonly rows: readonly (readonly TableCell[])[];
+  readonly legend: Message;
+}
+
+export function headlineOf({ findings, examined }: Report): Message {
+  const [errors = 0, warnings = 0] = ['error', 'warning'].map(
+    (wanted) => findings.filter(({ severity }) => severity === wanted).length,
+  );
+  const counts = say('Errors: {0}, warnings: {1}.', errors, warnings);
+  if (!examined) return say("The diagnosis is incomplete: parts of the swarm couldn't be read. {0}", [counts]);
+  return say(
+    '{0} Examined nodes: {1}, services: {2}, networks: {3}.',
+    [errors + warnings > 0 ? counts : say('No errors or warnings.')],
+    examined.nodes,
+    examined.services,
+    examined.networks,
+  );
+}
+
+export const tablesOf = ({ whatIf, probe }: Report): Table[] => [
+  ...(whatIf ? [lossTable(whatIf)] : []),
+  ...(probe ? [matrixTable(probe)] : []),
+];
+
+const plain = (text: Message): TableCell => ({ lines: [text] });
+const bad = (lines: readonly Message[]): TableCell =>
+  lines.length > 0 ? { lines, isBad: true } : plain(verbatim('-'));
+
+function lossTable(losses: readonly PowerLoss[]): Table {
+  return {
+    title: say('If a node loses power'),
+    header: [say('Node'), say('Quorum'), say('Goes down'), say('Finds no place'), say('Data stays behind')],
+    rows: losses.map(({ node, quorumHolds, down, noPlace, dataLeft }) => [
+      plain(verbatim(node)),
+      quorumHolds ? plain(say('holds')) : bad([say('is lost')]),
+      bad(
+        down.map(({ service, seconds }) =>
+          seconds === null ? say('{0} until the node is back', service) : say('{0} for {1} s', service, seconds),
+        ),
+      ),
+      bad(
+        quorumHolds ? noPlace.map(({ service, reason }) => say('{0}: {1}', service, [reason])) : [say('no task moves')],
+      ),
+      bad(dataLeft.map(({ service, sources }) => say('{0}: {1}', service, sources.join(', ')))),
+    ]),
+    legend: say('Simulated on a copy. A service is down while none of its tasks runs.'),
+  };
+}
+
+const marks: Readonly<Record<Cell, string>> = { ok: '✓✓✓', large: '✓✓✗', small: '✓✗?', name: '✗??', unknown: '???' };
+
+function matrixTable({ network, nodes, cells }: Matrix): Table {
+  // Many nodes fit only as numbers.
+  const isWide = nodes.length > 6;
+  return {
+    title: say('Probe of {0}', network),
+    header: [say('From / to'), ...nodes.map((node, index) => verbatim(isWide ? String(index + 1) : node))],
+    rows: cells.map((row, index) => [
+      plain(verbatim(isWide ? `${index + 1} ${nodes[index]}` : nodes[index]!)),
+      ...row.map((cell) => ({ lines: [verbatim(marks[cell])], isBad: cell !== 'ok' && cell !== 'unknown' })),
+    ]),
+    legend: say('Each cell shows the name, a small answer and a large answer: ✓ works, ✗ fails, ? not checked.'),
+  };
+}

@@ -1,0 +1,193 @@
+import type { Mount, Node, Task } from '../../api';
+import { diagnoseService, read } from '../../diagnosis';
+import { hostnameOf, someOf } from '../../diagnosis/finding';
+import { byID, groupBy, isDown, isGlobal, isJob, isRunning, tasksByService } from '../../diagnosis/observation';
+import { minute } from '../../diagnosis/slots';
+import { shownText } from '../../formats/credentials';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { compareNatural } from '../../formats/natural';
+import type { ClusterView } from '../checks';
+import { everywhere } from '../checks/rules/local-data';
+import type { SwarmCopyOptions } from '../trial/copy-swarm';
+import { copySwarm } from '../trial/copy-swarm';
+import { TrialCluster } from '../trial/trial-cluster';
+import { ofStack } from './report';
+
+/** The effects of one node's power loss. */
+export interface PowerLoss {
+  readonly node: string;
+  readonly quorumHolds: boolean;
+  /** Services that are left without a running task. `seconds` is null when they stay down until the node is back. */
+  readonly down: readonly { readonly service: string; readonly seconds: number | null }[];
+  /** Services whose lost tasks come to run on no other node. */
+  readonly noPlace: readonly { readonly service: string; readonly reason: Message }[];
+  /** Local volumes and folders that the lost tasks write to. */
+  readonly dataLeft: readonly { readonly service: string; readonly sources: readonly string[] }[];
+}
+
+export interface WhatIf {
+  readonly losses: readonly PowerLoss[];
+  readonly unchecked: readonly Message[];
+}
+
+export interface WhatIfOptions extends SwarmCopyOptions {
+  /** The state of a simulated swarm, which needs no other copy. */
+  readonly state?: readonly string[] | undefined;
+  readonly stack?: string | undefined;
+  readonly progress?: ((step: Message) => void) | undefined;
+}
+
+/** Powers off each node that is up, each in a fresh copy of the swarm. */
+export async function whatIf({ state, stack, progress, ...options }: WhatIfOptions): Promise<WhatIf> {
+  const { cluster, host, signal } = options;
+  progress?.(say('Copying the swarm'));
+  const { lines, doubts } = state ? { lines: state, doubts: [] } : await copySwarm(options);
+  const nodes = (cluster.nodes ?? [])
+    .filter((node) => !isDown(node))
+    .sort((a, b) => compareNatural(hostnameOf(a), hostnameOf(b)));
+  const counts = ofStack(stack) ?? (() => true);
+  const counted = (cluster.tasks ?? []).filter((task) => {
+    const service = byID(cluster.services, task.ServiceID);
+    return service && isRunning(task) && counts(service) && !isJob(service);
+  });
+  const byNode = groupBy(counted, ({ NodeID }) => NodeID);
+  const losses: PowerLoss[] = [];
+  const uncopied: string[] = [];
+  for (const node of nodes) {
+    signal?.throwIfAborted();
+    progress?.(say('Powering off {0} in the copy ({1} of {2})', hostnameOf(node), losses.length + 1, nodes.length));
+    const lost = groupBy(byNode.get(node.ID) ?? [], ({ ServiceID }) => byID(cluster.services, ServiceID)!.Spec.Name);
+    const names = [...lost.keys()].sort(compareNatural);
+    const trial = await TrialCluster.open({ host, state: lines });
+    try {
+      const isCopied = (name: string) =>
+        lost.get(name)!.every(({ ID }) => trial.swarm.store.get('task', ID)?.Status.State === 'running');
+      uncopied.push(...names.filter((name) => !isCopied(name)));
+      const quorumHolds = keepsQuorum(cluster, node);
+      const dataLeft = names
+        .map((service) => ({ service, sources: dataOf(lost.get(service)![0]!, cluster) }))
+        .filter(({ sources }) => sources.length > 0);
+      losses.push({
+        node: hostnameOf(node),
+        quorumHolds,
+        ...(await powerOff(trial, node, names.filter(isCopied), quorumHolds, state !== undefined)),
+        dataLeft,
+      });
+    } finally {
+      await trial.close();
+    }
+  }
+  const unchecked = [
+    say(
+      "Real times of pulls and starts, services that need one that is down, and clients of the node's own address. Drain a node before you reboot it.",
+    ),
+  ];
+  if (uncopied.length > 0)
+    unchecked.push(
+      say(
+        'The loss of {0}, whose tasks don\'t run in the copy. Look at their nodes with "docker service ps".',
+        someOf(uncopied, 20),
+      ),
+    );
+  if (doubts.length > 0) unchecked.push(say("Objects that couldn't be copied: {0}", shownText(someOf(doubts, 3))));
+  if (!state && losses.some(({ dataLeft }) => dataLeft.length > 0))
+    unchecked.push(say('Shared storage behind a folder or a local volume. Run "findmnt -T PATH" on the node.'));
+  return { losses, unchecked };
+}
+
+/** This counts in the original, where a manager may be unreachable although its node is ready. */
+function keepsQuorum({ nodes = [] }: ClusterView, lost: Node): boolean {
+  const managers = nodes.filter(({ ManagerStatus }) => ManagerStatus);
+  return (
+    2 * managers.filter((node) => node !== lost && node.ManagerStatus?.Reachability !== 'unreachable').length >
+    managers.length
+  );
+}
+
+/** The scheduler leaves a node after five failures, so a slot gets some more tries than that. */
+const mostTries = 12;
+
+async function powerOff(
+  trial: TrialCluster,
+  node: Node,
+  names: readonly string[],
+  quorumHolds: boolean,
+  knowsFolders: boolean,
+): Promise<Pick<PowerLoss, 'down' | 'noPlace'>> {
+  const { store } = trial.swarm;
+  const tasksOf = (id: string) => [...store.tasksOfService(id).values()];
+  const survivors = (id: string) => tasksOf(id).filter((task) => isRunning(task) && task.NodeID !== node.ID);
+  const services = names.map((name) => {
+    const service = store.named('service', name)!;
+    const { ID: id } = service;
+    return {
+      name,
+      id,
+      moves: !isGlobal(service),
+      had: tasksOf(id).filter(isRunning).length,
+      kept: survivors(id).length,
+      tries: 0,
+    };
+  });
+  const short = () => services.filter(({ id, moves, had }) => moves && survivors(id).length < had);
+  const began = trial.clock;
+  if (quorumHolds && short().length > 0) {
+    const watched = new Map(services.map((one) => [one.id, one]));
+    trial.observe(['task'], (changes) => {
+      for (const change of changes) {
+        const service =
+          change.kind === 'task' && change.action === 'create' && watched.get(change.object.ServiceID ?? '');
+        if (service) service.tries++;
+      }
+    });
+    await trial.client.lab.power(node.ID, 'off');
+    const isOver = () => short().every(({ tries, had, kept }) => tries > mostTries * (had - kept));
+    const isStuck = ({ Status, DesiredState }: Task) =>
+      DesiredState === 'shutdown' ||
+      Status.State === 'new' ||
+      Status.State === 'running' ||
+      (Status.State === 'pending' && Boolean(Status.Err));
+    const hasEnded = () =>
+      store.get('node', node.ID)?.Status.State === 'down' &&
+      (isOver() || short().every(({ id }) => tasksOf(id).every(isStuck)));
+    // The end has to last: a new task may still fail, and a pending one may get its turn.
+    const left = () => Math.max(0, began + 15 * minute - trial.clock);
+    while (await trial.pass(left(), hasEnded)) if (!(await trial.pass(3_000, () => !hasEnded()))) break;
+  }
+  const down = services
+    .filter(({ kept }) => kept === 0)
+    .map(({ name, id }) => {
+      const back = Math.min(...survivors(id).map(({ Status }) => Date.parse(Status.Timestamp)));
+      return { service: name, seconds: Number.isFinite(back) ? Math.ceil((back - began) / 1_000) : null };
+    });
+  if (!quorumHolds || short().length === 0) return { down, noPlace: [] };
+  const leader = store.get('node', trial.swarm.raft.leader ?? '')?.Description?.Hostname ?? '';
+  const after = await read(trial.clientOf(leader), { gossip: false, counts: () => false });
+  const noPlace = short().map(({ name, id }) => {
+    const service = byID(after.services, id);
+    const finding =
+      service &&
+      diagnoseService(service, tasksByService(after).get(id) ?? [], after).find(({ severity }) => severity !== 'note');
+    const isGuess = finding?.code === 'bind-path-missing' && !knowsFolders;
+    return {
+      service: name,
+      reason: isGuess
+        ? say('unless another node has its folders (not checked)')
+        : (finding?.reason ?? say('still starting after 15 minutes')),
+    };
+  });
+  return { down, noPlace };
+}
+
+function dataOf({ Spec, ServiceID }: Task, { services, volumes }: ClusterView): string[] {
+  if (isGlobal(byID(services, ServiceID)!)) return [];
+  const isLocal = ({ Type = 'bind', Source = '', ReadOnly, VolumeOptions }: Mount): boolean => {
+    if (Type === 'bind') return !ReadOnly && !everywhere.test(Source);
+    const known = volumes?.find(({ Name }) => Name === Source);
+    const driver = VolumeOptions?.DriverConfig?.Name || known?.Driver || 'local';
+    const { type = 'none' } = VolumeOptions?.DriverConfig?.Options ?? known?.Options ?? {};
+    return Type === 'volume' && driver === 'local' && /^(|none|bind|ext\d|xfs|btrfs|zfs)$/.test(type);
+  };
+  return (Spec.ContainerSpec?.Mounts ?? []).filter(isLocal).map(({ Source, Target }) => Source || Target || '');
+}

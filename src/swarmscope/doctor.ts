@@ -1,0 +1,156 @@
+import { createInterface } from 'node:readline';
+import { profileFor } from '../api';
+import type { Observation } from '../diagnosis';
+import { read } from '../diagnosis';
+import { announcementOf, planProbe, probe } from '../diagnosis/probe/probe';
+import { LeftBehind, probeImage } from '../diagnosis/probe/temporary';
+import { nodeTimers } from '../engine/listeners/host-timers';
+import { useShellLibrary } from '../engine/listeners/shell-library';
+import type { Message } from '../formats/message';
+import { english } from '../formats/message';
+import { oneLine } from '../formats/one-line';
+import { isImageReference } from '../formats/reference';
+import type { ClusterView } from '../stack/checks';
+import { reportData, reportMarkdown, reportText } from '../stack/doctor/formats';
+import type { Report } from '../stack/doctor/report';
+import { ofStack, reportOf, reportOfSnapshot, withFailure, withProbe, withWhatIf } from '../stack/doctor/report';
+import { whatIf } from '../stack/doctor/what-if';
+import { readCluster } from '../stack/snapshot/read-swarm';
+import { oneOf, readArguments } from './arguments';
+import { clusterOf, clusterOptions, withSwarm, withWritableSwarm } from './real-swarm';
+import { complain, isUsageError, UsageError } from './usage';
+
+const usage = `Usage: swarmscope doctor [OPTIONS] [STACK]
+
+Find out what is wrong with a running swarm, or with one of its stacks
+
+Options:
+      --context NAME       Docker context of a manager (default: the one that docker uses)
+      --host ADDRESS       Address of a manager: unix://, tcp://, https:// or ssh://
+      --cluster SNAPSHOT   Examine a file that 'swarmscope snapshot' has saved
+      --format FORMAT      text, json or markdown (default text)
+      --what-if            Power off each node in a simulated copy, and show the effects
+      --probe              Test names and traffic between the nodes with a temporary service
+      --network NAME       Probe this overlay network instead of a temporary one
+      --probe-image IMAGE  Image with BusyBox for the probe (default ${probeImage})
+  -y, --yes                Start the probe without asking
+
+Only --probe writes to the swarm. The exit status is 0 without errors, 1 with errors, and 2 if no engine answers or the
+snapshot or stack can't be found.
+`;
+
+const options = {
+  ...clusterOptions,
+  format: { type: 'string', default: 'text' },
+  'what-if': { type: 'boolean' },
+  probe: { type: 'boolean' },
+  network: { type: 'string' },
+  'probe-image': { type: 'string' },
+  yes: { type: 'boolean', short: 'y' },
+  help: { type: 'boolean', short: 'h' },
+} as const;
+
+type Values = ReturnType<typeof readArguments<typeof options>>['values'];
+
+const printers = {
+  text: reportText,
+  markdown: reportMarkdown,
+  json: (report: Report) => `${JSON.stringify(reportData(report), null, 2)}\n`,
+};
+
+/** `swarmscope doctor`: gives the exit status. */
+export async function doctor(args: readonly string[]): Promise<number> {
+  const { values, positionals } = readArguments(args, options);
+  if (values.help) {
+    process.stdout.write(usage);
+    return 0;
+  }
+  const print = printers[oneOf(values.format, '--format', ['text', 'json', 'markdown'])];
+  const image = values['probe-image'];
+  if (positionals.length > 1) throw new UsageError('give one stack at most');
+  if (!values.probe && (values.network ?? image) !== undefined)
+    throw new UsageError('--network and --probe-image need --probe');
+  if (values.probe && values.cluster !== undefined)
+    throw new UsageError('--probe needs a running swarm, not --cluster');
+  if (image !== undefined && !isImageReference(image)) throw new UsageError(`'${image}' isn't a valid image name`);
+  try {
+    const report = await examine(values, positionals[0]).finally(() => showProgress());
+    if (!report) return 130;
+    process.stdout.write(print(report));
+    return report.findings.some(({ severity }) => severity === 'error') ? 1 : 0;
+  } catch (error) {
+    if (isUsageError(error)) throw error;
+    complain((error as Error).message);
+    return 2;
+  }
+}
+
+/** Undefined when a signal has ended the probe. */
+async function examine(values: Values, stack: string | undefined): Promise<Report | undefined> {
+  if (values.cluster !== undefined) {
+    const cluster = (await clusterOf(values))!;
+    const report = reportOfSnapshot(cluster, stack);
+    return values['what-if'] ? addWhatIf(report, async () => cluster, stack) : report;
+  }
+  const swarm = await withSwarm(values, (client) => read(client, { counts: ofStack(stack) }));
+  let report = reportOf(swarm, stack);
+  if (values['what-if']) report = await addWhatIf(report, () => withSwarm(values, readCluster), stack);
+  return values.probe ? addProbe(report, swarm, values) : report;
+}
+
+async function addWhatIf(report: Report, load: () => Promise<ClusterView>, stack: string | undefined): Promise<Report> {
+  try {
+    const cluster = await load();
+    useShellLibrary();
+    const profile = cluster.engine ? profileFor(cluster.engine) : undefined;
+    return withWhatIf(report, await whatIf({ cluster, stack, profile, host: nodeTimers, progress: showProgress }));
+  } catch (error) {
+    return withFailure(report, 'what-if', error);
+  }
+}
+
+const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+async function addProbe(report: Report, swarm: Observation, values: Values): Promise<Report | undefined> {
+  const controller = new AbortController();
+  const { signal } = controller;
+  const stop = () => controller.abort();
+  // A terminal or a pipe that has gone must not end the program before it has cleaned up.
+  const ignore = () => {};
+  try {
+    const plan = planProbe(swarm, { network: values.network, image: values['probe-image'] });
+    return await withWritableSwarm(values, async (client) => {
+      showProgress();
+      for (const sentence of announcementOf(plan)) process.stderr.write(`${oneLine(english(sentence))}\n`);
+      if (!values.yes && !(await agrees(`Start it on ${oneLine(client.transport.label)}? [y/N] `))) return report;
+      for (const name of signals) process.on(name, stop);
+      process.stderr.on('error', ignore);
+      return withProbe(report, await probe(client, plan, { signal, progress: showProgress }));
+    });
+  } catch (error) {
+    if (isUsageError(error)) throw error;
+    if (!signal.aborted) return withFailure(report, 'probe', error);
+    showProgress();
+    complain(error instanceof LeftBehind ? error.message : 'The probe was interrupted, and its objects are removed.');
+    return undefined;
+  } finally {
+    for (const name of signals) process.off(name, stop);
+    process.stderr.off('error', ignore);
+  }
+}
+
+async function agrees(question: string): Promise<boolean> {
+  if (!process.stdin.isTTY) throw new UsageError('--probe writes to the swarm. Without a terminal, agree with --yes');
+  process.stderr.write(question);
+  const lines = createInterface({ input: process.stdin });
+  const { value = '' } = await lines[Symbol.asyncIterator]().next();
+  lines.close();
+  return /^y(es)?$/i.test(value.trim());
+}
+
+/** A terminal shows one step at a time, and none at the end. A log gets a line for each. */
+function showProgress(step?: Message): void {
+  const text = step ? oneLine(english(step)) : '';
+  if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
+  else if (step) process.stderr.write(`${text}\n`);
+}
