@@ -188,6 +188,9 @@ export class EngineClient {
   readonly volumes = {
     /** Volumes of the node at the other end, and those of the cluster. */
     list: async () => (await this.#get<{ Volumes: VolumeSummary[] | null }>('/volumes')).Volumes ?? [],
+    inspect: (name: string) => this.#get<VolumeSummary>(`/volumes/${part(name)}`),
+    create: (Name: string) => this.#post<VolumeSummary>('/volumes/create', { Name }),
+    remove: (name: string) => this.#delete(`/volumes/${part(name)}`),
   };
 
   /** Containers of the node at the other end only: swarm does not route these (API-62). */

@@ -54,8 +54,10 @@ export interface SwarmscopeApi {
   /** Resolves when the cluster is open and listed; asking for it opens it. */
   readonly ready: Promise<void>;
   /** The rows of a tree, as texts: for tests. */
-  rows(view: 'nodes' | 'services' | 'networks'): RowTexts[];
+  rows(view: TreeName): RowTexts[];
 }
+
+export type TreeName = 'nodes' | 'services' | 'networks' | 'data';
 
 export interface RowTexts {
   readonly id: string;

@@ -78,10 +78,10 @@ export default async function walk(workbench, step) {
     await workbench.rowMenu('Services', /^web/, 'Scale Service…');
     await workbench.answer('Number of tasks', '5');
     await rowLike(workbench, 'Services', /^web [0-4]\/5/);
-    await workbench.notification('time is paused');
+    await workbench.statusItem('time is paused');
     await workbench.shot('paused');
     await workbench.viewAction('Nodes', 'Step Time');
-    await (await workbench.statusItem('paused')).click();
+    await (await workbench.statusItem(/nodes.*paused/)).click();
     await workbench.question('Time of the cluster');
     await workbench.shot('time-actions');
     await workbench.quickRow(/Step by/).click();

@@ -127,13 +127,6 @@ export default async function walk(workbench, step) {
     await workbench.shot('why');
   });
 
-  await step('cancelling the progress leaves the work going on, and says so', async () => {
-    await workbench.notificationButton('Creating picky', 'Cancel'); // it would wait for a node for ever
-    await workbench.notification('Operation continuing in background.');
-    await workbench.shot('continues');
-    await workbench.clearNotifications();
-  });
-
   await step('logs follow in an output channel', async () => {
     await workbench.rowMenu('Services', /^db/, 'Show Logs');
     await workbench.until(

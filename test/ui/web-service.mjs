@@ -19,12 +19,14 @@ export async function createService(workbench, { name, image = 'nginx', networks
   await workbench.runCommand('Swarmscope: Create Service…');
   await workbench.question('Type a name and choose an image');
   await workbench.quickInput.fill(`${name} ${image}`);
-  await workbench.quickRow(image.split(' ')[0]).waitFor();
+  await workbench.quickRow(image).waitFor();
   if (networks || Object.keys(settings).length > 0) {
     await openMore(workbench);
     await changeSettings(workbench, settings);
     if (networks) {
-      await workbench.pick('Press Enter to finish', 'Networks');
+      await workbench.question('Press Enter to finish');
+      await workbench.quickInput.fill('Networks');
+      await workbench.quickRow('Networks').click();
       await workbench.question('Services on the same network');
       await workbench.check(networks);
     }
@@ -49,6 +51,12 @@ export async function changeSettings(workbench, settings) {
     await workbench.quickInput.fill(title); // the list is longer than the screen
     await workbench.quickRow(title).click();
     await workbench.question(`: ${title}`);
+    if (title === 'Environment' || title === 'Mounts') {
+      await workbench.pick('Add an entry', 'Add…');
+      await workbench.answer(`${title}: Add`, value);
+      await workbench.pick('Add an entry', 'Done');
+      continue;
+    }
     const choice = workbench.quickRow(value);
     if ((await choice.count()) > 0) await choice.click();
     else await workbench.answer(`: ${title}`, value);

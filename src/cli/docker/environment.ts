@@ -5,8 +5,13 @@ import { CliError } from './errors';
 import type { FlagValues } from './flags/flag-values';
 import { cut } from './flags/lists';
 
+/** The parts of a command's surroundings that variables come from. */
+export interface VariableSource extends Pick<Cli, 'readFile'> {
+  readonly process: Pick<Cli['process'], 'env'>;
+}
+
 /** The variables of `--env-file` and then `--env`; of those with one name the last one counts. */
-export async function environment(cli: Cli, flags: FlagValues): Promise<string[]> {
+export async function environment(cli: VariableSource, flags: FlagValues): Promise<string[]> {
   const variables: string[] = [];
   for (const file of flags.all('env-file')) variables.push(...(await variablesOf(cli, file, cli.process.env)));
   variables.push(...flags.all('env'));
@@ -18,7 +23,7 @@ export async function environment(cli: Cli, flags: FlagValues): Promise<string[]
 
 /** The lines `NAME=value` of a file; a name alone takes its value from `env`, or is left out. Throws with Docker's text. */
 export async function variablesOf(
-  cli: Cli,
+  cli: VariableSource,
   path: string,
   env: Readonly<Record<string, string>> = {},
 ): Promise<string[]> {

@@ -1,49 +1,48 @@
 import type { Service, ServiceSpec } from '../../api';
 import { checkCount, checkImage } from '../../views/model/checks';
 import { t } from '../../views/model/l10n';
-import { applyForm, mainSettings } from '../../views/model/service-settings';
+import { networkName } from '../../views/model/service-rows';
+import { mainSettings } from '../../views/model/service-settings';
 import { forced, isGlobal, replicas, scaled } from '../../views/model/spec';
 import type { App } from '../app';
-import type { Undo } from '../ui/convergence';
-import { converge, showConvergence } from '../ui/convergence';
-import { confirm } from '../ui/undo';
+import { dockerCommand } from '../forms/docker-command';
+import { updateCommand } from '../forms/service-command';
+import type { Following, Undo } from '../ui/convergence';
+import { converge, showProgress } from '../ui/convergence';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { Input } from './command';
-import { sure, target } from './command';
-import { settingQuestion, settingsMenu } from './service-questions';
+import { forEach, formTitle, namesOf, sure, sureToRemove, target, targets } from './command';
+import { replacesTasks, sendService } from './send-service';
+import { settingQuestion, settingsMenu, withFields } from './service-questions';
 
-/** Sends a changed spec of the service's present version, and follows it: in a notification, or when asked to wait. */
+/** Sends a changed spec, and follows it: in the view, or when a program waits. */
 async function send(
   app: App,
   input: Input,
   service: Service,
   spec: ServiceSpec,
   title: string,
-  undo?: Undo,
+  { undo, ...how }: { readonly undo?: Undo | undefined; readonly resolvesImage?: boolean } = {},
 ): Promise<void> {
+  const client = app.session.clientForCommand();
   const fewer = (replicas(spec) ?? 0) < (replicas(service.Spec) ?? 0);
-  const replaces = JSON.stringify(spec.TaskTemplate) !== JSON.stringify(service.Spec.TaskTemplate);
   const question = t('Change the service {0}?', service.Spec.Name);
-  if ((fewer || replaces) && !(await sure(app, input, question))) return;
-  const answer = await app.client.services.update(service.ID, service.Version.Index, spec);
-  for (const warning of answer?.Warnings ?? []) app.log.warn(warning);
-  app.model.touch(service.ID);
-  await follow(app, input, service.ID, title, undo);
+  if ((fewer || how.resolvesImage || replacesTasks(service.Spec, spec)) && !(await sure(app, input, question))) return;
+  if (await sendService(app, client, spec, { ...input.sender, ...how, service }))
+    await follow(app, input, [service.ID], title, { undo });
 }
 
-async function follow(app: App, input: Input, id: string, title: string, undo?: Undo): Promise<void> {
-  if (!input.form) showConvergence(app, id, title, undo);
-  else if (input.flag('wait')) await converge(app, id);
-}
-
-/**
- * The service as it is now. Its version moves with every step of an update, so it is only held against the user's
- * change when the spec itself was changed by others: then the engine is left to refuse the old version.
- */
-async function latest(app: App, before: Service): Promise<Service> {
-  const now = await app.client.services.inspect(before.ID);
-  return JSON.stringify(now.Spec) === JSON.stringify(before.Spec) ? now : before;
+/** Follows changed services: in the view, or when a program waits. */
+export async function follow(
+  app: App,
+  input: Input,
+  ids: readonly string[],
+  title: string,
+  how: Following = {},
+): Promise<void> {
+  if (!input.form) showProgress(app, ids, title, how);
+  else if (input.flag('wait')) await converge(app, ids);
 }
 
 /** `docker service scale`: asks how many, or `{ service, replicas, wait? }`; can be undone. */
@@ -53,9 +52,10 @@ export async function scaleService(app: App, input: Input): Promise<{ service: s
   const service = await app.client.services.inspect(object.id);
   const before = replicas(service.Spec);
   const scale = async (count: number): Promise<number> => {
-    const now = await latest(app, service);
     const title = t('Scaling {0} to {1}', object.name, count);
-    await send(app, input, now, scaled(now.Spec, count), title, before === count ? undefined : undoOf(count));
+    await send(app, input, service, scaled(service.Spec, count), title, {
+      undo: before === count ? undefined : undoOf(count),
+    });
     return count;
   };
   /** Told once the scaling is through, in place of its progress: one notification at a time. */
@@ -76,7 +76,8 @@ export async function scaleService(app: App, input: Input): Promise<{ service: s
     count = await scale(Number(wanted));
   } else {
     count = await runWizard(quickInput, {
-      title: t('Scale {0}', object.name),
+      title: formTitle(app, t('Scale {0}', object.name)),
+      command: (tasks) => dockerCommand('service scale', [], `${object.name}=${tasks}`),
       questions: [
         {
           kind: 'input',
@@ -106,11 +107,12 @@ export async function updateImage(app: App, input: Input): Promise<{ service: st
   if (!object) return undefined;
   const service = await app.client.services.inspect(object.id);
   const done = await runWizard(quickInput, {
-    title: t('Update image of {0}', object.name),
+    title: formTitle(app, t('Update image of {0}', object.name)),
+    command: (spec) => dockerCommand('service update', [['image', mainSettings.image.read(spec)]], object.name),
     questions: [{ ...settingQuestion(mainSettings.image), title: '' }],
     state: service.Spec,
     finish: async (spec) => {
-      await send(app, input, await latest(app, service), spec, t('Updating {0}', object.name));
+      await send(app, input, service, spec, t('Updating {0}', object.name), { resolvesImage: true });
       return true;
     },
   });
@@ -127,18 +129,26 @@ export async function updateService(app: App, input: Input): Promise<{ service: 
   const title = t('Updating {0}', object.name);
   if (input.form) {
     const given = input.form.spec as ServiceSpec | undefined;
-    let spec = given ?? applyForm(service.Spec, input.form);
+    let spec = given ?? (await withFields(app, service.Spec, input.form));
     const networks = input.form.networks;
     if (Array.isArray(networks)) {
       spec = { ...spec, TaskTemplate: { ...spec.TaskTemplate, Networks: networks.map((Target) => ({ Target })) } };
     }
-    await send(app, input, service, input.flag(FORCE) ? forced(spec) : spec, title);
+    await send(
+      app,
+      input,
+      service,
+      input.flag(FORCE) ? forced(spec) : spec,
+      title,
+      input.text('image') ? { resolvesImage: true } : {},
+    );
     return { service: object.id };
   }
   const menu = settingsMenu(app, () => ({ label: t('Apply the changes'), value: 'done', icon: 'check' }));
   const restart = { label: t('Restart all tasks'), value: FORCE, icon: 'refresh' };
   const done = await runWizard(quickInput, {
-    title: t('Update {0}', object.name),
+    title: formTitle(app, t('Update {0}', object.name)),
+    command: (spec) => updateCommand(service.Spec, spec, (id) => networkName(app.model, id)),
     questions: [
       {
         ...menu,
@@ -152,7 +162,7 @@ export async function updateService(app: App, input: Input): Promise<{ service: 
     ],
     state: service.Spec,
     finish: async (spec) => {
-      await send(app, input, await latest(app, service), spec, title);
+      await send(app, input, service, spec, title);
       return true;
     },
   });
@@ -175,11 +185,22 @@ function forceQuestion() {
 
 /** `docker service update --force`: replaces each task, even if its settings stay the same. */
 export async function restartService(app: App, input: Input): Promise<{ service: string } | undefined> {
-  const object = await target(app, 'service', input);
-  if (!object) return undefined;
-  const service = await app.client.services.inspect(object.id);
-  await send(app, input, service, forced(service.Spec), t('Restarting the tasks of {0}', object.name));
-  return { service: object.id };
+  const client = app.session.clientForCommand();
+  const objects = await targets(app, 'service', input);
+  if (!objects || !(await sure(app, input, t('Restart all tasks of {0}?', namesOf(objects))))) return undefined;
+  let isCancelled = false;
+  await forEach(objects, async ({ id }) => {
+    const service = await client.services.inspect(id);
+    isCancelled ||= !(await sendService(app, client, forced(service.Spec), { ...input.sender, service }));
+  });
+  if (isCancelled) return undefined;
+  await follow(
+    app,
+    input,
+    objects.map(({ id }) => id),
+    t('Restarting the tasks of {0}', namesOf(objects)),
+  );
+  return { service: objects[0].id };
 }
 
 /** `docker service rollback`: back to the spec before the last update. */
@@ -190,17 +211,23 @@ export async function rollbackService(app: App, input: Input): Promise<{ service
   const service = await app.client.services.inspect(object.id);
   await app.client.services.update(service.ID, service.Version.Index, service.Spec, { rollback: 'previous' });
   app.model.touch(object.id);
-  await follow(app, input, object.id, t('Rolling back {0}', object.name));
+  await follow(app, input, [object.id], t('Rolling back {0}', object.name), { isRollback: true });
   return { service: object.id };
 }
 
 /** `docker service rm`, after a question unless a program called. */
 export async function removeService(app: App, input: Input): Promise<{ service: string } | undefined> {
-  const object = await target(app, 'service', input);
-  if (!object) return undefined;
-  const detail = t('The swarm stops its tasks, and other services no longer find its name. You can’t undo this.');
-  if (!input.form && !(await confirm(t('Remove the service {0}?', object.name), t('Remove'), detail))) return undefined;
-  await app.client.services.remove(object.id);
-  app.model.touch(object.id);
-  return { service: object.id };
+  const objects = await targets(app, 'service', input);
+  if (!objects) return undefined;
+  const detail = t('The swarm stops the tasks, and other services no longer find them by name. You can’t undo this.');
+  const question =
+    objects.length > 1
+      ? t('Remove the services {0}?', namesOf(objects))
+      : t('Remove the service {0}?', namesOf(objects));
+  if (!(await sureToRemove(app, input, question, detail))) return undefined;
+  await forEach(objects, async ({ id }) => {
+    await app.client.services.remove(id);
+    app.model.touch(id);
+  });
+  return { service: objects[0].id };
 }

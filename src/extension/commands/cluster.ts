@@ -4,7 +4,7 @@ import type { App } from '../app';
 import { setting } from '../cluster/settings';
 import { confirm } from '../ui/undo';
 import type { Input } from './command';
-import { sure, target } from './command';
+import { forEach, namesOf, sure, sureToRemove, targets } from './command';
 
 /** Begins with a factory-new cluster by the present settings; asks first. */
 export async function startOver(app: App, input: Input): Promise<boolean> {
@@ -40,9 +40,13 @@ export async function initSwarm(app: App, input: Input): Promise<string | undefi
 
 /** `docker network rm`, after a question unless a program called. */
 export async function removeNetwork(app: App, input: Input): Promise<{ network: string } | undefined> {
-  const object = await target(app, 'network', input);
-  if (!object) return undefined;
-  if (!input.form && !(await confirm(t('Remove the network {0}?', object.name), t('Remove')))) return undefined;
-  await app.client.networks.remove(object.id);
-  return { network: object.id };
+  const objects = await targets(app, 'network', input);
+  if (!objects) return undefined;
+  const question =
+    objects.length > 1
+      ? t('Remove the networks {0}?', namesOf(objects))
+      : t('Remove the network {0}?', namesOf(objects));
+  if (!(await sureToRemove(app, input, question))) return undefined;
+  await forEach(objects, ({ id }) => app.client.networks.remove(id));
+  return { network: objects[0].id };
 }

@@ -1,15 +1,20 @@
 import * as vscode from 'vscode';
+import { messageOf } from '../../api/errors';
+import { isData } from '../../views/model/data-listing';
+import { usersByName, usersText } from '../../views/model/data-rows';
 import { t } from '../../views/model/l10n';
 import { readMenuRow } from '../../views/model/menu-row';
 import { hostname } from '../../views/model/node-rows';
-import { TreeElement } from '../../views/model/row-tree';
+import { selectedRows, TreeElement } from '../../views/model/row-tree';
 import type { ObjectType, RowObject } from '../../views/model/rows';
 import { byName } from '../../views/model/rows';
 import { modeOf, replicasOf } from '../../views/model/service-rows';
 import { isHistory } from '../../views/model/task-group';
 import { nodeName, sortTasks, stateWord, taskName } from '../../views/model/task-rows';
 import type { App } from '../app';
+import type { Sender } from '../cluster/logins';
 import { showError } from '../ui/errors';
+import { notify } from '../ui/notify';
 import { confirm } from '../ui/undo';
 
 /** What a command was called with: a row of a tree, the fields of a call by a program, or nothing (palette). */
@@ -18,7 +23,14 @@ export class Input {
   /** Set when a program called: then nothing is asked, and errors are thrown instead of shown. */
   readonly form: Readonly<Record<string, unknown>> | undefined;
 
-  constructor(argument: unknown) {
+  /** The selected rows, if the command's row is one of them. */
+  readonly selected: readonly RowObject[];
+
+  constructor(argument: unknown, selection?: unknown) {
+    // The row of a history carries its owner's object, and doesn't stand for it.
+    this.selected = selectedRows(argument, selection).flatMap(({ kind, object }) =>
+      object?.type === kind ? object : [],
+    );
     const menuRow = readMenuRow(argument);
     if (argument instanceof TreeElement) this.row = argument.row.object;
     else if (menuRow) this.row = menuRow;
@@ -34,6 +46,11 @@ export class Input {
       if (typeof value === 'number') return String(value);
     }
     return undefined;
+  }
+
+  get sender(): Sender {
+    const given = this.form?.withRegistryAuth;
+    return { isProgram: this.form !== undefined, withRegistryAuth: typeof given === 'boolean' ? given : undefined };
   }
 
   flag(name: string): boolean {
@@ -53,8 +70,8 @@ export interface Command {
 export function registerAll(app: App, commands: readonly Command[]): void {
   for (const { id, run, opens = true } of commands) {
     app.context.subscriptions.push(
-      vscode.commands.registerCommand(`swarmscope.${id}`, async (argument?: unknown) => {
-        const input = new Input(argument);
+      vscode.commands.registerCommand(`swarmscope.${id}`, async (argument?: unknown, selection?: unknown) => {
+        const input = new Input(argument, selection);
         try {
           if (opens) await app.start(true);
           return await run(app, input);
@@ -78,6 +95,46 @@ export async function sure(app: App, input: Input, question: string): Promise<bo
   );
 }
 
+/** Asks before a removal, and names a real cluster; a program is not asked. */
+export async function sureToRemove(app: App, input: Input, question: string, detail = ''): Promise<boolean> {
+  const where = app.real === undefined ? '' : t('{0} is a real cluster.', app.real);
+  return input.form !== undefined || confirm(question, t('Remove'), `${where} ${detail}`.trim());
+}
+
+/** The title of a form, with the real cluster that it changes. */
+export const formTitle = ({ real }: App, title: string): string =>
+  real === undefined ? title : `${t('REAL: {0}', real)} · ${title}`;
+
+export const namesOf = (objects: readonly { readonly name: string }[]): string =>
+  objects.map(({ name }) => name).join(', ');
+
+/** Acts on each object, also after a refusal, as the docker command does. Then it rejects with all refusals. */
+export async function forEach<T extends { readonly name: string }>(
+  objects: readonly T[],
+  act: (object: T) => Promise<unknown>,
+): Promise<void> {
+  const refusals: string[] = [];
+  for (const object of objects) {
+    await act(object).catch((error: unknown) => {
+      if (objects.length === 1) throw error;
+      refusals.push(`${object.name}: ${messageOf(error)}`);
+    });
+  }
+  if (refusals.length > 0)
+    throw new Error(t('{0} of {1} failed. {2}', refusals.length, objects.length, refusals.join('; ')));
+}
+
+/** The command's object, and the others of its type that are selected with it. */
+export async function targets(
+  app: App,
+  type: ObjectType,
+  input: Input,
+): Promise<[RowObject, ...RowObject[]] | undefined> {
+  const first = await target(app, type, input);
+  const others = input.selected.filter((one) => one.type === type && one.id !== first?.id);
+  return first && [first, ...new Map(others.map((one) => [one.id, one])).values()];
+}
+
 /**
  * The object that a command is for: the row, the one that a program names, or the one that is picked from a list.
  * Undefined when nothing was picked. Throws the engine's "not found" for names of nothing.
@@ -89,9 +146,13 @@ export async function target(app: App, type: ObjectType, input: Input): Promise<
     if (wanted === undefined) throw new Error(`"${type}" is missing: the name or ID of the ${type}`);
     return find(app, type, wanted);
   }
+  if (isData(type)) {
+    await app.model.data.read();
+    if (app.model.data.failures[type]) throw new Error(app.model.data.failures[type]);
+  }
   const items = candidates(app, type);
   if (items.length === 0) {
-    void vscode.window.showInformationMessage(nothing(type));
+    void notify('information', nothing(type));
     return undefined;
   }
   const picked = await vscode.window.showQuickPick(items, { placeHolder: question(type), matchOnDescription: true });
@@ -117,6 +178,13 @@ async function find(app: App, type: ObjectType, wanted: string): Promise<RowObje
       const task = await client.tasks.inspect(wanted);
       return { type, id: task.ID, name: taskName(app.model, task) };
     }
+    case 'secret':
+    case 'config': {
+      const { ID, Spec } = await client[`${type}s`].inspect(wanted);
+      return { type, id: ID, name: Spec.Name };
+    }
+    case 'volume':
+      return { type, id: wanted, name: wanted };
     case 'container': {
       const container = await client.containers.inspect(wanted);
       return { type, id: container.Id, name: container.Name.replace(/^\//, '') };
@@ -169,6 +237,10 @@ function candidates({ model }: App, type: ObjectType): Candidate[] {
         );
     case 'container':
       return [];
+    default: {
+      const users = usersByName(services.values(), type);
+      return model.data.named(type).map((object) => make(object, usersText(users.get(object.name))));
+    }
   }
 }
 
@@ -180,6 +252,12 @@ function question(type: ObjectType): string {
       return t('Choose a node');
     case 'network':
       return t('Choose a network');
+    case 'secret':
+      return t('Choose a secret');
+    case 'config':
+      return t('Choose a config');
+    case 'volume':
+      return t('Choose a volume');
     default:
       return t('Choose a task');
   }
@@ -193,6 +271,12 @@ function nothing(type: ObjectType): string {
       return t('There are no nodes: this node is not in a swarm.');
     case 'network':
       return t('There are no networks.');
+    case 'secret':
+      return t('There are no secrets yet.');
+    case 'config':
+      return t('There are no configs yet.');
+    case 'volume':
+      return t('This node has no volumes.');
     default:
       return t('There are no tasks yet.');
   }

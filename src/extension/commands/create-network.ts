@@ -1,4 +1,3 @@
-import * as vscode from 'vscode';
 import { overlaps } from '../../network/ipam';
 import { checkGateway, checkNetworkName, checkSubnet } from '../../views/model/checks';
 import { t } from '../../views/model/l10n';
@@ -6,10 +5,14 @@ import { subnetOf } from '../../views/model/network-rows';
 import type { NetworkForm } from '../../views/model/spec';
 import { networkRequest } from '../../views/model/spec';
 import type { App } from '../app';
+import type { Flag } from '../forms/docker-command';
+import { dockerCommand } from '../forms/docker-command';
+import { notify } from '../ui/notify';
 import { quickInput } from '../wizard/quick-input';
 import type { WizardQuestion } from '../wizard/wizard';
 import { runWizard } from '../wizard/wizard';
 import type { Input } from './command';
+import { formTitle } from './command';
 
 type Created = { readonly Id: string; readonly Warning: string };
 
@@ -20,13 +23,23 @@ export async function createNetwork(app: App, input: Input): Promise<Created | u
     return create(app, form);
   }
   const made = await runWizard(quickInput, {
-    title: t('Create Network'),
+    title: formTitle(app, t('Create Network')),
+    command,
     questions: questions(app),
     state: { name: '', driver: 'overlay' } as NetworkForm,
     finish: (form) => create(app, form).then((created) => ({ form, created })),
   });
-  if (made) void vscode.window.showInformationMessage(t('Network {0} created.', made.form.name));
+  if (made) void notify('information', t('Network {0} created.', made.form.name));
   return made?.created;
+}
+
+function command({ name, driver, subnet, gateway, encrypted, attachable, internal }: NetworkForm) {
+  const flags = Object.entries({ driver, subnet, gateway, opt: encrypted && 'encrypted', attachable, internal });
+  return dockerCommand(
+    'network create',
+    flags.flatMap(([flag, value]): Flag[] => (value ? [[flag, value]] : [])),
+    name || 'NAME',
+  );
 }
 
 function create(app: App, form: NetworkForm): Promise<Created> {

@@ -1,4 +1,5 @@
 import type { App } from '../app';
+import { EventChannel } from '../documents/events';
 import { ExplanationDocuments } from '../documents/explanation';
 import { InspectDocuments } from '../documents/inspect';
 import { LogChannels } from '../documents/logs';
@@ -14,14 +15,16 @@ import { initSwarm, openAgain, removeNetwork, startOver, takeOver } from './clus
 import { registerAll } from './command';
 import { createNetwork } from './create-network';
 import { createService } from './create-service';
+import { dataCommands } from './data';
 import { lookCommands } from './look';
-import { addNode, power, removeNode, setAvailability, setRole, startNodes } from './nodes';
+import { addNode, editNodeLabels, power, removeNode, setAvailability, setRole, startNodes } from './nodes';
 import { realCommands } from './real';
 import { timeCommands } from './time';
 import { twinCommands } from './twin';
 
 /** All commands of trees and palette. Each also takes arguments, so that programs can drive it. */
 export function registerCommands(app: App): void {
+  const events = new EventChannel(app);
   registerAll(app, [
     { id: 'createNetwork', run: createNetwork },
     { id: 'removeNetwork', run: removeNetwork },
@@ -46,6 +49,9 @@ export function registerCommands(app: App): void {
     { id: 'takeOver', run: takeOver },
     { id: 'openAgain', run: openAgain, opens: false },
     { id: 'startNodes', run: startNodes },
+    { id: 'editNodeLabels', run: editNodeLabels },
+    { id: 'showEvents', run: async () => events.show() },
+    ...dataCommands,
     ...realCommands,
     ...twinCommands,
     ...timeCommands,

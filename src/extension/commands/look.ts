@@ -9,10 +9,10 @@ import type { LogChannels } from '../documents/logs';
 import type { Command, Input } from './command';
 import { target } from './command';
 
-const types: readonly ObjectType[] = ['service', 'node', 'network', 'task', 'container'];
+const types: readonly ObjectType[] = ['service', 'node', 'network', 'task', 'container', 'secret', 'config', 'volume'];
 
 /** The object that a command for several kinds is for; a program says `{ type, id }`, or `{ service }`, `{ node }` ... */
-async function anyTarget(app: App, input: Input, kinds: readonly ObjectType[]): Promise<RowObject | undefined> {
+export async function anyTarget(app: App, input: Input, kinds: readonly ObjectType[]): Promise<RowObject | undefined> {
   if (input.row && kinds.includes(input.row.type)) return input.row;
   const named = kinds.find((kind) => input.text('type') === kind || input.text(kind) !== undefined);
   if (input.form) return target(app, named ?? (kinds[0] as ObjectType), input);
@@ -21,6 +21,9 @@ async function anyTarget(app: App, input: Input, kinds: readonly ObjectType[]): 
     node: t('Node'),
     network: t('Network'),
     task: t('Task'),
+    secret: t('Secret'),
+    config: t('Config'),
+    volume: t('Volume'),
   };
   const picked = await vscode.window.showQuickPick(
     kinds.flatMap((type) => {

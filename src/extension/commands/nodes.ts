@@ -1,12 +1,15 @@
-import * as vscode from 'vscode';
 import type { NodeAvailability, NodeRole } from '../../api';
 import { t } from '../../views/model/l10n';
+import { parsePairs } from '../../views/model/units';
 import type { App } from '../app';
-import { confirm, tellWithUndo } from '../ui/undo';
+import { changedEntries, dockerCommand, pairsOf } from '../forms/docker-command';
+import { checkedPairs, listQuestion } from '../forms/list-question';
+import { notify } from '../ui/notify';
+import { tellWithUndo } from '../ui/undo';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { Input } from './command';
-import { sure, target } from './command';
+import { forEach, formTitle, namesOf, sure, sureToRemove, target, targets } from './command';
 
 type Done = { readonly node: string };
 type Added = { readonly ID: string; readonly Hostname: string };
@@ -14,20 +17,72 @@ type Added = { readonly ID: string; readonly Hostname: string };
 /** `docker node update --availability`, which can be undone. */
 export function setAvailability(availability: NodeAvailability) {
   return async (app: App, input: Input): Promise<Done | undefined> => {
-    const object = await target(app, 'node', input);
-    if (!object) return undefined;
-    if (availability === 'drain' && !(await sure(app, input, t('Drain the node {0}?', object.name)))) return undefined;
-    const before = await app.client.nodes.inspect(object.id);
-    const set = async (to: NodeAvailability): Promise<void> => {
-      const node = await app.client.nodes.inspect(object.id);
-      await app.client.nodes.update(node.ID, node.Version.Index, { ...node.Spec, Availability: to });
+    const { nodes } = app.session.clientForCommand();
+    const objects = await targets(app, 'node', input);
+    if (!objects) return undefined;
+    const question =
+      objects.length > 1 ? t('Drain the nodes {0}?', namesOf(objects)) : t('Drain the node {0}?', namesOf(objects));
+    if (availability === 'drain' && !(await sure(app, input, question))) return undefined;
+    const set = async (id: string, to: NodeAvailability) => {
+      const { Version, Spec } = await nodes.inspect(id);
+      await nodes.update(id, Version.Index, { ...Spec, Availability: to });
+      return Spec.Availability;
     };
-    await set(availability);
-    if (!input.form && before.Spec.Availability !== availability) {
-      tellWithUndo(app.log, availabilityText(availability, object.name), () => set(before.Spec.Availability));
+    const changed: { id: string; name: string; before: NodeAvailability }[] = [];
+    await forEach(objects, async ({ id, name }) => {
+      const before = await set(id, availability);
+      if (before !== availability) changed.push({ id, name, before });
+    });
+    if (!input.form && changed.length > 0) {
+      const names = namesOf(changed);
+      const text =
+        changed.length > 1
+          ? t('The nodes {0} are set to "{1}".', names, availability)
+          : availabilityText(availability, names);
+      tellWithUndo(app.log, text, () => forEach(changed, ({ id, before }) => set(id, before)));
     }
+    return { node: objects[0].id };
+  };
+}
+
+/** `docker node update --label-add` and `--label-rm`: a list, or `{ node, labels: ['disk=ssd'] }` with all of its labels. */
+export async function editNodeLabels(app: App, input: Input): Promise<Done | undefined> {
+  const { nodes } = app.session.clientForCommand();
+  const object = await target(app, 'node', input);
+  if (!object) return undefined;
+  const before = pairsOf((await nodes.inspect(object.id)).Spec.Labels);
+  /** Labels that others changed meanwhile stay. */
+  const change = async (from: readonly string[], to: readonly string[]): Promise<Done> => {
+    const { Version, Spec } = await nodes.inspect(object.id);
+    const kept = pairsOf(Spec.Labels).filter((label) => to.includes(label) || !from.includes(label));
+    const Labels = parsePairs([...kept, ...to.filter((label) => !from.includes(label))]);
+    await nodes.update(object.id, Version.Index, { ...Spec, Labels });
     return { node: object.id };
   };
+  const checked = (labels: readonly string[]) => pairsOf(parsePairs(checkedPairs(labels)));
+  if (input.form) {
+    if (!Array.isArray(input.form.labels)) throw new Error('"labels" is missing: a list such as ["disk=ssd"]');
+    return change(before, checked(input.form.labels.map(String)));
+  }
+  const list = {
+    flag: 'label',
+    title: t('Labels'),
+    prompt: t('One label, such as {0}', 'disk=ssd'),
+    write: checked,
+  } as const;
+  return runWizard(quickInput, {
+    title: formTitle(app, object.name),
+    state: before,
+    questions: [listQuestion<string[]>({ ...list, read: (labels) => labels }, t('Apply the changes'))],
+    command: (labels) => dockerCommand('node update', changedEntries('label', before, labels), object.name),
+    async finish(labels) {
+      if (changedEntries('label', before, labels).length === 0) return undefined;
+      if (!(await sure(app, input, t('Change the labels of {0}?', object.name)))) return undefined;
+      const done = await change(before, labels);
+      tellWithUndo(app.log, t('The labels of {0} are changed.', object.name), () => change(labels, before));
+      return done;
+    },
+  });
 }
 
 function availabilityText(availability: NodeAvailability, name: string): string {
@@ -50,7 +105,7 @@ export function setRole(role: NodeRole) {
     if (node.Spec.Role === role) {
       const text =
         role === 'manager' ? `Node ${object.name} is already a manager.` : `Node ${object.name} is already a worker.`;
-      if (!input.form) void vscode.window.showInformationMessage(text);
+      if (!input.form) void notify('information', text);
       return { node: object.id };
     }
     const demoting = t('Demote the node {0} to a worker?', object.name);
@@ -60,7 +115,7 @@ export function setRole(role: NodeRole) {
       role === 'manager'
         ? `Node ${object.name} promoted to a manager in the swarm.`
         : `Manager ${object.name} demoted in the swarm.`;
-    if (!input.form) void vscode.window.showInformationMessage(text);
+    if (!input.form) void notify('information', text);
     return { node: object.id };
   };
 }
@@ -109,25 +164,27 @@ export async function addNode(app: App, input: Input): Promise<Added | undefined
     state: { role: 'worker', name: '' },
     finish: ({ role, name }) => add({ role, ...(name && { name }) }),
   });
-  if (added) void vscode.window.showInformationMessage(t('{0} joined the swarm.', added.Hostname));
+  if (added) void notify('information', t('{0} joined the swarm.', added.Hostname));
   return added;
 }
 
 /** `docker node rm`; a simulated machine is taken out of the world with it. */
 export async function removeNode(app: App, input: Input): Promise<Done | undefined> {
-  const object = await target(app, 'node', input);
-  if (!object) return undefined;
-  let force = input.flag('force');
-  if (!input.form) {
-    const node = await app.client.nodes.inspect(object.id);
-    force = node.Status.State !== 'down';
-    const detail = t('Its tasks stop. The swarm starts replicated tasks again on other nodes.');
-    if (!(await confirm(t('Remove the node {0} from the swarm?', object.name), t('Remove'), detail))) return undefined;
-  }
-  await app.client.nodes.remove(object.id, force);
-  if (app.model.simulated) await app.client.lab.power(object.name, 'remove');
+  const objects = await targets(app, 'node', input);
+  if (!objects) return undefined;
+  const names = namesOf(objects);
+  const question =
+    objects.length > 1
+      ? t('Remove the nodes {0} from the swarm?', names)
+      : t('Remove the node {0} from the swarm?', names);
+  const detail = t('The tasks there stop. The swarm starts replicated tasks again on other nodes.');
+  if (!(await sureToRemove(app, input, question, detail))) return undefined;
+  await forEach(objects, async ({ id, name }) => {
+    await app.client.nodes.remove(id, !input.form || input.flag('force'));
+    if (app.model.simulated) await app.client.lab.power(name, 'remove');
+  });
   await app.model.refresh();
-  return { node: object.id };
+  return { node: objects[0].id };
 }
 
 /** Switches a simulated machine off as by its plug, or on again. */
@@ -137,7 +194,7 @@ export function power(to: 'off' | 'on') {
     if (!object) return undefined;
     await app.client.lab.power(object.name, to);
     if (!input.form) {
-      if (to === 'on') void vscode.window.showInformationMessage(t('{0} is starting.', object.name));
+      if (to === 'on') void notify('information', t('{0} is starting.', object.name));
       else {
         tellWithUndo(app.log, t('{0} is off. The swarm notices this when the heartbeats stop.', object.name), () =>
           app.client.lab.power(object.name, 'on'),

@@ -5,8 +5,10 @@ import { parseHost } from '../../client/node/endpoint';
 import { t } from '../../views/model/l10n';
 import { describe } from '../../views/model/rows';
 import type { App } from '../app';
+import { forgetLoginChoices } from '../cluster/logins';
 import { hasMachine } from '../cluster/reach';
 import type { RealPlace } from '../cluster/real';
+import { notify } from '../ui/notify';
 import { confirm } from '../ui/undo';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
@@ -182,5 +184,13 @@ export const realCommands: readonly Command[] = [
   { id: 'reconnect', run: (app) => app.reconnect(), opens: false },
   { id: 'allowChanges', run: allowChanges, opens: false },
   { id: 'makeReadOnly', run: async (app) => app.setReadOnly(true), opens: false },
+  {
+    id: 'forgetLoginChoices',
+    opens: false,
+    async run(app) {
+      await forgetLoginChoices(app);
+      void notify('information', t('Swarmscope asks again before it sends a registry login.'));
+    },
+  },
   { id: 'realActions', run: realActions, opens: false },
 ];

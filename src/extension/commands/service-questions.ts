@@ -1,13 +1,23 @@
 import type { NetworkResource, ServiceSpec } from '../../api';
+import { shownText } from '../../formats/credentials';
 import { checkImage, checkServiceName } from '../../views/model/checks';
 import { t } from '../../views/model/l10n';
 import { isEncrypted, subnetOf } from '../../views/model/network-rows';
-import { commonNetwork, newServices } from '../../views/model/new-service';
+import { commonNetwork } from '../../views/model/new-service';
+import { describe } from '../../views/model/rows';
+import { networkName } from '../../views/model/service-rows';
 import type { Setting, SettingGroup } from '../../views/model/service-settings';
 import { allSettings, applyForm, mainSettings } from '../../views/model/service-settings';
 import type { Mode } from '../../views/model/spec';
-import { emptyService, isGlobal, replicas, withMode, withNetwork } from '../../views/model/spec';
+import { emptyService, isGlobal, replicas, withMode } from '../../views/model/spec';
 import type { App } from '../app';
+import { shownValue } from '../forms/docker-command';
+import { listQuestion } from '../forms/list-question';
+import { formPlace } from '../forms/place';
+import { createCommand } from '../forms/service-command';
+import { serviceLists } from '../forms/service-lists';
+import type { TypedService } from '../forms/typed-service';
+import { typedServices } from '../forms/typed-service';
 import type { MenuQuestion, PickItem, TypeQuestion, WizardQuestion } from '../wizard/wizard';
 
 type Question = WizardQuestion<ServiceSpec>;
@@ -24,6 +34,8 @@ interface Row {
 const groupTitles = (): Readonly<Record<SettingGroup, string>> => ({
   service: t('Service'),
   network: t('Network'),
+  data: t('Variables and files'),
+  health: t('Health check'),
   placement: t('Placement and resources'),
   update: t('Update'),
   restart: t('Restart'),
@@ -94,8 +106,7 @@ function networksRow(app: App): Row {
 }
 
 function networkNames(app: App, spec: ServiceSpec): string {
-  const name = (id = ''): string => app.model.objects.networks.get(id)?.Name ?? id;
-  return (spec.TaskTemplate.Networks ?? []).map((network) => name(network.Target)).join(', ');
+  return (spec.TaskTemplate.Networks ?? []).map(({ Target = '' }) => networkName(app.model, Target)).join(', ');
 }
 
 /** A setting as a question: a text to type, or a choice. */
@@ -117,7 +128,10 @@ export function settingQuestion(setting: Setting): Question {
       write: ([value], spec) => setting.write(value ?? '', spec),
     };
   }
-  return { ...common, kind: 'input', value: setting.read, check: setting.check, write: setting.write };
+  // A digest that stayed behind a changed tag would keep the old image.
+  const value = (spec: ServiceSpec) =>
+    setting.key === 'image' ? setting.read(spec).replace(/(:[^/@]+)@.*/, '$1') : setting.read(spec);
+  return { ...common, kind: 'input', value, check: setting.check, write: setting.write };
 }
 
 /** The settings in groups with their current values; above them the row that ends the menu. */
@@ -127,12 +141,28 @@ export function settingsMenu(
   extra: readonly Row[] = [],
 ): MenuQuestion<ServiceSpec> {
   const titles = groupTitles();
-  const rows = [
+  const lists = serviceLists(app.model.data, formPlace(app).folder);
+  void app.model.data.read();
+  const rows: Row[] = [
     ...extra,
-    ...allSettings.map((setting) => {
-      const { key, group, read } = setting;
-      return { key, group, read, question: settingQuestion(setting) };
-    }),
+    ...allSettings
+      .filter(({ key }) => !(key in lists))
+      .map((setting): Row => {
+        const { key, group, read } = setting;
+        return { key, group, read: (spec) => shownText(read(spec)), question: settingQuestion(setting) };
+      }),
+    ...Object.entries(lists).map(
+      ([key, list]): Row => ({
+        key,
+        group: key === 'labels' ? 'service' : 'data',
+        read: (spec) =>
+          list
+            .read(spec)
+            .map((entry) => shownValue(list.flag, entry))
+            .join(' · '),
+        question: { ...listQuestion(list), blame: new RegExp(`\\b${list.flag}`) },
+      }),
+    ),
     networksRow(app),
   ];
   const order = Object.keys(titles);
@@ -172,44 +202,55 @@ function summary(app: App, spec: ServiceSpec): string {
     .join(' · ');
 }
 
-const MORE = 'more ';
+/** A spec with the fields of a program's call written into it. Rejects for a bad one. */
+export async function withFields(
+  app: App,
+  spec: ServiceSpec,
+  form: Readonly<Record<string, unknown>>,
+): Promise<ServiceSpec> {
+  const keys = (['secrets', 'configs', 'mounts'] as const).filter((key) => form[key] !== undefined);
+  if (keys.length > 0) await app.model.data.read();
+  const lists = serviceLists(app.model.data, formPlace(app).folder);
+  return keys.reduce((made, key) => lists[key].write([form[key]].flat().map(String), made), applyForm(spec, form));
+}
+
+type Choice = TypedService & { readonly wantsMore?: boolean };
 
 /** A name and an image make a service; *More…* leads to everything else. */
-export function createQuestions(app: App): { readonly state: ServiceSpec; readonly questions: readonly Question[] } {
+export function createQuestions(app: App) {
   const { services } = app.model.objects;
   const network = commonNetwork(serviceNetworks(app), services.values());
   const checkName = checkServiceName(services.values().map((service) => service.Spec.Name));
-  let wantsMore = false;
+  /** The last accepted answer to the first question. */
+  let accepted: (Choice & { readonly text: string }) | undefined;
   const first: TypeQuestion<ServiceSpec> = {
     kind: 'type',
     title: '',
     prompt: network
       ? t('The service joins the network {0}, where other services find it by its name.', network.Name)
       : t('The swarm has no network yet, so other services won’t find this one by its name.'),
-    placeholder: t('Type a name and choose an image, or type both: web nginx:1.27'),
-    value: (spec) => spec.Name,
-    items(text) {
-      const choices = newServices(text, services.values());
-      const rows = choices.map(({ name, image, args, purpose }) => ({
-        label: image,
-        description: [t('creates {0}', name), purpose].filter(Boolean).join(' · '),
-        value: JSON.stringify([name, image, args]),
+    placeholder: t('Type a name and choose an image, type web nginx --replicas 3, or paste docker service create …'),
+    value: () => accepted?.text ?? '',
+    async items(text) {
+      const choices = await typedServices(text, formPlace(app), services.values(), network?.Id);
+      const rows = choices.map((choice) => ({
+        label: choice.label,
+        description: describe(t('creates {0}', choice.spec.Name || t('the service')), choice.purpose),
+        value: JSON.stringify(choice),
         icon: 'add',
       }));
-      const [chosen] = rows;
       const more = { label: t('More…'), description: t('replicas, networks, ports and all other options') };
-      return [...rows, ...(chosen ? [{ ...more, value: MORE + chosen.value, icon: 'settings', group: ' ' }] : [])];
+      return [
+        ...rows,
+        { ...more, value: JSON.stringify({ ...choices[0], wantsMore: true }), icon: 'settings', group: ' ' },
+      ];
     },
-    check(_text, picked) {
-      const [name, image] = readChoice(picked);
-      return checkName(name) ?? checkImage(image);
+    check(text, picked) {
+      const choice: Choice = JSON.parse(picked);
+      accepted = { ...choice, text };
+      return checkName(choice.spec.Name) ?? checkImage(mainSettings.image.read(choice.spec));
     },
-    write(_text, picked, spec) {
-      wantsMore = picked.startsWith(MORE);
-      const [name, image, args] = readChoice(picked);
-      return applyForm({ ...spec, Name: name }, { image, ...(args.length > 0 && { args }) });
-    },
-    blame: /name (must|conflicts)|image reference|not a valid repository/,
+    write: (_text, picked) => (JSON.parse(picked) as Choice).spec,
   };
   const done = (spec: ServiceSpec) => ({
     label: t('Create {0}', spec.Name || t('the service')),
@@ -217,12 +258,11 @@ export function createQuestions(app: App): { readonly state: ServiceSpec; readon
     value: 'done',
     icon: 'check',
   });
-  const menu = { ...settingsMenu(app, done, [nameRow(app), modeRow()]), when: () => wantsMore };
-  const base = emptyService();
-  const state = network ? withNetwork(base, network.Id) : base;
-  return { state, questions: [first, menu] };
-}
-
-function readChoice(value: string): [name: string, image: string, args: string[]] {
-  return JSON.parse(value.startsWith(MORE) ? value.slice(MORE.length) : value) as [string, string, string[]];
+  const menu = { ...settingsMenu(app, done, [nameRow(app), modeRow()]), when: () => accepted?.wantsMore === true };
+  return {
+    state: emptyService(),
+    questions: [first, menu],
+    command: (spec: ServiceSpec) => createCommand(spec, (id) => networkName(app.model, id)),
+    resolvesImage: () => accepted?.resolvesImage !== false,
+  };
 }

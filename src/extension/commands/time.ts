@@ -9,6 +9,7 @@ import { setPace, stepTime } from '../../views/timeline/pace';
 import type { App } from '../app';
 import { hasMachine } from '../cluster/reach';
 import { showError } from '../ui/errors';
+import { notify } from '../ui/notify';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { Command, Input } from './command';
@@ -18,7 +19,7 @@ async function step(app: App, milliseconds: number | undefined): Promise<LabCloc
   const before = app.model.clock;
   const clock = await stepTime(app, milliseconds);
   if (app.travel.moment === undefined && milliseconds === undefined && before?.paused && before.now === clock.now) {
-    void vscode.window.showInformationMessage(t('The swarm is idle. Nothing will happen until you change something.'));
+    void notify('information', t('The swarm is idle. Nothing will happen until you change something.'));
   }
   return clock;
 }
@@ -58,7 +59,7 @@ async function askStep(app: App): Promise<LabClock | undefined> {
 async function timeActions(app: App): Promise<void> {
   const { clock } = app.model;
   if (!clock) {
-    void vscode.window.showInformationMessage(t('You can control the time of a simulated swarm only.'));
+    void notify('information', t('You can control the time of a simulated swarm only.'));
     return;
   }
   const run = (command: string) => async () => vscode.commands.executeCommand(`swarmscope.${command}`);

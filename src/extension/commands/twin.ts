@@ -6,6 +6,7 @@ import { copiedFrom } from '../cluster/copy-mark';
 import { profileOf } from '../cluster/profile';
 import { timers } from '../cluster/simulation';
 import { trials } from '../thread/trials';
+import { notify } from '../ui/notify';
 import type { Command, Input } from './command';
 
 /** Puts a simulated copy of the real swarm on show in place of the simulation, which is kept among the histories. */
@@ -37,7 +38,7 @@ async function openTwin(app: App, input: Input): Promise<{ name: string; doubts:
     doubts.length === 0
       ? t('This is a simulated copy of {0}. Whatever you do here, the real swarm stays as it is.', name)
       : t('This is a simulated copy of {0}. {1} things could not be copied: the log has them.', name, doubts.length);
-  void vscode.window.showInformationMessage(text, back).then(async (chosen) => {
+  void notify('information', text, back).then(async (chosen) => {
     if (chosen === back && branch) await app.travel.returnTo(branch);
   });
   return { name, doubts };

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { Change } from '../../views/model/cluster-state';
+import { isData } from '../../views/model/data-listing';
 import type { ObjectType, RowObject } from '../../views/model/rows';
 import type { App } from '../app';
 
@@ -46,8 +47,8 @@ export class InspectDocuments implements vscode.TextDocumentContentProvider, vsc
         return client.tasks.inspect(id);
       case 'network':
         return client.networks.inspect(id, { verbose: true });
-      case 'container':
-        return client.containers.inspect(id);
+      default:
+        return client[`${type}s`].inspect(id);
     }
   }
 
@@ -60,7 +61,8 @@ export class InspectDocuments implements vscode.TextDocumentContentProvider, vsc
     for (const document of vscode.workspace.textDocuments) {
       if (document.uri.scheme !== SCHEME) continue;
       const { type, id } = parse(document.uri);
-      if (type === 'container' || change[`${type}s` as const].has(id)) this.#changed.fire(document.uri);
+      if (type === 'container' || (isData(type) ? change.clock : change[`${type}s` as const].has(id)))
+        this.#changed.fire(document.uri);
     }
   }
 }

@@ -3,6 +3,7 @@ import { t } from '../../views/model/l10n';
 import { hostname } from '../../views/model/node-rows';
 import type { App } from '../app';
 import { showError } from '../ui/errors';
+import { notify } from '../ui/notify';
 import type { Example } from './catalogue';
 
 /** One click that moves the running example, and the way back. */
@@ -73,7 +74,7 @@ export async function takeStep(app: App, steps: readonly Step[], step: Step): Pr
 export async function offerSteps(app: App, text: string, steps: readonly Step[], last?: Step): Promise<void> {
   const undo = t('Undo');
   const labels = steps.map(({ label }) => label);
-  const chosen = await vscode.window.showInformationMessage(text, ...(last ? [undo] : []), ...labels);
+  const chosen = await notify('information', text, ...(last ? [undo] : []), ...labels);
   const step = steps.find(({ label }) => label === chosen);
   try {
     // The notification may have stayed open, and a real swarm may run services of the same names.

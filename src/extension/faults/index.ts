@@ -7,6 +7,7 @@ import type { App } from '../app';
 import { setting } from '../cluster/settings';
 import type { Command, Input } from '../commands/command';
 import { registerAll, target } from '../commands/command';
+import { notify } from '../ui/notify';
 import { oneTab } from '../ui/one-tab';
 import { tellWithUndo } from '../ui/undo';
 import { chaosCommand } from './chaos';
@@ -96,7 +97,7 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
     const { label, detail } = list.text(fault);
     const message = detail ? `${label}: ${detail}` : label;
     if (fault.kind === 'crash' && ofTask) {
-      void vscode.window.showInformationMessage(t('{0}: the swarm starts another task in its place', label));
+      void notify('information', t('{0}: the swarm starts another task in its place', label));
     } else tellWithUndo(app.log, message, () => app.client.lab.removeFault(fault.id));
     return fault;
   };

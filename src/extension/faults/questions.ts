@@ -4,6 +4,7 @@ import { t } from '../../views/model/l10n';
 import { hostname } from '../../views/model/node-rows';
 import { byName } from '../../views/model/rows';
 import type { App } from '../app';
+import { notify } from '../ui/notify';
 import { planeDetail, planeLabel } from './model/fault-text';
 
 const allPlanes = [undefined, 'control', 'gossip', 'data', 'esp'] as const;
@@ -36,7 +37,7 @@ export async function askSide(app: App): Promise<readonly string[] | undefined> 
   });
   if (!picked) return undefined;
   if (picked.length > 0 && picked.length < names.length) return picked;
-  void vscode.window.showInformationMessage(t('Choose at least one node, but not all of them.'));
+  void notify('information', t('Choose at least one node, but not all of them.'));
   return undefined;
 }
 
@@ -61,6 +62,6 @@ export async function askContainer(app: App): Promise<{ readonly id: string; rea
     .map(({ id, name, node, image }) => ({ label: name, description: `${node} · ${image}`, id, name }))
     .sort((a, b) => byName(a.label, b.label));
   if (items.length > 0) return vscode.window.showQuickPick(items, { placeHolder: t('Choose a container') });
-  void vscode.window.showInformationMessage(t('No container is running.'));
+  void notify('information', t('No container is running.'));
   return undefined;
 }

@@ -6,6 +6,7 @@ import type { App } from '../app';
 import type { Input } from '../commands/command';
 import { registerAll } from '../commands/command';
 import { showError } from '../ui/errors';
+import { notify } from '../ui/notify';
 import { packagedLessons } from './catalogue';
 import { registerController } from './controller';
 import { Course } from './course';
@@ -22,8 +23,7 @@ export function registerLessons(app: App): void {
       .catch((error: unknown) => showError(app.log, error));
   };
   const leave = async (): Promise<void> => {
-    if (await course.leave())
-      void vscode.window.showInformationMessage(t('You left the lesson. Your own swarm is back.'));
+    if (await course.leave()) void notify('information', t('You left the lesson. Your own swarm is back.'));
   };
   const isLesson = ({ input }: vscode.Tab) =>
     input instanceof vscode.TabInputNotebook && input.uri.toString() === course.uri;
@@ -64,7 +64,7 @@ export function registerLessons(app: App): void {
       async run(_, input) {
         const cell = cellOf(input);
         const hint = cell && course.progressOf(cell.notebook.uri)?.lesson.steps[stepOf(cell)]?.hint;
-        if (hint !== undefined) void vscode.window.showInformationMessage(hint.replace(/\s+/g, ' '));
+        if (hint !== undefined) void notify('information', hint.replace(/\s+/g, ' '));
       },
     },
   ]);
@@ -118,7 +118,7 @@ async function offerNext(app: App, title: string, branch: string | undefined): P
   const [onward, back] = [t('Next Lesson'), t('Return to My Swarm')];
   const buttons = [...(next ? [onward] : []), ...(branch === undefined ? [] : [back])];
   const text = t('You finished the lesson “{0}”.', title);
-  const chosen = await vscode.window.showInformationMessage(text, ...buttons);
+  const chosen = await notify('information', text, ...buttons);
   if (chosen === onward) await vscode.commands.executeCommand('swarmscope.startLesson', next!.name);
   if (chosen === back) await vscode.commands.executeCommand('swarmscope.leaveLesson');
 }

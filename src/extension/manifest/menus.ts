@@ -21,6 +21,11 @@ interface ObjectEntry {
   readonly treesOnly?: boolean;
 }
 
+const anyObject = / (node|service|task|network|container|secret|config|volume) /;
+
+/** These commands act on all selected rows. The menu of several rows has no others. */
+const forSeveral = /^(remove|restartService|(drain|pause|activate)Node)/;
+
 /**
  * The menu of each node, service, task, network and container, in the trees and in the topology. All have the same groups:
  * change it, break it, look at it, its data, remove it.
@@ -48,6 +53,7 @@ const objects: readonly (Entry & ObjectEntry)[] = [
   { command: 'pauseNode', row: / node \w+ (active|drain) /, group: '1_change@3' },
   { command: 'promoteNode', row: / node worker /, group: '1_change@4' },
   { command: 'demoteNode', row: / node manager /, group: '1_change@5' },
+  { command: 'editNodeLabels', row: / node /, group: '1_change@6' },
 
   { command: 'powerOffNode', row: / node \w+ \w+ (ready|unknown|disconnected) /, group: '2_break@1', when: simulated },
   { command: 'powerOnNode', row: / node \w+ \w+ (down|unknown|disconnected) /, group: '2_break@2', when: simulated },
@@ -62,17 +68,35 @@ const objects: readonly (Entry & ObjectEntry)[] = [
   { command: 'showTopology', row: / (node|service|task|network) /, group: '3_look@6', treesOnly: true },
   { command: 'showHistory', row: / (task|service|node) /, group: '3_look@7', when: simulated },
 
-  { command: 'inspect', row: / (node|service|task|network|container) /, group: '8_data@1' },
+  { command: 'inspect', row: anyObject, group: '8_data@1' },
   { command: 'showNetworkDb', row: / node /, group: '8_data@2', when: simulated },
-  { command: 'copyName', row: / (node|service|task|network|container) /, group: '8_data@3' },
-  { command: 'copyId', row: / (node|service|task|network|container) /, group: '8_data@4' },
+  { command: 'copyName', row: anyObject, group: '8_data@3' },
+  { command: 'copyId', row: anyObject, group: '8_data@4' },
 
   { command: 'removeService', row: / service /, group: '9_remove@1' },
   { command: 'removeNode', row: / node /, group: '9_remove@1' },
   { command: 'removeNetwork', row: / network swarm /, group: '9_remove@1' },
 ];
 
-const trees = 'view =~ /^swarmscope\\.(nodes|services|networks|stacks)$/';
+/** The rows of secrets, configs and volumes, and those of their groups. */
+const data: readonly (Entry & ObjectEntry)[] = [
+  ...['inline@1', '1_change@1'].flatMap(
+    (group) =>
+      [
+        { command: 'createSecret', row: / secrets /, group },
+        { command: 'createConfig', row: / configs /, group },
+        { command: 'createVolume', row: / volumes /, group },
+        { command: 'rotateSecret', row: / secret /, group },
+        { command: 'rotateConfig', row: / config /, group },
+        { command: 'showConfig', row: / config /, group },
+      ] as const,
+  ),
+  { command: 'removeSecret', row: / secret /, group: '9_remove@1' },
+  { command: 'removeConfig', row: / config /, group: '9_remove@1' },
+  { command: 'removeVolume', row: / volume /, group: '9_remove@1' },
+];
+
+const trees = 'view =~ /^swarmscope\\.(nodes|services|networks|stacks|data)$/';
 const topology = "webviewId == 'swarmscope.topology'";
 const clusterTrees = 'view =~ /^swarmscope\\.(nodes|services|networks)$/';
 const nodes = 'view == swarmscope.nodes';
@@ -96,7 +120,13 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'stepTime', when: `${nodes} && swarmscope.time == paused`, group: 'navigation@3' },
     { command: 'timeActions', when: `${nodes} && ${simulated}`, group: '1_time@2' },
     { command: 'startOver', when: `${nodes} && ${simulated}`, group: '9_cluster@1' },
-    { command: 'refresh', when: clusterTrees, group: '8_refresh@1' },
+    { command: 'showEvents', when: trees, group: '8_refresh@0' },
+    ...(['createSecret', 'createConfig', 'createVolume'] as const).map((command, index) => ({
+      command,
+      when: 'view == swarmscope.data',
+      group: `1_create@${index}`,
+    })),
+    { command: 'refresh', when: trees, group: '8_refresh@1' },
     { command: 'terminalActions', when: `${nodes} && ${simulated} && ${machine}`, group: '5_terminal@1' },
     { command: 'connectReal', when: `${nodes} && ${machine}`, group: '7_real@1' },
     { command: 'openTwin', when: `${nodes} && swarmscope.real`, group: '7_real@2' },
@@ -109,7 +139,11 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'compareNodes', when: `${nodes} && ${simulated}`, group: '6_break@4' },
   ],
   'view/item/context': [
-    ...objectMenu(trees, objects),
+    ...objectMenu(trees, [...objects, ...data]).map((entry) =>
+      entry.group?.startsWith('inline') || ('command' in entry && forSeveral.test(entry.command))
+        ? entry
+        : { ...entry, when: `${entry.when} && !listMultiSelection` },
+    ),
     { command: 'deployStack', when: stackRow, group: 'inline@1' },
     { command: 'removeStack', when: stackRow, group: 'inline@2' },
     { command: 'deployStack', when: stackRow, group: '1_stack@1' },

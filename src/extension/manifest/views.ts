@@ -7,6 +7,7 @@ interface View {
   readonly title: Text;
   readonly when?: string;
   readonly type?: 'webview';
+  readonly visibility?: 'collapsed';
   /** Name of the view where it stands alone. */
   readonly alone?: string;
 }
@@ -27,6 +28,7 @@ export const containers: Readonly<Record<string, Container>> = {
       services: { title: ['Services', '服务'] },
       stacks: { title: ['Stacks', '堆栈'], when: 'swarmscope.stacks' },
       networks: { title: ['Networks', '网络'] },
+      data: { title: ['Secrets, Configs and Volumes', '机密、配置和卷'], visibility: 'collapsed' },
       faults: { title: ['Faults', '故障'], when: `swarmscope.faults && ${simulated}` },
     },
   },
@@ -171,12 +173,13 @@ export function viewContributions(texts: Texts) {
     views: Object.fromEntries(
       all.map(([id, { views }]) => [
         id,
-        Object.entries(views).map(([name, { title, type, when, alone = 'Swarmscope' }]) => ({
+        Object.entries(views).map(([name, { title, type, when, visibility, alone = 'Swarmscope' }]) => ({
           ...(type && { type }),
           id: `swarmscope.${name}`,
           name: texts.keep(`view.${name}`, title),
           icon,
           contextualTitle: alone,
+          ...(visibility && { visibility }),
           ...(when && { when }),
         })),
       ]),

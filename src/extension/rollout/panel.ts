@@ -7,9 +7,11 @@ import { shortImage } from '../../views/model/node-rows';
 import { forced } from '../../views/model/spec';
 import { clockTime } from '../../views/model/status';
 import type { App } from '../app';
+import { sendService } from '../commands/send-service';
 import { trials } from '../thread/trials';
 import { showConvergence } from '../ui/convergence';
 import { showError } from '../ui/errors';
+import { notify } from '../ui/notify';
 import { setTabIcon } from '../ui/older-editors';
 import { confirm } from '../ui/undo';
 import { showPage } from '../ui/webview-page';
@@ -243,7 +245,8 @@ export class RolloutPanel implements vscode.Disposable {
 
   /** Sends the change that was tried; without `update` only its settings, which replaces nothing. */
   async #apply(knobs: Knobs, update: boolean): Promise<void> {
-    const { client, model, real } = this.#app;
+    const { real, session } = this.#app;
+    const client = session.clientForCommand();
     const service = await client.services.inspect(this.#service);
     const wrong = Object.values(checkKnobs(knobs, service.Spec))[0];
     if (wrong !== undefined) throw new Error(wrong);
@@ -255,10 +258,9 @@ export class RolloutPanel implements vscode.Disposable {
       const detail = t('{0} is a real cluster. This stops or replaces services that run there.', real);
       if (!(await confirm(t('Change the service {0}?', Name), t('Continue'), detail))) return;
     }
-    await client.services.update(service.ID, service.Version.Index, spec);
-    model.touch(service.ID);
+    if (!(await sendService(this.#app, client, spec, { isProgram: false, service }))) return;
     if (!update) {
-      void vscode.window.showInformationMessage(t('{0} uses these settings from now on.', Name));
+      void notify('information', t('{0} uses these settings from now on.', Name));
       return;
     }
     showConvergence(this.#app, service.ID, t('Updating {0}', Name));

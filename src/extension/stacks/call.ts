@@ -7,6 +7,7 @@ export interface StackCall {
   readonly file?: vscode.Uri;
   readonly stack?: string;
   readonly prune?: boolean;
+  readonly withRegistryAuth?: boolean;
   /** Whether a program waits until the services run. */
   readonly wait?: boolean;
   /** Then nothing is asked, and errors are thrown instead of shown. */
@@ -18,11 +19,12 @@ export function readCall(argument: unknown): StackCall {
   if (argument instanceof vscode.Uri) return { file: argument, isProgram: false };
   if (argument instanceof TreeElement) return { stack: stackOf(argument.row), isProgram: false };
   if (typeof argument !== 'object' || argument === null) return { isProgram: false };
-  const { file, stack, prune, wait, asks } = argument as Readonly<Record<string, unknown>>;
+  const { file, stack, prune, wait, asks, withRegistryAuth } = argument as Readonly<Record<string, unknown>>;
   return {
     ...(typeof file === 'string' && { file: file.includes('://') ? vscode.Uri.parse(file) : vscode.Uri.file(file) }),
     ...(typeof stack === 'string' && { stack }),
     ...(typeof prune === 'boolean' && { prune }),
+    ...(typeof withRegistryAuth === 'boolean' && { withRegistryAuth }),
     wait: wait === true,
     isProgram: asks !== true,
   };

@@ -1,4 +1,5 @@
 // A person deploys, changes, takes back and removes a stack. The editor is a few functions that answer for the person.
+
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import type { Service } from '../../api';
 import { EngineClient } from '../../client/engine-client';
@@ -6,6 +7,7 @@ import { ReadOnlyTransport } from '../../client/read-only-transport';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../engine/listeners/host-timers';
+import { ClusterState } from '../../views/model/cluster-state';
 import type { App } from '../app';
 import type { StackDocuments } from '../stack-files/documents';
 import type { Form } from './run-form/protocol';
@@ -118,8 +120,9 @@ beforeAll(async () => {
     get: async (key: string) => kept.get(key),
     store: async (key: string, text: string) => kept.set(key, text),
   };
-  const services = { values: () => running };
-  const model = { simulated: true, objects: { services }, touchAll() {} };
+  const objects = new ClusterState();
+  objects.services.values = () => running;
+  const model = { simulated: true, objects, touchAll() {}, onDidChange: () => () => {} };
   const session = { client: () => client, clientForCommand: () => client, simulation: async () => simulation };
   app = { client, session, log, model, context: { secrets } } as unknown as App;
 });

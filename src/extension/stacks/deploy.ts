@@ -3,13 +3,13 @@ import type { LoadedStack, StackHost } from '../../stack';
 import { beforeDeploy, deployStack, shortName } from '../../stack';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import { loginsFor } from '../cluster/logins';
 import { userFilesFor } from '../cluster/user-files';
 import type { StackDocuments } from '../stack-files/documents';
-import { showError } from '../ui/errors';
+import { converge, showProgress } from '../ui/convergence';
 import { confirm, tellWithUndo } from '../ui/undo';
 import type { StackCall } from './call';
 import { baseName, chooseFile, loadFile, nameStack, readerFor } from './files';
-import { followServices } from './follow';
 import { restore, snapshot } from './restore';
 
 export interface Deployed {
@@ -63,26 +63,29 @@ export async function deploy(
         : t('{0} is a real cluster.', app.real);
     if (!(await confirm(t('Deploy the stack {0}?', stack), t('Deploy'), detail))) return undefined;
   }
+  const images = Object.values(loaded.config.services).flatMap(({ image }) => image ?? []);
+  const registryAuth = await loginsFor(app, client, images, call);
+  if (!registryAuth) return undefined;
   await documents.names.remember(file, stack);
   const run = (signal: AbortSignal, out: (text: string) => void) =>
     deployStack(
       client,
       loaded.config,
-      { stack, prune, createsFolders: prepared?.createsFolders ?? false },
+      { stack, prune, registryAuth, createsFolders: prepared?.createsFolders ?? false },
       { read: prepared?.read ?? readerFor(file), out, err: (text) => app.log.warn(text.trimEnd()), signal },
     );
   if (call.isProgram) {
     const services = await run(new AbortController().signal, (text) => app.log.info(text.trimEnd()));
     app.model.touchAll();
     if (call.wait)
-      await followServices(
+      await converge(
         app,
         services.map(({ id }) => id),
       );
     return { stack, services: services.map(({ name }) => name) };
   }
   const undo = async () => {
-    await restore(client, stack, before);
+    await restore(client, stack, before, undefined, registryAuth);
     await prepared?.undo();
   };
   return showDeployment(app, stack, before.services.length === 0, run, undo, ready);
@@ -93,7 +96,7 @@ type Run = (
   out: (text: string) => void,
 ) => Promise<readonly { readonly id: string; readonly name: string }[]>;
 
-/** Resolves when everything is asked for; the notification goes on until the services run. */
+/** Resolves when everything is asked for; the view shows the progress until the services run. */
 function showDeployment(
   app: App,
   stack: string,
@@ -104,7 +107,7 @@ function showDeployment(
 ): Promise<Deployed> {
   const undo = async () => {
     const title = t('Undoing the deployment of {0}', stack);
-    const where = { location: vscode.ProgressLocation.Notification, title };
+    const where = { location: vscode.ProgressLocation.Window, title };
     await vscode.window.withProgress(where, takeBack);
     app.model.touchAll();
   };
@@ -123,32 +126,29 @@ function showDeployment(
       app.model.touchAll();
       if (services instanceof Error) {
         const text = t('The deployment of {0} was stopped. Objects that exist already stay.', stack);
-        if (isBegun) tellWithUndo(app.log, text, undo);
-        if (abort.signal.aborted) return resolve({ stack, services: [] });
-        return reject(services);
+        const isCancelled = abort.signal.aborted;
+        if (!isBegun && !isCancelled) return reject(services);
+        if (!isCancelled) app.log.error(services.message);
+        if (isBegun)
+          tellWithUndo(
+            app.log,
+            isCancelled ? text : `${services.message}. ${text}`,
+            undo,
+            isCancelled ? 'information' : 'error',
+          );
+        return resolve({ stack, services: [] });
       }
       resolve({ stack, services: services.map(({ name }) => name) });
-      let shown = 0;
-      try {
-        const ids = services.map(({ id }) => id);
-        const isDone = await followServices(app, ids, {
-          untilRunning: ready !== undefined,
-          signal: abort.signal,
-          report: ({ text, fraction }) => {
-            progress.report({ message: text, increment: Math.max(0, fraction * 100 - shown) });
-            shown = Math.max(shown, fraction * 100);
-          },
-        });
-        if (isDone && ready) return ready();
-        const text = isDone
-          ? services.length === 1
-            ? t('The stack {0} is deployed: its service is ready.', stack)
-            : t('The stack {0} is deployed: {1} services are ready.', stack, services.length)
-          : t('The deployment of {0} continues. The Stacks view shows its progress.', stack);
-        tellWithUndo(app.log, text, undo);
-      } catch (error) {
-        void showError(app.log, error);
-      }
+      const text =
+        services.length === 1
+          ? t('The stack {0} is deployed: its service is ready.', stack)
+          : t('The stack {0} is deployed: {1} services are ready.', stack, services.length);
+      showProgress(
+        app,
+        services.map(({ id }) => id),
+        title,
+        { undo: { text, run: undo }, ready },
+      );
     });
   });
 }

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { stackLabel } from '../../stack';
 import { t } from '../../views/model/l10n';
+import { selectedRows } from '../../views/model/row-tree';
 import type { App } from '../app';
 import { isExample } from '../examples/files';
 import type { StackDocuments } from '../stack-files/documents';
@@ -12,7 +13,7 @@ import { readCall } from './call';
 import { StackDifferences } from './differences';
 import { baseName, chooseFile, nameStack } from './files';
 import { StackLenses } from './lenses';
-import { StackRows } from './model/stack-rows';
+import { StackRows, stackOf } from './model/stack-rows';
 import { StackPlans } from './plan';
 import { choosePlanCluster } from './plan-cluster';
 import { remove } from './remove';
@@ -23,12 +24,15 @@ export function registerStacks(app: App, documents: StackDocuments): void {
   const { context } = app;
   const plans = new StackPlans(app, documents);
   const differences = new StackDifferences(app, documents);
-  const command = (id: string, run: (call: StackCall) => Promise<unknown>, opens = true) =>
-    vscode.commands.registerCommand(`swarmscope.${id}`, async (argument?: unknown) => {
+  const command = (id: string, run: (call: StackCall, selected: readonly string[]) => Promise<unknown>, opens = true) =>
+    vscode.commands.registerCommand(`swarmscope.${id}`, async (argument?: unknown, selection?: unknown) => {
       const call = readCall(argument);
       try {
         if (opens) await app.start(true);
-        return await run(call);
+        return await run(
+          call,
+          selectedRows(argument, selection).flatMap((row) => stackOf(row) ?? []),
+        );
       } catch (error) {
         if (call.isProgram) throw error;
         void showError(app.log, error);
@@ -80,7 +84,13 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     // The page of a plan wants the next one at once.
     command('choosePlanCluster', async (call) => (await choosePlanCluster(app)) && call.file && plans.run(call), false),
     command('showDifferences', (call) => differences.show(call)),
-    command('removeStack', (call) => remove(app, documents, call)),
+    command('removeStack', async (call, selected) => {
+      let removed = await remove(app, documents, call);
+      // Each stack has its own question, and a refusal ends the round.
+      for (const stack of selected)
+        if (removed && stack !== call.stack) removed = await remove(app, documents, { ...call, stack });
+      return removed;
+    }),
     command('ignoreStackFile', treat(false), false),
     command('treatAsStackFile', treat(true), false),
     documents.names.onDidChange(() => tellEditor(documents, vscode.window.activeTextEditor)),

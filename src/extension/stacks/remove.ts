@@ -4,6 +4,7 @@ import { removeStack } from '../../stack';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { StackDocuments } from '../stack-files/documents';
+import { notify } from '../ui/notify';
 import { confirm } from '../ui/undo';
 import type { StackCall } from './call';
 import { chooseFile } from './files';
@@ -39,7 +40,7 @@ export async function remove(
   }
   const title = t('Removing the stack {0}', stack);
   const where = {
-    location: call.isProgram ? vscode.ProgressLocation.Window : vscode.ProgressLocation.Notification,
+    location: vscode.ProgressLocation.Window,
     title,
   };
   await vscode.window.withProgress(where, (progress) =>
@@ -74,6 +75,6 @@ async function offerAgain(documents: StackDocuments, stack: string): Promise<voi
   const file = documents.names.fileOf(stack);
   const again = t('Deploy Again');
   const text = t('The stack {0} is removed.', stack);
-  const chosen = await vscode.window.showInformationMessage(text, ...(file ? [again] : []));
+  const chosen = await notify('information', text, ...(file ? [again] : []));
   if (chosen === again) await vscode.commands.executeCommand('swarmscope.deployStack', file);
 }

@@ -27,7 +27,9 @@ export async function restore(
   stack: string,
   before: StackSnapshot,
   wait: () => Promise<unknown> = halfSecond,
+  registryAuth?: (image: string) => string | undefined,
 ): Promise<void> {
+  const authOf = ({ TaskTemplate }: Service['Spec']) => registryAuth?.(TaskTemplate.ContainerSpec?.Image ?? '');
   const now = await snapshot(client, stack);
   const former = new Map(before.services.map((service) => [service.Spec.Name, service]));
   for (const { ID, Version, Spec } of now.services) {
@@ -35,10 +37,10 @@ export async function restore(
     former.delete(Spec.Name);
     if (!old) await client.services.remove(ID);
     else if (JSON.stringify(old.Spec) !== JSON.stringify(Spec)) {
-      await client.services.update(ID, Version.Index, old.Spec);
+      await client.services.update(ID, Version.Index, old.Spec, {}, authOf(old.Spec));
     }
   }
-  for (const { Spec } of former.values()) await client.services.create(Spec);
+  for (const { Spec } of former.values()) await client.services.create(Spec, authOf(Spec));
   const kept = new Set([...before.secrets, ...before.configs].map(({ ID }) => ID));
   for (const { ID } of now.secrets) if (!kept.has(ID)) await client.secrets.remove(ID);
   for (const { ID } of now.configs) if (!kept.has(ID)) await client.configs.remove(ID);

@@ -3,6 +3,7 @@ import { configuredContext, ownContextHost, removeContext, writeContext } from '
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { Input } from '../commands/command';
+import { notify } from '../ui/notify';
 import { confirm } from '../ui/undo';
 import type { Terminals } from './terminals';
 import { contextName } from './terminals';
@@ -23,9 +24,11 @@ export async function createDockerContext(
   if (!input.form) {
     const command = `docker --context ${contextName} node ls`;
     const copy = t('Copy Command');
-    void vscode.window
-      .showInformationMessage(t('The Docker context {0} connects to {1}. Try: {2}', contextName, node, command), copy)
-      .then((chosen) => (chosen === copy ? vscode.env.clipboard.writeText(command) : undefined));
+    void notify(
+      'information',
+      t('The Docker context {0} connects to {1}. Try: {2}', contextName, node, command),
+      copy,
+    ).then((chosen) => (chosen === copy ? vscode.env.clipboard.writeText(command) : undefined));
   }
   return { context: contextName, host };
 }
@@ -45,7 +48,7 @@ export async function removeDockerContext(terminals: Terminals, input: Input): P
             contextName,
           )
         : t('The Docker context {0} is removed.', contextName);
-    void vscode.window.showInformationMessage(text);
+    void notify('information', text);
   }
   return removed;
 }

@@ -6,6 +6,7 @@ import type { Input } from '../commands/command';
 import { registerAll, target } from '../commands/command';
 import { registerScripts } from '../scripts';
 import { showError } from '../ui/errors';
+import { notify } from '../ui/notify';
 import { createDockerContext, removeDockerContext, renewContext } from './docker-context';
 import { openShell } from './shell';
 import { registerSwarmTerminals } from './swarm';
@@ -47,9 +48,7 @@ export function registerTerminals(app: App): { close(): Promise<void> } {
       async run(_app, input) {
         await terminals.stop();
         if (!input.form) {
-          void vscode.window.showInformationMessage(
-            t('New terminals no longer use the swarm, and all sockets are closed.'),
-          );
+          void notify('information', t('New terminals no longer use the swarm, and all sockets are closed.'));
         }
       },
     },
@@ -58,7 +57,7 @@ export function registerTerminals(app: App): { close(): Promise<void> } {
       async run(_app, input) {
         const host = await terminals.open(input.text('node') ?? terminals.node ?? (await firstNode(app)));
         await vscode.env.clipboard.writeText(host);
-        if (!input.form) void vscode.window.showInformationMessage(t('Copied: {0}', host));
+        if (!input.form) void notify('information', t('Copied: {0}', host));
         return host;
       },
     },
@@ -96,9 +95,9 @@ async function use(app: App, terminals: Terminals, input: Input, node: string): 
   const host = await terminals.use(node);
   if (!input.form) {
     const open = t('Open Terminal');
-    void vscode.window
-      .showInformationMessage(t('The docker command in new terminals uses the simulated node {0}.', node), open)
-      .then((chosen) => chosen === open && vscode.commands.executeCommand('workbench.action.terminal.new'));
+    void notify('information', t('The docker command in new terminals uses the simulated node {0}.', node), open).then(
+      (chosen) => chosen === open && vscode.commands.executeCommand('workbench.action.terminal.new'),
+    );
   }
   return host;
 }

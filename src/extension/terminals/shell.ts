@@ -7,6 +7,7 @@ import { nodeName, taskName } from '../../views/model/task-rows';
 import type { App } from '../app';
 import type { Input } from '../commands/command';
 import { target } from '../commands/command';
+import { notify } from '../ui/notify';
 
 interface Place {
   readonly container: string;
@@ -59,7 +60,7 @@ async function pickTask(app: App, input: Input): Promise<RowObject | undefined> 
     return found;
   }
   if (rows.length === 0) {
-    void vscode.window.showInformationMessage(t('No service has a running container.'));
+    void notify('information', t('No service has a running container.'));
     return undefined;
   }
   const picked = await vscode.window.showQuickPick(

@@ -3,6 +3,7 @@ import { t } from '../../views/model/l10n';
 import { historyText } from '../../views/timeline/model/texts';
 import type { App } from '../app';
 import type { Input } from '../commands/command';
+import { notify } from '../ui/notify';
 import { confirm } from '../ui/undo';
 
 /** Removes histories that are kept: those that are chosen, or the one that a program names. Gives their IDs. */
@@ -16,7 +17,7 @@ export async function removeHistories(app: App, input: Input): Promise<readonly 
   }
   const branches = await lab.branches();
   if (branches.length === 0) {
-    void vscode.window.showInformationMessage(t('No other history is kept.'));
+    void notify('information', t('No other history is kept.'));
     return undefined;
   }
   // The oldest are first, which are those that are missed least.

@@ -6,6 +6,8 @@ import { eventText, whyText } from '../../views/timeline/model/texts';
 import type { App } from '../app';
 import type { Command } from '../commands/command';
 import { registerAll, target } from '../commands/command';
+import { anyTarget } from '../commands/look';
+import { notify } from '../ui/notify';
 import { tellArrivals } from './arrival';
 import { removeHistories } from './histories';
 import { TimelinePanel } from './panel';
@@ -49,7 +51,7 @@ function commands(panel: TimelinePanel): readonly Command[] {
 async function continueHere(app: App): Promise<unknown> {
   const { moment } = app.travel;
   if (moment === undefined) {
-    void vscode.window.showInformationMessage(t('This is the present. Go to an earlier moment first.'));
+    void notify('information', t('This is the present. Go to an earlier moment first.'));
     return undefined;
   }
   const clock = await app.travel.continueHere();
@@ -57,7 +59,7 @@ async function continueHere(app: App): Promise<unknown> {
     'The swarm continues from {0}. Later events are kept: return to them from the timeline.',
     clockTime(moment),
   );
-  void vscode.window.showInformationMessage(text, t('Return to It')).then(async (chosen) => {
+  void notify('information', text, t('Return to It')).then(async (chosen) => {
     const last = chosen && (await app.client.lab.branches()).at(-1);
     if (last) await app.travel.returnTo(last.id);
   });
@@ -66,10 +68,10 @@ async function continueHere(app: App): Promise<unknown> {
 
 /** What happened to an object: a choice of moments, and the timeline with only these. */
 async function showHistory(app: App, panel: TimelinePanel, input: Parameters<Command['run']>[1]): Promise<unknown> {
-  const type = (input.row?.type ?? input.text('type') ?? 'task') as ObjectType;
-  const object = await target(app, type, input);
+  const type = (input.text('type') ?? 'task') as ObjectType;
+  const object = await (input.form ? target(app, type, input) : anyTarget(app, input, ['service', 'node', 'task']));
   if (!object) return undefined;
-  const { events } = await app.client.lab.timeline({ of: object.id, limit: 100, detail: type === 'task' });
+  const { events } = await app.client.lab.timeline({ of: object.id, limit: 100, detail: object.type === 'task' });
   if (input.form) return events;
   const all = { label: `$(list-flat) ${t('Show all in the timeline')}`, moment: '' };
   const picked = await vscode.window.showQuickPick(

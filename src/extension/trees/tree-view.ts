@@ -2,6 +2,8 @@ import * as vscode from 'vscode';
 import type { TreeElement } from '../../views/model/row-tree';
 import { RowTree } from '../../views/model/row-tree';
 import type { RowSource } from '../../views/model/rows';
+import { describe } from '../../views/model/rows';
+import { sicknessText } from '../../views/model/sickness';
 import { markText } from '../../views/model/status';
 import type { App } from '../app';
 
@@ -21,13 +23,22 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   #ageTimer: ReturnType<typeof setTimeout> | undefined;
   #refreshTimer: ReturnType<typeof setTimeout> | undefined;
   #refreshed = 0;
+  #progress = '';
   /** Whether VS Code has asked for the rows that changed last. */
   #isTaken = true;
 
-  constructor(app: App, id: string, source: RowSource) {
+  constructor(
+    app: App,
+    id: string,
+    private readonly source: RowSource,
+  ) {
     this.#app = app;
     this.rows = new RowTree(source);
-    this.view = vscode.window.createTreeView(id, { treeDataProvider: this, showCollapseAll: true });
+    this.view = vscode.window.createTreeView(id, {
+      treeDataProvider: this,
+      showCollapseAll: true,
+      canSelectMany: true,
+    });
     const stop = app.model.onDidChange(() => this.#soon());
     this.#disposables = [
       this.view,
@@ -44,7 +55,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   async getChildren(element?: TreeElement): Promise<TreeElement[]> {
     this.#take();
     try {
-      if (!element) await this.#app.start();
+      if (!element) await this.#app.start().then(() => this.source.prepare?.());
     } catch {
       return []; // shown where the start failed; the welcome text offers what to do
     }
@@ -78,10 +89,28 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     return item;
   }
 
-  resolveTreeItem(item: vscode.TreeItem, element: TreeElement): vscode.TreeItem {
-    const text = this.rows.tooltip(element);
+  async resolveTreeItem(item: vscode.TreeItem, element: TreeElement): Promise<vscode.TreeItem> {
+    const { kind, object } = element.row;
+    const sickness =
+      kind === 'service' && object ? await sicknessText(this.#app.model, this.#app.client, object.id) : '';
+    const text = sickness + this.rows.tooltip(element);
     item.tooltip = text ? new vscode.MarkdownString(text) : undefined;
     return item;
+  }
+
+  /** Selects a row of the top level; false if it has gone. */
+  async reveal(id: string): Promise<boolean> {
+    this.refresh();
+    const element = (await this.getChildren()).find(({ row }) => row.id === id);
+    if (element) await this.view.reveal(element, { focus: true, expand: true });
+    return element !== undefined;
+  }
+
+  /** Shows a text beside the view's title. */
+  showProgress(text: string): void {
+    this.#progress = text;
+    const description = describe(markText(this.#app), text);
+    if ((this.view.description ?? '') !== description) this.view.description = description;
   }
 
   /** Compares what is shown with the present, and refreshes the rows that differ. */
@@ -89,8 +118,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     clearTimeout(this.#refreshTimer);
     this.#refreshTimer = undefined;
     this.#refreshed = Date.now();
-    const description = markText(this.#app);
-    if ((this.view.description ?? '') !== description) this.view.description = description;
+    this.showProgress(this.#progress);
     const changed = this.rows.refresh();
     this.#isTaken = changed.length === 0;
     if (changed === 'all') this.#changed.fire(undefined);

@@ -1,102 +1,112 @@
 import * as vscode from 'vscode';
-import type { Service } from '../../api';
-import { EngineApiError } from '../../client/transport';
-import { parseTimestamp } from '../../sim';
+import { EngineApiError, isRefusal } from '../../client/transport';
+import type { Ending } from '../../views/model/follow';
+import { followServices } from '../../views/model/follow';
 import { t } from '../../views/model/l10n';
-import type { Report } from '../../views/model/progress';
-import { Convergence, progressOf } from '../../views/model/progress';
 import type { App } from '../app';
 import { showError } from './errors';
+import { notify } from './notify';
 import { tellWithUndo } from './undo';
 
-/** How often the command line looks (API-110), in wall milliseconds. */
-const LOOK = 200;
+/** How long a sick service is waited for, in milliseconds of the cluster. A person has its row to look at afterwards. */
+const patience = { person: 10_000, program: 120_000 };
 
-/**
- * Follows a service until it is at rest. Resolves with the last report; when `signal` aborts, with the one before.
- * Rejects when the update was paused, with the command line's text.
- */
-export async function converge(
-  app: App,
-  id: string,
-  options: { readonly signal?: AbortSignal; readonly report?: (report: Report) => void } = {},
-): Promise<Report> {
-  const convergence = new Convergence();
-  let last: Report = { text: '', fraction: 0 };
-  while (!options.signal?.aborted) {
-    const service = await find(app, id);
-    if (!service) throw new EngineApiError(404, `service ${id} not found`);
-    const [tasks, nodes, clock] = await Promise.all([
-      app.client.tasks.list({ service: [id], '_up-to-date': ['true'] }),
-      app.client.nodes.list(),
-      app.model.simulated ? app.client.lab.clock().catch(() => undefined) : undefined,
-    ]);
-    const now = clock ? parseTimestamp(clock.now) / 1_000 : Date.now();
-    last = convergence.look(service, progressOf(service, tasks, nodes), now);
-    if (clock?.paused && !last.outcome) last = { ...last, text: `${last.text} · ${t('time is paused')}` };
-    options.report?.(last);
-    if (last.outcome === 'paused') throw new Error(last.text);
-    if (last.outcome) return last;
-    await new Promise((done) => setTimeout(done, LOOK));
-  }
-  return last;
+/** Waits for a program until services are at rest. Rejects with the reason when they can't get there. */
+export async function converge(app: App, ids: readonly string[]): Promise<void> {
+  const client = app.session.clientForCommand();
+  const follow = () => followServices(client, app.model, ids, { patience: patience.program });
+  let ending = await follow();
+  // A job may take hours.
+  while (ending.outcome === 'unknown') ending = await follow();
+  if (ending.outcome === 'removed') throw new EngineApiError(404, `service ${ids.join(', ')} not found`);
+  if (ending.outcome === 'failed') throw new Error(ending.text);
 }
 
-async function find(app: App, id: string): Promise<Service | undefined> {
-  const services = await app.client.services.list({ filters: { id: [id] }, status: true });
-  return services.find((service) => service.ID === id);
-}
-
-/** What is followed in a notification, by service: a later change takes the place of an earlier one. */
-const followed = new Map<string, AbortController>();
-
-/** What is told when a change is through, and how it is taken back. */
+/** The message for a change that is through, and the way to take it back. */
 export interface Undo {
   readonly text: string;
   readonly run: () => Promise<unknown>;
 }
 
-/**
- * Shows the convergence of a service in a notification; cancelling it leaves the operation running, and says so. When it
- * is over, the way back is offered in its place.
- */
+export interface Following {
+  readonly undo?: Undo | undefined;
+  /** The user asked for a rollback, so it isn't a failure. */
+  readonly isRollback?: boolean;
+  /** Replaces the last message, and comes as soon as all tasks run. */
+  readonly ready?: (() => void) | undefined;
+}
+
+/** The changes under way. */
+const followed = new Set<{ readonly ids: readonly string[]; readonly abort: AbortController; text: string }>();
+let showInView = (_text: string): void => {};
+
+/** Called once by the view that shows the progress. */
+export function onProgress(show: (text: string) => void): void {
+  showInView = show;
+}
+
+/** Shows the progress of one service. */
 export function showConvergence(app: App, id: string, title: string, undo?: Undo): void {
-  void vscode.window.withProgress(
-    { location: vscode.ProgressLocation.Notification, title, cancellable: true },
-    async (progress, token) => {
-      const abort = new AbortController();
-      followed.get(id)?.abort();
-      followed.set(id, abort);
-      token.onCancellationRequested(() => {
-        abort.abort();
-        const show = t('Show Services');
-        const back = t('Undo');
-        void vscode.window
-          .showInformationMessage(
-            `Operation continuing in background. ${t('The Services view shows the progress.')}`,
-            ...(undo ? [back, show] : [show]),
-          )
-          .then(async (chosen) => {
-            if (chosen === show) await vscode.commands.executeCommand('swarmscope.services.focus');
-            else if (chosen === back) await undo?.run().catch((error: unknown) => showError(app.log, error));
-          });
-      });
-      let shown = 0;
-      try {
-        await converge(app, id, {
-          signal: abort.signal,
-          report: ({ text, fraction }) => {
-            progress.report({ message: text, increment: Math.max(0, fraction * 100 - shown) });
-            shown = Math.max(shown, fraction * 100);
-          },
-        });
-        if (undo && !abort.signal.aborted) tellWithUndo(app.log, undo.text, undo.run);
-      } catch (error) {
-        // A service that was removed meanwhile has nothing more to tell.
-        if (!(error instanceof EngineApiError && error.status === 404)) void showError(app.log, error);
-      } finally {
-        if (followed.get(id) === abort) followed.delete(id);
-      }
-    },
+  showProgress(app, [id], title, { undo });
+}
+
+/** Shows the progress of a change in the view of services and in the status bar. Only its end may bring a notification. */
+export function showProgress(app: App, ids: readonly string[], title: string, how: Following = {}): void {
+  // A later change of the same services takes the place of an earlier one.
+  for (const other of followed) if (other.ids.every((id) => ids.includes(id))) other.abort.abort();
+  const own = { ids, abort: new AbortController(), text: title };
+  const { signal } = own.abort;
+  const show = () => showInView([...followed].map(({ text }) => text).join('; '));
+  const stop = app.model.onDidChange(() => app.model.state !== 'running' && own.abort.abort());
+  followed.add(own);
+  const ended = vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title }, (progress) =>
+    followServices(app.session.clientForCommand(), app.model, ids, {
+      patience: patience.person,
+      untilRunning: how.ready !== undefined,
+      signal,
+      report(message) {
+        if (own.text === `${title}: ${message}`) return;
+        own.text = `${title}: ${message}`;
+        progress.report({ message });
+        show();
+      },
+    }),
   );
+  Promise.resolve(vscode.window.withProgress({ location: { viewId: 'swarmscope.services' } }, () => ended))
+    .finally(() => {
+      stop();
+      followed.delete(own);
+      show();
+    })
+    .then(
+      (ending) => (signal.aborted ? undefined : tell(app, ending, how)),
+      (error: unknown) => {
+        // The service was removed, or the editor shows another swarm.
+        if (!signal.aborted && !(isRefusal(error) && error.status === 404)) throw error;
+      },
+    )
+    .catch((error: unknown) => showError(app.log, error));
+}
+
+async function tell(
+  app: App,
+  { outcome, text = '', service }: Ending,
+  { undo, isRollback, ready }: Following,
+): Promise<void> {
+  if (outcome === 'ready' || (outcome === 'rolled back' && isRollback)) {
+    if (ready) ready();
+    else if (undo) tellWithUndo(app.log, undo.text, undo.run);
+    return;
+  }
+  if (!service) return;
+  const row = { type: 'service', id: service.ID, name: service.Spec.Name };
+  const command = (name: string) => () =>
+    vscode.commands.executeCommand(`swarmscope.${name}`, { webview: 'progress', row });
+  const actions = new Map<string, () => Thenable<unknown>>();
+  if (app.model.objects.tasksOfService(service.ID).some(({ Status }) => Status.ContainerStatus?.ContainerID))
+    actions.set(t('Show Logs'), command('showLogs'));
+  actions.set(t('Update Settings…'), command('updateService'));
+  if (undo) actions.set(t('Undo'), undo.run);
+  else if (service.PreviousSpec && outcome === 'failed') actions.set(t('Roll Back'), command('rollbackService'));
+  await actions.get((await notify('warning', text, ...actions.keys())) ?? '')?.();
 }

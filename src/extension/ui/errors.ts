@@ -3,6 +3,7 @@ import { SimulationEnded } from '../../client/background/simulation-ended';
 import { adviceFor } from '../../views/model/advice';
 import { t } from '../../views/model/l10n';
 import { tellEnded } from './ended';
+import { notify } from './notify';
 
 let isReal = (): boolean => false;
 
@@ -21,7 +22,7 @@ export async function showError(log: vscode.LogOutputChannel, error: unknown): P
   const showLog = t('Show Log');
   // With a button the notification is shown unfolded; a long refusal would be cut off otherwise.
   const buttons = [advice?.command?.title ?? showLog];
-  const chosen = await vscode.window.showErrorMessage(text, ...buttons);
+  const chosen = await notify('error', text, ...buttons);
   if (chosen === showLog) log.show();
   else if (chosen && advice?.command) await vscode.commands.executeCommand(advice.command.id);
 }

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { plainText } from '../../views/model/markdown';
 
 // What VS Code learned after the oldest version that package.json allows, each with what older ones get in its place.
 
@@ -16,7 +17,7 @@ export function setTabIcon(panel: vscode.WebviewPanel, name: string): void {
 
 /** Shows an error above the items of a pick; before 1.108, where picks have no such place, behind the title. */
 export function showPickError(list: vscode.QuickPick<vscode.QuickPickItem>, title: string, error: string): void {
-  showPickPrompt(list, title, isOlderThan108 ? error : `$(error) ${error}`);
+  showPickPrompt(list, title, isOlderThan108 ? error : `$(error) ${plainText(error)}`);
 }
 
 /** The same for a sentence that explains the pick. */

@@ -1,11 +1,17 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import { showError } from './errors';
+import { notify } from './notify';
 
 /** Says what was done, with a button that puts the former value back. Does not wait for an answer. */
-export function tellWithUndo(log: vscode.LogOutputChannel, message: string, undo: () => Promise<unknown>): void {
+export function tellWithUndo(
+  log: vscode.LogOutputChannel,
+  message: string,
+  undo: () => Promise<unknown>,
+  severity: 'information' | 'error' = 'information',
+): void {
   const button = t('Undo');
-  void vscode.window.showInformationMessage(message, button).then(async (chosen) => {
+  void notify(severity, message, button).then(async (chosen) => {
     if (chosen !== button) return;
     try {
       await undo();

@@ -1,5 +1,9 @@
 import * as vscode from 'vscode';
+import { messageOf } from '../../api/errors';
 import { t } from '../../views/model/l10n';
+import { plainText } from '../../views/model/markdown';
+import type { DockerCommand } from '../forms/docker-command';
+import { notify } from '../ui/notify';
 import { showPickError, showPickPrompt } from '../ui/older-editors';
 import type { Answer, Asking, InputAsking, PickAsking, PickItem, TypeAsking, Typed, WizardUi } from './wizard';
 
@@ -9,12 +13,19 @@ type Item = vscode.QuickPickItem & { readonly value?: string };
 export const quickInput: WizardUi = {
   input(asking: InputAsking): Promise<Answer<string>> {
     const box = vscode.window.createInputBox();
-    dress(box, asking);
-    box.prompt = asking.prompt;
+    const text = () => (asking.password ? box.value : box.value.trim());
+    const command = () => asking.command?.(asking.check(text()) === undefined ? text() : undefined);
+    dress(box, asking, asking.command && command);
+    if (asking.password) hide(box);
+    const explain = (): void => {
+      box.prompt = [asking.prompt, commandLine(command())].filter(Boolean).join(' — ');
+    };
     box.placeholder = asking.placeholder;
     box.value = asking.value;
+    explain();
+    box.onDidChangeValue(explain);
     const complain = (): boolean => {
-      const error = asking.check(box.value);
+      const error = asking.check(text());
       box.validationMessage = error ?? (asking.refusal && box.value === asking.value ? asking.refusal : undefined);
       return error === undefined;
     };
@@ -27,9 +38,9 @@ export const quickInput: WizardUi = {
       };
       box.onDidChangeValue(complain);
       box.onDidAccept(() => {
-        if (complain()) end({ go: 'on', value: box.value.trim() });
+        if (complain()) end({ go: 'on', value: text() });
       });
-      box.onDidTriggerButton(() => end({ go: 'back', draft: box.value }));
+      onBack(box, () => end({ go: 'back', draft: box.value }));
       box.onDidHide(() => end({ go: 'away' }));
       box.show();
     });
@@ -37,7 +48,11 @@ export const quickInput: WizardUi = {
 
   pick(asking: PickAsking): Promise<Answer<readonly string[]>> {
     const list = vscode.window.createQuickPick<Item>();
-    dress(list, asking);
+    const command = () => {
+      const values = (asking.many ? list.selectedItems : list.activeItems).flatMap(({ value }) => value ?? []);
+      return asking.command?.(asking.many || values.length > 0 ? values : undefined);
+    };
+    dress(list, asking, asking.command && command);
     list.placeholder = asking.prompt;
     list.canSelectMany = asking.many;
     list.matchOnDescription = true;
@@ -47,6 +62,11 @@ export const quickInput: WizardUi = {
     // An empty list would take the focus from the first row, and Enter would do nothing.
     else if (picked.length > 0) list.activeItems = picked;
     if (asking.refusal) showPickError(list, asking.title, asking.refusal);
+    else if (asking.command) {
+      const explain = () => showPickPrompt(list, asking.title, commandLine(command()));
+      explain();
+      (asking.many ? list.onDidChangeSelection : list.onDidChangeActive)(explain);
+    }
     return new Promise((resolve) => {
       const end = (answer: Answer<readonly string[]>): void => {
         resolve(answer);
@@ -59,7 +79,7 @@ export const quickInput: WizardUi = {
         if (error) showPickError(list, asking.title, error);
         else end({ go: 'on', value: values });
       });
-      list.onDidTriggerButton(() => end({ go: 'back' }));
+      onBack(list, () => end({ go: 'back' }));
       list.onDidHide(() => end({ go: 'away' }));
       list.show();
     });
@@ -67,31 +87,50 @@ export const quickInput: WizardUi = {
 
   type(asking: TypeAsking): Promise<Answer<Typed>> {
     const list = vscode.window.createQuickPick<Item>();
-    dress(list, asking);
+    /** The row that Enter takes. The active one may still be that of an earlier text. */
+    const chosen = (rows = list.activeItems) =>
+      (list.items.find(({ label }) => label === rows[0]?.label) ?? list.items[0])?.value;
+    const command = () => {
+      const picked = chosen();
+      return picked === undefined ? undefined : asking.command?.({ text: list.value, picked });
+    };
+    dress(list, asking, asking.command && command);
     list.placeholder = asking.placeholder;
     list.value = asking.value;
-    const fill = (): void => {
-      // The items follow the text already: the list must not filter them once more.
-      list.items = quickItems(asking.items(list.value)).map((item) => ({ ...item, alwaysShow: true }));
-      const isRefused = asking.refusal !== undefined && list.value === asking.value;
-      if (isRefused) showPickError(list, asking.title, asking.refusal ?? '');
-      else showPickPrompt(list, asking.title, asking.prompt);
+    let problem: string | undefined;
+    const explain = (): void => {
+      if (problem !== undefined) showPickError(list, asking.title, problem);
+      else showPickPrompt(list, asking.title, (list.value && commandLine(command())) || asking.prompt);
     };
-    fill();
+    const fill = async (): Promise<void> => {
+      const text = list.value;
+      const items = await Promise.resolve(asking.items(text)).catch(messageOf);
+      if (text !== list.value) return;
+      problem = typeof items === 'string' ? items : text === asking.value ? asking.refusal : undefined;
+      // The items follow the text already: the list must not filter them once more.
+      list.items = typeof items === 'string' ? [] : quickItems(items).map((item) => ({ ...item, alwaysShow: true }));
+      explain();
+    };
+    let filled = fill();
+    list.onDidChangeActive(explain);
     return new Promise((resolve) => {
       const end = (answer: Answer<Typed>): void => {
         resolve(answer);
         list.dispose();
       };
-      list.onDidChangeValue(fill);
-      list.onDidAccept(() => {
-        const picked = list.selectedItems[0]?.value;
+      list.onDidChangeValue(() => {
+        filled = fill();
+      });
+      list.onDidAccept(async () => {
+        const selected = list.selectedItems;
+        await filled;
+        const picked = chosen(selected);
         if (picked === undefined) return;
         const error = asking.check(list.value, picked);
         if (error) showPickError(list, asking.title, error);
         else end({ go: 'on', value: { text: list.value, picked } });
       });
-      list.onDidTriggerButton(() => end({ go: 'back', draft: { text: list.value, picked: '' } }));
+      onBack(list, () => end({ go: 'back', draft: { text: list.value, picked: '' } }));
       list.onDidHide(() => end({ go: 'away' }));
       list.show();
     });
@@ -117,7 +156,34 @@ export const quickInput: WizardUi = {
   },
 };
 
-function dress(input: vscode.InputBox | vscode.QuickPick<Item>, asking: Asking): void {
+type Box = vscode.InputBox | vscode.QuickPick<Item>;
+
+function onBack(input: Box, back: () => void): void {
+  input.onDidTriggerButton((button) => button === vscode.QuickInputButtons.Back && back());
+}
+
+function addButton(input: Box, icon: string, tooltip: string, press: () => unknown): void {
+  const button = { iconPath: new vscode.ThemeIcon(icon), tooltip };
+  input.buttons = [...input.buttons, button];
+  input.onDidTriggerButton((pressed) => pressed === button && press());
+}
+
+function hide(box: vscode.InputBox): void {
+  box.password = true;
+  addButton(box, 'eye', t('Show or Hide the Value'), () => {
+    box.password = !box.password;
+  });
+}
+
+/** Characters of a command that a form shows. The copy is whole. */
+const mostShown = 320;
+
+function commandLine(command: DockerCommand | undefined): string {
+  const shown = command?.shown ?? '';
+  return shown && `$ ${plainText(shown.length > mostShown ? `${shown.slice(0, mostShown)}…` : shown)}`;
+}
+
+function dress(input: Box, asking: Asking, command?: () => DockerCommand | undefined): void {
   input.title = asking.title;
   input.ignoreFocusOut = true;
   if (asking.steps > 1) {
@@ -125,6 +191,16 @@ function dress(input: vscode.InputBox | vscode.QuickPick<Item>, asking: Asking):
     input.totalSteps = asking.steps;
   }
   if (asking.canGoBack) input.buttons = [vscode.QuickInputButtons.Back];
+  if (!command) return;
+  addButton(input, 'copy', t('Copy the docker Command'), async () => {
+    const made = command();
+    if (!made) return;
+    await vscode.env.clipboard.writeText(made.text);
+    void notify(
+      'information',
+      made.text === made.shown ? t('The command is copied.') : t('The command is copied, with its hidden values.'),
+    );
+  });
 }
 
 /** The rows, with a line above each group. */

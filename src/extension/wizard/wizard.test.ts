@@ -123,7 +123,7 @@ describe('the wizard', () => {
     };
     const ui = script([
       (asking) => {
-        const [item] = (asking as unknown as TypeAsking).items('a');
+        const [item] = (asking as unknown as TypeAsking).items('a') as readonly { value: string }[];
         return { go: 'on', value: { text: 'a', picked: item!.value } } as never;
       },
       () => ({ go: 'back' }),

@@ -3,6 +3,8 @@
  * data, the asking is a `WizardUi`.
  */
 
+import type { DockerCommand } from '../forms/docker-command';
+
 export interface PickItem {
   readonly label: string;
   readonly value: string;
@@ -24,6 +26,8 @@ interface Question<S> {
 
 interface InputQuestion<S> extends Question<S> {
   readonly kind: 'input';
+  /** Shows dots until the user asks for the text, and keeps blanks at its ends. */
+  readonly password?: boolean;
   readonly placeholder?: string;
   readonly value: (state: S) => string;
   /** What is wrong with the text, asked at every key. */
@@ -47,7 +51,8 @@ export interface TypeQuestion<S> extends Question<S> {
   readonly placeholder: string;
   /** What stands there at the beginning. */
   readonly value: (state: S) => string;
-  readonly items: (text: string, state: S) => readonly PickItem[];
+  /** Rejects with the reason why the text has no items. */
+  readonly items: (text: string, state: S) => readonly PickItem[] | Promise<readonly PickItem[]>;
   readonly check: (text: string, picked: string) => string | undefined;
   readonly write: (text: string, picked: string, state: S) => S;
 }
@@ -75,23 +80,29 @@ export interface Asking {
   readonly refusal?: string;
 }
 
-export interface InputAsking extends Asking {
+interface WithCommand<T> {
+  /** The form's command if this were the answer. */
+  readonly command?: ((answer: T | undefined) => DockerCommand) | undefined;
+}
+
+export interface InputAsking extends Asking, WithCommand<string> {
+  readonly password?: boolean;
   readonly placeholder?: string;
   readonly value: string;
   readonly check: (text: string) => string | undefined;
 }
 
-export interface PickAsking extends Asking {
+export interface PickAsking extends Asking, WithCommand<readonly string[]> {
   readonly items: readonly PickItem[];
   readonly picked: readonly string[];
   readonly many: boolean;
   readonly check: (values: readonly string[]) => string | undefined;
 }
 
-export interface TypeAsking extends Asking {
+export interface TypeAsking extends Asking, WithCommand<Typed> {
   readonly placeholder: string;
   readonly value: string;
-  readonly items: (text: string) => readonly PickItem[];
+  readonly items: (text: string) => readonly PickItem[] | Promise<readonly PickItem[]>;
   readonly check: (text: string, picked: string) => string | undefined;
 }
 
@@ -119,6 +130,8 @@ export interface WizardOptions<S, R> {
   readonly title: string;
   readonly questions: readonly WizardQuestion<S>[];
   readonly state: S;
+  /** The docker command that does the same as the form. */
+  readonly command?: (state: S) => DockerCommand;
   /** What the answers are for. What it throws is shown, and the wizard stays open with all that was typed. */
   readonly finish: (state: S) => Promise<R>;
 }
@@ -147,7 +160,7 @@ export async function runWizard<S, R>(ui: WizardUi, options: WizardOptions<S, R>
       canGoBack: back >= 0,
       ...(refusal && { refusal }),
     };
-    const answer = await ask(ui, question, asked, state, drafts.get(at));
+    const answer = await ask(ui, question, asked, state, drafts.get(at), options.command);
     refusal = undefined;
     if (answer.go === 'away') return undefined;
     if (answer.go === 'back') {
@@ -172,13 +185,18 @@ async function ask<S>(
   asking: Asking,
   state: S,
   draft: string | undefined,
+  command: WizardOptions<S, unknown>['command'],
 ): Promise<Outcome<S>> {
+  const commandAfter = <T>(write: (answer: T) => S) =>
+    command && ((answer: T | undefined) => command(answer === undefined ? state : write(answer)));
   if (question.kind === 'input') {
     const answer = await ui.input({
       ...asking,
       ...(question.placeholder !== undefined && { placeholder: question.placeholder }),
       value: draft ?? question.value(state),
       check: (text) => question.check(text, state),
+      ...(question.password && { password: true }),
+      command: commandAfter((text: string) => question.write(text, state)),
     });
     return answer.go === 'on' ? { go: 'on', state: question.write(answer.value, state), done: true } : answer;
   }
@@ -188,6 +206,7 @@ async function ask<S>(
       items: await question.items(state),
       picked: question.value(state),
       many: question.many ?? false,
+      command: commandAfter((values: readonly string[]) => question.write(values, state)),
       check: (values) => question.check?.(values, state),
     });
     return answer.go === 'on' ? { go: 'on', state: question.write(answer.value, state), done: true } : answer;
@@ -199,6 +218,7 @@ async function ask<S>(
       value: draft ?? question.value(state),
       items: (text) => question.items(text, state),
       check: question.check,
+      command: commandAfter(({ text, picked }: Typed) => question.write(text, picked, state)),
     });
     if (answer.go === 'back') return { go: 'back', draft: answer.draft?.text };
     if (answer.go === 'away') return answer;
@@ -211,16 +231,23 @@ async function ask<S>(
     items: question.items(state),
     picked: blamed === undefined ? [] : [blamed],
     many: false,
+    command: commandAfter(() => state),
     check: () => undefined,
   });
   if (answer.go !== 'on') return answer;
   const below = question.choose(answer.value[0] ?? '', state);
   if (below.length === 0) return { go: 'on', state, done: true };
-  return { go: 'on', state: await askBelow(ui, below, asking, state), done: false };
+  return { go: 'on', state: await askBelow(ui, below, asking, state, command), done: false };
 }
 
 /** The questions of a menu's item; going back or away from the first returns to the menu. */
-async function askBelow<S>(ui: WizardUi, questions: readonly WizardQuestion<S>[], menu: Asking, state: S): Promise<S> {
+async function askBelow<S>(
+  ui: WizardUi,
+  questions: readonly WizardQuestion<S>[],
+  menu: Asking,
+  state: S,
+  command: WizardOptions<S, unknown>['command'],
+): Promise<S> {
   let changed = state;
   for (const question of questions) {
     const asking = {
@@ -230,9 +257,12 @@ async function askBelow<S>(ui: WizardUi, questions: readonly WizardQuestion<S>[]
       canGoBack: true,
     };
     const { refusal: _settled, ...clean } = asking;
-    const answer = await ask(ui, question, clean, changed, undefined);
-    if (answer.go !== 'on') return state;
-    changed = answer.state;
+    for (let done = false; !done; ) {
+      const answer = await ask(ui, question, clean, changed, undefined, command);
+      // A list keeps the entries that were changed in it.
+      if (answer.go !== 'on') return question.kind === 'menu' ? changed : state;
+      ({ state: changed, done } = answer);
+    }
   }
   return changed;
 }

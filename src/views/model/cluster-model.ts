@@ -5,6 +5,8 @@ import { parseTimestamp } from '../../sim';
 import { AssumedImages } from './assumed-images';
 import type { Change } from './cluster-state';
 import { ClusterState, isEmpty, noChange } from './cluster-state';
+import { DataListing, isData } from './data-listing';
+import { Health } from './health';
 import { NextLook } from './next-look';
 import { settlingServices } from './settling';
 import { Stale, some } from './stale';
@@ -55,6 +57,8 @@ export class ClusterModel {
   /** Why tasks wait, where the engine's own lists do not say. */
   readonly waits: WaitReasons;
   readonly assumed: AssumedImages;
+  readonly health: Health = new Health(this, (services) => this.#emit({ ...noChange(), services }));
+  readonly data: DataListing;
   /** When a look last found something new. */
   #changedAt = 0;
   readonly #unsure = new Set<string>();
@@ -81,6 +85,7 @@ export class ClusterModel {
     this.assumed = new AssumedImages(client, this.objects, (services) =>
       this.#emit({ ...noChange(), services: new Set(services) }),
     );
+    this.data = new DataListing(client, () => this.redraw());
     this.#tasks = new TaskListing(client, this.objects, {
       tell: (change) => this.#tell(change),
       opened: () => this.#opened(),
@@ -160,7 +165,10 @@ export class ClusterModel {
       void this.#follow(
         abort,
         (signal) => this.#client.system.events({ signal }),
-        (event) => this.#stale.take(event),
+        (event) => {
+          if (isData(event.Type)) this.data.touch();
+          return this.#stale.take(event);
+        },
       );
       void this.#follow(
         abort,
@@ -336,6 +344,7 @@ export class ClusterModel {
     const full = !this.#glancing && stale.nodes && stale.services === 'all' && stale.tasks === 'all';
     if (full) {
       this.#missed = false;
+      this.data.touch();
       const info = await this.#client.system.info().catch(async (error: unknown) => {
         if (!(await this.#allOff())) throw error;
         return undefined;
@@ -401,6 +410,7 @@ export class ClusterModel {
     this.#refused = 0;
     if (abort.signal.aborted) return;
     this.#note(changed, staleTasks);
+    this.health.look();
     this.#planNext();
   }
 
@@ -445,6 +455,7 @@ export class ClusterModel {
   }
 
   #forgetSwarm(change: Change): void {
+    this.health.clear();
     for (const node of this.objects.nodes.replace([])) change.nodes.add(node.id);
     for (const service of this.objects.services.replace([])) change.services.add(service.id);
     for (const id of this.objects.replaceTasks([]).tasks) change.tasks.add(id);
@@ -491,11 +502,14 @@ export class ClusterModel {
     for (const { ID } of tasks.values()) this.#gone.tasks.add(ID);
     this.objects.clear();
     this.waits.clear();
+    this.data.clear();
+    this.health.clear();
   }
 
   /** Passes a change on if there is anything in it, and says whether there was. */
   #tell(change: Change): boolean {
     if (isEmpty(change)) return false;
+    this.health.touch(change.services);
     this.#emit(change);
     return true;
   }

@@ -24,3 +24,6 @@ export function facts(title: string, rows: readonly (readonly [string, string | 
   const text = [`**${escapeMarkdown(title)}**`, ...lines].join('  \n');
   return remark ? `${text}\n\n${escapeMarkdown(remark)}` : text;
 }
+
+/** Text for prompts and notifications, in which the editor would make a link of `[a](b)` and an icon of `$(a)`. */
+export const plainText = (text: string): string => text.replace(/([\]$])\(/g, '$1\u200b(');

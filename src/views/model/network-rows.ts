@@ -1,13 +1,14 @@
 import type { NetworkResource, Service, Task } from '../../api';
+import { someOf } from '../../diagnosis/finding';
 import type { ClusterModel } from './cluster-model';
 import { taskContainers } from './container-rows';
 import { t } from './l10n';
-import { facts } from './markdown';
+import { escapeMarkdown, facts } from './markdown';
 import type { Row, RowSource } from './rows';
 import { byName, colors, describe } from './rows';
 import { serviceRow, serviceTooltip } from './service-rows';
 import { isHistory } from './task-group';
-import { nodeName, sortTasks, taskRow, taskTooltip } from './task-rows';
+import { nodeName, sortTasks, stateWord, taskRow, taskTooltip } from './task-rows';
 
 /** The tree of networks: driver, subnet, encryption; attached services with their VIPs, containers with addresses. */
 export class NetworkRows implements RowSource {
@@ -46,7 +47,8 @@ export class NetworkRows implements RowSource {
 
   tooltip(row: Row): string {
     if (row.kind === 'task') return taskTooltip(this.#model, row.object?.id ?? '');
-    if (row.kind === 'service') return serviceTooltip(this.#model, row.object?.id ?? '');
+    if (row.kind === 'service')
+      return `${serviceTooltip(this.#model, row.object?.id ?? '')}\n\n${escapeMarkdown(row.description)}`;
     const network = this.#model.objects.networks.get(row.object?.id ?? '');
     if (row.kind !== 'network' || !network) return '';
     return facts(network.Name, [
@@ -118,14 +120,26 @@ export class NetworkRows implements RowSource {
     return this.#attached(network).map((service) => {
       const vip = service.Endpoint.VirtualIPs?.find((candidate) => candidate.NetworkID === network.Id)?.Addr;
       const row = serviceRow(this.#model, service);
-      const there = this.#attachedTasks(service, network.Id).length;
+      const there = this.#attachedTasks(service, network.Id);
       return {
         ...row,
         id: `${parent.id}/${row.id}`,
-        description: vip ? t('VIP {0}', vip) : t('no VIP (dnsrr)'),
-        folding: there > 0 ? 'folded' : 'none',
+        description: describe(
+          vip ? t('VIP {0}', vip) : this.#withoutVip(service, there, network),
+          answersTo(network, namesOf(service, network)),
+        ),
+        folding: there.length > 0 ? 'folded' : 'none',
       };
     });
+  }
+
+  #withoutVip({ Spec }: Service, tasks: readonly Task[], { Id }: NetworkResource): string {
+    if (Spec.EndpointSpec?.Mode !== 'dnsrr') return t('no address yet');
+    const running = tasks.filter(({ Status }) => Status.State === 'running');
+    return describe(
+      t('DNS round robin'),
+      someOf(running.map((task) => addressOf(task, Id)!.split('/')[0]!).sort(byName), 3),
+    );
   }
 
   #attachedTasks(service: Service, network: string): Task[] {
@@ -139,11 +153,15 @@ export class NetworkRows implements RowSource {
     if (!service) return [];
     return sortTasks(this.#model, this.#attachedTasks(service, network)).map((task) => {
       const made = taskRow(this.#model, task, { under: row.id, detail: '' });
-      return { ...made, description: describe(addressOf(task, network), nodeName(this.#model, task.NodeID)) };
+      const { State, ContainerStatus } = task.Status;
+      const names = [`${made.object?.name}.${task.ID}`, ContainerStatus?.ContainerID?.slice(0, 12) ?? ''];
+      const answers =
+        State === 'running' ? answersTo(this.#model.objects.networks.get(network), names) : stateWord(State);
+      return { ...made, description: describe(addressOf(task, network), nodeName(this.#model, task.NodeID), answers) };
     });
   }
 
-  #endpoints(network: NetworkResource): { id: string; name: string; address: string }[] {
+  #endpoints(network: NetworkResource): { id: string; name: string; address: string; names: readonly string[] }[] {
     return this.#model.objects.containers
       .values()
       .flatMap((container) => {
@@ -151,24 +169,45 @@ export class NetworkRows implements RowSource {
           NetworkID ? NetworkID === network.Id : name === network.Name,
         )?.[1];
         const name = (container.Names[0] ?? container.Id.slice(0, 12)).replace(/^\//, '');
-        return settings ? [{ id: container.Id, name, address: settings.IPAddress ?? '' }] : [];
+        return settings
+          ? [
+              {
+                id: container.Id,
+                name,
+                address: settings.IPAddress ?? '',
+                names: settings.DNSNames ?? [name, ...(settings.Aliases ?? [])],
+              },
+            ]
+          : [];
       })
       .sort((a, b) => byName(a.name, b.name));
   }
 
   /** Containers of this node that are no tasks. */
   #containers(parent: Row, network: NetworkResource): Row[] {
-    return this.#endpoints(network).map(({ id, name, address }) => ({
+    return this.#endpoints(network).map(({ id, name, address, names }) => ({
       id: `${parent.id}/container:${id}`,
       kind: 'container',
       object: { type: 'container', id, name, containerID: id, node: this.#model.nodeName },
       label: name,
-      description: describe(address, t('on {0}', this.#model.nodeName)),
+      description: describe(address, t('on {0}', this.#model.nodeName), answersTo(network, names)),
       icon: { name: 'package', color: colors.good },
       context: ' container running ',
       folding: 'none',
     }));
   }
+}
+
+/** A service's aliases on a network, and its own names. */
+function namesOf({ Spec }: Service, { Id }: NetworkResource): string[] {
+  const aliases = (Spec.TaskTemplate.Networks ?? Spec.Networks)?.find(({ Target }) => Target === Id)?.Aliases ?? [];
+  return [...aliases, Spec.Name, `tasks.${Spec.Name}`];
+}
+
+/** The routing mesh and an engine's built-in networks have no DNS. */
+function answersTo(network: NetworkResource | undefined, names: readonly string[]): string | undefined {
+  if (!network || network.Ingress || ['bridge', 'host', 'none'].includes(network.Name)) return undefined;
+  return t('answers to {0}', [...new Set(names)].filter(Boolean).join(', '));
 }
 
 function addressOf(task: Task, network: string): string | undefined {

@@ -16,7 +16,7 @@ const wellKnown: readonly Suggestion[] = [
   { image: 'mongo', purpose: () => t('database') },
   { image: 'wordpress', purpose: () => t('website') },
   { image: 'vfarcic/go-demo', purpose: () => t('web app that needs a database') },
-  { image: 'alpine sleep 365d', purpose: () => t('container to look around in') },
+  { image: 'alpine sleep infinity', purpose: () => t('container to look around in') },
 ];
 
 /** One way to create the service: its name, its image, and the arguments that follow the image. */
@@ -55,10 +55,26 @@ export function newServices(text: string, services: readonly Service[]): NewServ
   const own = [...new Set(used)]
     .filter((image) => !known.some((one) => one.image === image.replace(/:latest$/, '')))
     .map((image) => ({ image, purpose: t('runs here already') }));
-  return [...known, ...own].map(({ image: command, purpose }) => {
-    const [image = '', ...rest] = command.split(' ');
-    return { name: first ?? nameFor(image, taken), image, args: rest, purpose };
-  });
+  const isNamed = ({ image }: { image: string }) => Number(image.split(/[ :]/)[0] === first);
+  return [...known, ...own]
+    .sort((a, b) => isNamed(b) - isNamed(a))
+    .map(({ image: command, purpose }) => {
+      const [image = '', ...rest] = command.split(' ');
+      return { name: first ?? nameFor(image, taken), image, args: rest, purpose };
+    });
+}
+
+/** Official images that start a shell or an interpreter, which ends when it has no input. */
+const shellImages =
+  /^(?:docker\.io\/)?(?:library\/)?(?:alpine|busybox|ubuntu|debian|centos|fedora|(?:alma|amazon|arch|oracle|rocky)linux|bash|python|node|ruby|perl|golang|rust|nicolaka\/netshoot)(?:[:@]|$)/;
+
+/** For an image that exits at once, first the same service with `sleep infinity`. */
+export function withSleep(service: NewService): NewService[] {
+  if (service.args.length > 0 || !shellImages.test(service.image)) return [service];
+  return [
+    { ...service, args: ['sleep', 'infinity'], purpose: t('keeps running') },
+    { ...service, purpose: t('exits at once without a command') },
+  ];
 }
 
 /** The network where most services are, so that they find the new one; the newest when none has any. */

@@ -46,7 +46,7 @@ describe('trees', () => {
     const tree = new RowTree(new ServiceRows(model));
     const [api, web] = tree.children();
     expect(api?.row.label).toBe('api');
-    expect(web?.row.description).toBe('2/2 · nginx:latest · *:8080->80/tcp');
+    expect(web?.row.description).toBe('2/2 · nginx:latest · *:8080->80/tcp · VIP 10.0.1.2');
     const below = tree.children(web);
     expect(labels(below)).toEqual(['web.1', 'web.2', 'History']);
     expect(below[0]?.row.description).toBe('Running · swarm-1 · just now');
@@ -106,8 +106,10 @@ describe('trees', () => {
     expect(local?.row.label).toBe('Only on swarm-1');
     expect(labels(tree.children(local))).toEqual(['bridge']);
     const [web] = tree.children(front);
-    expect(web?.row.description).toBe('VIP 10.0.1.2/24');
-    expect(tree.children(web).map((element) => element.row.description)).toEqual(['10.0.1.3/24 · swarm-1']);
+    expect(web?.row.description).toBe('VIP 10.0.1.2/24 · answers to web, tasks.web');
+    expect(tree.children(web).map((element) => element.row.description)).toEqual([
+      '10.0.1.3/24 · swarm-1 · answers to web.1.id-web.1.0',
+    ]);
   });
 
   it('a changed task refreshes its row alone', async () => {

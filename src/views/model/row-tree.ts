@@ -21,6 +21,12 @@ export class TreeElement {
   }
 }
 
+/** The selected rows from the arguments of a tree's command; none if the command's own row isn't among them. */
+export function selectedRows(argument: unknown, selection: unknown): Row[] {
+  if (!Array.isArray(selection) || !selection.includes(argument)) return [];
+  return selection.flatMap((element) => (element instanceof TreeElement ? element.row : []));
+}
+
 /**
  * The rows that were handed out, and which of them changed since. Only rows under what was unfolded are made, and a
  * refresh names the least: a row whose own form changed, or the parent of rows that came, went or moved.

@@ -1,6 +1,7 @@
 /** What a tree shows, as plain data: rows are compared, so they hold texts and no objects. */
 
-export type ObjectType = 'node' | 'service' | 'task' | 'network' | 'container';
+export type DataType = 'secret' | 'config' | 'volume';
+export type ObjectType = 'node' | 'service' | 'task' | 'network' | 'container' | DataType;
 
 /** What a row stands for; commands take it from there. */
 export interface RowObject {
@@ -22,7 +23,7 @@ export interface RowIcon {
 export interface Row {
   /** The same as long as the thing lives: selection and what is unfolded hang on it. */
   readonly id: string;
-  readonly kind: 'node' | 'service' | 'task' | 'history' | 'network' | 'container' | 'group' | 'fact';
+  readonly kind: ObjectType | 'history' | 'group' | 'fact';
   readonly object?: RowObject;
   readonly label: string;
   readonly description: string;
@@ -34,6 +35,8 @@ export interface Row {
 
 /** One tree: its rows, made from the cluster's objects. */
 export interface RowSource {
+  /** Reads objects that the model lists only on demand. */
+  prepare?(): Promise<void>;
   roots(): Row[];
   children(row: Row): Row[];
   /** Markdown, made when it is looked at. */

@@ -1,4 +1,6 @@
 import type { Service } from '../../api';
+import { slotsOf } from '../../diagnosis/slots';
+import { inWords } from '../../formats/message';
 import { assumedImageAdvice } from './assumed-images';
 import type { ClusterModel } from './cluster-model';
 import { taskContainers } from './container-rows';
@@ -74,23 +76,50 @@ function portsOf(service: Service): string {
 export function serviceRow(model: ClusterModel, service: Service): Row {
   const mode = modeOf(service);
   const update = service.UpdateStatus?.State;
+  const reason = reasonOf(model, service);
   return {
     id: `service:${service.ID}`,
     kind: 'service',
     object: { type: 'service', id: service.ID, name: service.Spec.Name },
     label: service.Spec.Name,
     description: describe(
-      replicasOf(service),
+      replicasOf(reason && mode === 'global' ? withFailingNodes(model, service) : service),
+      reason,
       lostText(model, service),
       mode !== 'replicated' && mode,
-      update && update !== 'completed' && update !== 'rollback_completed' && updateWord(update),
+      !reason && update && update !== 'completed' && update !== 'rollback_completed' && updateWord(update),
       shortImage(service.Spec.TaskTemplate.ContainerSpec?.Image ?? ''),
       portsOf(service),
+      endpointText(model, service),
     ),
     icon: serviceIcon(model, service),
     context: ` service ${mode.replace(' ', '-')} ${service.PreviousSpec ? 'previous ' : ''}`,
     folding: model.objects.countOfService(service.ID).all > 0 ? 'folded' : 'none',
   };
+}
+
+/** The reason why a service is sick, in a few words. */
+export function reasonOf(model: ClusterModel, { ID }: Service): string | undefined {
+  const finding = model.health.of(ID);
+  return finding && inWords(finding.reason, t);
+}
+
+/** The engine doesn't count a node as desired while the task there waits for its restart. */
+function withFailingNodes({ objects }: ClusterModel, service: Service): Service {
+  const { length } = slotsOf(service, objects.tasksOfService(service.ID), { now: 0, nodes: objects.nodes.values() });
+  return {
+    ...service,
+    ServiceStatus: { RunningTasks: 0, CompletedTasks: 0, ...service.ServiceStatus, DesiredTasks: length },
+  };
+}
+
+/** The answer that other services get for its name. The routing mesh has no names. */
+function endpointText({ objects }: ClusterModel, { Spec, Endpoint }: Service): string | undefined {
+  if (Spec.EndpointSpec?.Mode === 'dnsrr') return t('DNS round robin');
+  const own = (Endpoint.VirtualIPs ?? []).filter(
+    ({ NetworkID, Addr }) => Addr && !objects.networks.get(NetworkID)?.Ingress,
+  );
+  return own.length > 0 ? t('VIP {0}', own.map(({ Addr }) => Addr?.split('/')[0]).join(', ')) : undefined;
 }
 
 /** Why more tasks run than there should be: managers count those of nodes that they lost as running. */
@@ -112,14 +141,19 @@ function updateWord(state: string): string {
 function serviceIcon(model: ClusterModel, service: Service): RowIcon {
   const update = service.UpdateStatus?.State;
   if (update === 'paused' || update === 'rollback_paused') return { name: 'debug-pause', color: colors.bad };
+  const severity = model.health.of(service.ID)?.severity;
+  if (severity)
+    return severity === 'error' ? { name: 'error', color: colors.bad } : { name: 'warning', color: colors.warn };
+  // A narrow view cuts the description off.
+  const name = service.Spec.EndpointSpec?.Mode === 'dnsrr' ? 'list-unordered' : 'layers';
   if (update === 'updating' || update === 'rollback_started') return { name: 'sync', color: colors.busy };
   const status = service.ServiceStatus;
   if (status && status.RunningTasks < status.DesiredTasks) {
     const { stuck } = model.objects.countOfService(service.ID);
-    return { name: 'layers', color: stuck > 0 ? colors.bad : colors.warn };
+    return { name, color: stuck > 0 ? colors.bad : colors.warn };
   }
-  if (!status?.DesiredTasks) return { name: 'layers', color: colors.off };
-  return { name: 'layers', color: isSettling(service, model.objects) ? colors.busy : colors.good };
+  if (!status?.DesiredTasks) return { name, color: colors.off };
+  return { name, color: isSettling(service, model.objects) ? colors.busy : colors.good };
 }
 
 export function networkName(model: ClusterModel, id: string): string {

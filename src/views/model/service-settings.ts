@@ -1,7 +1,7 @@
-import type { ContainerSpec, Resources, ServiceSpec, TaskSpec, UpdateConfig } from '../../api';
+import type { ContainerSpec, HealthConfig, Resources, ServiceSpec, TaskSpec, UpdateConfig } from '../../api';
 import { formatDuration, parseDuration } from '../../formats/duration';
 import { formatCpus, formatSize, parseCpus, parseSize } from '../../formats/size';
-import { splitWords } from '../../formats/words';
+import { quoted, splitWords } from '../../formats/words';
 import type { Check } from './checks';
 import {
   checkConstraints,
@@ -21,7 +21,7 @@ import { formatPorts, parsePortList } from './ports';
 import { isGlobal, replicas, scaled } from './spec';
 import { joinWords, parsePairs, splitList } from './units';
 
-export type SettingGroup = 'service' | 'network' | 'placement' | 'update' | 'restart';
+export type SettingGroup = 'service' | 'data' | 'network' | 'health' | 'placement' | 'update' | 'restart';
 
 /** One setting of a service: how it reads as text, whether a text will do, and the spec with the text in it. */
 export interface Setting {
@@ -47,13 +47,13 @@ function withTag(image: string): string {
   return image === '' || image.includes('@') || /:[^/]+$/.test(image) ? image : `${image}:latest`;
 }
 
-const container = (spec: ServiceSpec): ContainerSpec => spec.TaskTemplate.ContainerSpec ?? {};
+export const container = (spec: ServiceSpec): ContainerSpec => spec.TaskTemplate.ContainerSpec ?? {};
 
 function task(spec: ServiceSpec, change: Partial<TaskSpec>): ServiceSpec {
   return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ...change } };
 }
 
-function inContainer(spec: ServiceSpec, change: Partial<ContainerSpec>): ServiceSpec {
+export function inContainer(spec: ServiceSpec, change: Partial<ContainerSpec>): ServiceSpec {
   return task(spec, { ContainerSpec: { ...container(spec), ...change } });
 }
 
@@ -167,6 +167,30 @@ export const mainSettings = {
 
 const durationOf = (duration: number | undefined): string => (duration ? formatDuration(duration) : '');
 
+/** A health check as a command for a shell; `none` if it is turned off. */
+export function healthCommand({ Test: [kind, ...words] = [] }: HealthConfig = {}): string {
+  if (kind === 'NONE') return 'none';
+  return (kind === 'CMD' ? words.map(quoted) : words).join(' ');
+}
+
+const health = (spec: ServiceSpec): HealthConfig => container(spec).Healthcheck ?? {};
+const isChecked = (spec: ServiceSpec): boolean => health(spec).Test?.[0] !== 'NONE';
+
+function healthTime(field: 'Interval' | 'Timeout' | 'StartPeriod', title: () => string, prompt: () => string): Setting {
+  return {
+    key: `health${field}`,
+    title,
+    group: 'health',
+    prompt,
+    appliesTo: isChecked,
+    read: (spec) => durationOf(health(spec)[field]),
+    check: checkDuration(`ContainerSpec: ${field} in HealthConfig cannot be negative`),
+    write: (text, spec) =>
+      inContainer(spec, { Healthcheck: { ...health(spec), [field]: text === '' ? 0 : parseDuration(text) } }),
+    blame: new RegExp(`${field} in HealthConfig`),
+  };
+}
+
 /** Settings beyond those, in the order of the picker. */
 export const moreSettings: readonly Setting[] = [
   {
@@ -196,6 +220,45 @@ export const moreSettings: readonly Setting[] = [
     read: (spec) => joinWords(container(spec).Args ?? []),
     check: checkWords,
     write: (text, spec) => inContainer(spec, { Args: splitWords(text) }),
+  },
+  {
+    key: 'healthCmd',
+    title: () => t('Health command'),
+    group: 'health',
+    prompt: () => t('A command such as curl -f localhost. Leave it empty for the check of the image, or type none.'),
+    read: (spec) => healthCommand(health(spec)),
+    check: () => undefined,
+    write: (text, spec) => {
+      if (text === healthCommand(health(spec))) return spec;
+      if (text.toLowerCase() === 'none') return inContainer(spec, { Healthcheck: { Test: ['NONE'] } });
+      const { Test: _old, ...times } = health(spec);
+      return inContainer(spec, { Healthcheck: { ...(text !== '' && { Test: ['CMD-SHELL', text] }), ...times } });
+    },
+  },
+  healthTime(
+    'Interval',
+    () => t('Health interval'),
+    () => t('Time between two checks, such as 10s'),
+  ),
+  healthTime(
+    'Timeout',
+    () => t('Health timeout'),
+    () => t('Time that one check may take, such as 5s'),
+  ),
+  healthTime(
+    'StartPeriod',
+    () => t('Health start period'),
+    () => t('Time after the start in which failed checks don’t count, such as 30s'),
+  ),
+  {
+    key: 'healthRetries',
+    title: () => t('Health retries'),
+    group: 'health',
+    prompt: () => t('Number of failed checks in a row that make a task unhealthy'),
+    appliesTo: isChecked,
+    read: (spec) => String(health(spec).Retries || ''),
+    check: (text) => (/^\d*$/.test(text) ? undefined : t('Enter a whole number.')),
+    write: (text, spec) => inContainer(spec, { Healthcheck: { ...health(spec), Retries: Number(text) } }),
   },
   {
     key: 'constraints',

@@ -67,6 +67,7 @@ export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions
   const over = isHistory(task);
   const pendingWhy = over ? undefined : Err || model.waits.of(task);
   const containerID = State === 'running' ? task.Status.ContainerStatus?.ContainerID : undefined;
+  const isRestarting = State === 'ready' && !over && model.health.of(task.ServiceID ?? '') !== undefined;
   const parted = State === 'running' && over ? t('desired {0}', stateWord(task.DesiredState)) : undefined;
   return {
     id: `${options.under}/task:${task.ID}`,
@@ -82,7 +83,7 @@ export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions
     // Why it waits says more than that it does.
     description: describe(
       pendingWhy,
-      stateWord(State),
+      isRestarting ? t('waits to start again') : stateWord(State),
       parted,
       over && Err,
       !over && versionText(model, task),

@@ -1,6 +1,6 @@
 import type { EndpointSpec, NetworkAttachmentConfig, PortConfig, ServiceMode, ServiceSpec } from '../../../api';
 import type { Api } from '../api';
-import type { Cli } from '../cli';
+import type { VariableSource } from '../environment';
 import { environment } from '../environment';
 import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
@@ -23,7 +23,7 @@ import { configReferences, secretReferences } from './references';
 
 /** The service that `docker service create` was asked for, as the docker command would send it. */
 export async function serviceSpec(
-  cli: Cli,
+  cli: VariableSource,
   api: Api,
   flags: FlagValues,
   [image = '', ...args]: readonly string[],

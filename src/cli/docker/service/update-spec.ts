@@ -11,7 +11,7 @@ import { CliError } from '../errors';
 import type { FlagValues } from '../flags/flag-values';
 import type { NetworkOption } from '../flags/network';
 import type { FileReference } from '../flags/references';
-import { durations, mapOf, networkID, restartPolicy, updateConfig } from './parts';
+import { mapOf, networkID, restartPolicy, updateConfig } from './parts';
 import { configReferences, secretReferences } from './references';
 import { attachment } from './spec';
 import {
@@ -141,8 +141,14 @@ function updatedHealth(flags: FlagValues, before: HealthConfig | undefined): Hea
   const command = flags.text('health-cmd');
   const kept = flags.changed('health-cmd') || Test?.[0] === 'NONE' ? undefined : Test;
   const test = command === '' ? kept : ['CMD-SHELL', command];
-  const retries = flags.changed('health-retries') && { Retries: flags.number('health-retries') };
-  return { ...(test && { Test: test }), ...rest, ...durations(flags), ...retries };
+  const numbers = given(flags, {
+    Interval: 'health-interval',
+    Timeout: 'health-timeout',
+    StartPeriod: 'health-start-period',
+    StartInterval: 'health-start-interval',
+    Retries: 'health-retries',
+  });
+  return { ...(test && { Test: test }), ...rest, ...numbers };
 }
 
 function updatedResources(flags: FlagValues, before: TaskSpec['Resources'] = {}): TaskSpec['Resources'] {

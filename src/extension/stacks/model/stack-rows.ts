@@ -5,7 +5,7 @@ import { t } from '../../../views/model/l10n';
 import { facts } from '../../../views/model/markdown';
 import type { Row, RowIcon, RowSource } from '../../../views/model/rows';
 import { byName, colors, describe } from '../../../views/model/rows';
-import { ServiceRows, serviceRow } from '../../../views/model/service-rows';
+import { reasonOf, ServiceRows, serviceRow } from '../../../views/model/service-rows';
 
 const PREFIX = 'stack:';
 
@@ -31,12 +31,15 @@ export class StackRows implements RowSource {
       .sort(([a], [b]) => byName(a, b))
       .map(([name, services]): Row => {
         const file = this.fileOf(name);
+        const sick = services
+          .filter(({ ID }) => this.model.health.of(ID))
+          .map((service) => `${shortName(name, service.Spec.Name)}: ${reasonOf(this.model, service)}`);
         return {
           id: `${PREFIX}${name}`,
           kind: 'group',
           label: name,
-          description: describe(stateOf(services), file),
-          icon: iconOf(services),
+          description: describe(stateOf(services), ...sick, file),
+          icon: sick.length > 0 ? { name: 'package', color: colors.bad } : iconOf(services),
           context: ` stack ${file === undefined ? '' : 'file '}`,
           folding: 'folded',
         };

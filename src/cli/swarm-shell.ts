@@ -1,0 +1,1 @@
+export { readServiceCreate } from './docker/service/typed';

@@ -1,0 +1,66 @@
+import * as vscode from 'vscode';
+import { messageOf } from '../../api/errors';
+import type { EngineClient } from '../../client/engine-client';
+import { userLogins } from '../../client/node/user-logins';
+import { serverOf } from '../../client/registry-login';
+import { isImageReference } from '../../formats/reference';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import { confirm } from '../ui/undo';
+
+const CHOICES = 'swarmscope.loginChoices';
+
+const hasRegistry = (image: string): boolean => isImageReference(image) && !/^(sha256:)?[a-f\d]{64}$/.test(image);
+
+/** A program is never asked. It sends the logins that the user has allowed, unless it says otherwise. */
+export interface Sender {
+  readonly isProgram: boolean;
+  readonly withRegistryAuth?: boolean | undefined;
+}
+
+/**
+ * The user's logins for some images, as `--with-registry-auth` sends them. The user decides once for each real swarm and registry; a
+ * simulation gets none. Undefined when the user cancels.
+ */
+export async function loginsFor(
+  { real, context }: App,
+  client: EngineClient,
+  images: readonly string[],
+  { isProgram, withRegistryAuth }: Sender,
+): Promise<((image: string) => string | undefined) | undefined> {
+  if (real === undefined) return () => undefined;
+  const choices = () => context.globalState.get<Record<string, boolean>>(CHOICES, {});
+  // A context or an address may lead to another swarm later.
+  const swarm = (await client.system.info()).Swarm.Cluster?.ID;
+  const read = userLogins();
+  const headers = new Map<string, string>();
+  for (const [server, image] of new Map(images.filter(hasRegistry).map((one) => [serverOf(one), one]))) {
+    const key = JSON.stringify([real, swarm, server]);
+    let sends = withRegistryAuth ?? choices()[key] ?? (isProgram ? false : undefined);
+    if (sends === false) continue;
+    const without = t('Continue Without It');
+    const login = await read(image).catch(messageOf);
+    if (typeof login === 'string') {
+      if (isProgram) throw new Error(login);
+      if (await confirm(t('Swarmscope can’t read your registry login.'), without, login)) continue;
+      return undefined;
+    }
+    if (!login) continue;
+    if (sends === undefined) {
+      const send = t('Send Login');
+      const detail = t(
+        'The swarm stores it, and its nodes pull private images with it. Swarmscope remembers your answer for this swarm and registry.',
+      );
+      const question = t('Send your login for {0} to the real swarm {1}?', login.registry, real);
+      const chosen = await vscode.window.showWarningMessage(question, { modal: true, detail }, send, without);
+      if (chosen === undefined) return undefined;
+      sends = chosen === send;
+      await context.globalState.update(CHOICES, { ...choices(), [key]: sends });
+    }
+    if (sends) headers.set(server, login.auth);
+  }
+  return (image) => (hasRegistry(image) ? headers.get(serverOf(image)) : undefined);
+}
+
+export const forgetLoginChoices = async ({ context }: App): Promise<void> =>
+  context.globalState.update(CHOICES, undefined);

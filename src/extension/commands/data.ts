@@ -1,0 +1,194 @@
+import * as vscode from 'vscode';
+import type { SecretSpec, ServiceSpec } from '../../api';
+import { messageOf } from '../../api/errors';
+import type { EngineClient } from '../../client/engine-client';
+import { fromBase64 } from '../../sim/base64';
+import { stackLabel } from '../../stack';
+import { usersByName, usersText } from '../../views/model/data-rows';
+import { t } from '../../views/model/l10n';
+import type { DataType } from '../../views/model/rows';
+import { container, inContainer } from '../../views/model/service-settings';
+import type { App } from '../app';
+import type { ContentForm, Kept } from '../forms/content';
+import { contentCommand, contentOf, contentQuestions, givenContent, nameQuestion } from '../forms/content';
+import { dockerCommand, inTurn } from '../forms/docker-command';
+import { updateCommand } from '../forms/service-command';
+import { quickInput } from '../wizard/quick-input';
+import { runWizard } from '../wizard/wizard';
+import { follow } from './change-service';
+import type { Command, Input } from './command';
+import { forEach, formTitle, namesOf, sure, sureToRemove, target, targets } from './command';
+
+interface Version {
+  readonly id: string;
+  readonly name: string;
+}
+
+async function takenNames({ model }: App, type: DataType): Promise<string[]> {
+  await model.data.read();
+  return model.data.named(type).map(({ name }) => name);
+}
+
+/** Runs a form, and then opens the view that has the new object. */
+async function shown<T>(form: Promise<T | undefined>): Promise<T | undefined> {
+  const made = await form;
+  if (made) await vscode.commands.executeCommand('swarmscope.data.focus');
+  return made;
+}
+
+/** `docker secret create` and `docker config create`: a form, or `{ name, data }` or `{ name, file }`. */
+const create = (kind: Kept) => async (app: App, input: Input) => {
+  const client = app.session.clientForCommand();
+  const finish = async (form: ContentForm) =>
+    client[`${kind}s`].create({ Name: form.name, Data: await contentOf(kind, form) });
+  if (input.form) return finish(givenContent(input.form, ''));
+  return shown(
+    runWizard(quickInput, {
+      title: formTitle(app, kind === 'secret' ? t('Create Secret') : t('Create Config')),
+      state: givenContent({}, ''),
+      questions: [
+        nameQuestion<ContentForm>(await takenNames(app, kind), t('Services use it by this name')),
+        ...contentQuestions(kind),
+      ],
+      command: (form) => contentCommand(kind, form),
+      finish,
+    }),
+  );
+};
+
+/** `docker volume create` on the connected node: a form, or `{ name }`. */
+async function createVolume(app: App, input: Input) {
+  const { volumes } = app.session.clientForCommand();
+  if (input.form) return volumes.create(input.text('name') ?? '');
+  const prompt = t('Name of the volume on {0}. Other nodes create their own when a task needs it.', app.model.nodeName);
+  return shown(
+    runWizard(quickInput, {
+      title: formTitle(app, t('Create Volume')),
+      state: { name: '' },
+      questions: [nameQuestion(await takenNames(app, 'volume'), prompt)],
+      command: ({ name }) => dockerCommand('volume create', [], name || 'NAME'),
+      finish: ({ name }) => volumes.create(name),
+    }),
+  );
+}
+
+const remove = (type: DataType) => async (app: App, input: Input) => {
+  const client = app.session.clientForCommand();
+  const objects = await targets(app, type, input);
+  if (!objects) return undefined;
+  const names = namesOf(objects);
+  const question =
+    type === 'volume' ? t('Remove {0} from the node {1}?', names, app.model.nodeName) : t('Remove {0}?', names);
+  if (!(await sureToRemove(app, input, question, t('The content is deleted. You can’t undo this.')))) return undefined;
+  await forEach(objects, ({ id }) => client[`${type}s`].remove(id));
+  return { [type]: objects[0].id };
+};
+
+/** `key` is followed by `key_v2`, and `key.v2` by `key.v3`. */
+function nextName(name: string, taken: readonly string[]): string {
+  const [, start = `${name}_v`, number = '1'] = /^(.*[-_.]v)(\d{1,9})$/.exec(name) ?? [];
+  const next = `${start}${Number(number) + 1}`;
+  return taken.includes(next) ? nextName(next, taken) : next;
+}
+
+/** A spec with another version in the same files. */
+function withVersion(spec: ServiceSpec, old: string, { id, name }: Version): ServiceSpec {
+  const { Secrets, Configs, Privileges } = container(spec);
+  return inContainer(spec, {
+    ...(Secrets && {
+      Secrets: Secrets.map((one) => (one.SecretID === old ? { ...one, SecretID: id, SecretName: name } : one)),
+    }),
+    ...(Configs && {
+      Configs: Configs.map((one) => (one.ConfigID === old ? { ...one, ConfigID: id, ConfigName: name } : one)),
+    }),
+    ...(Privileges?.CredentialSpec?.Config === old && {
+      Privileges: { ...Privileges, CredentialSpec: { Config: id } },
+    }),
+  });
+}
+
+const usersOf = async (client: EngineClient, kind: Kept, { name }: Version) =>
+  usersByName(await client.services.list(), kind).get(name);
+
+/** Gives another version to all users of one, and returns their IDs. */
+async function moveUsers(client: EngineClient, kind: Kept, from: Version, to: Version): Promise<string[]> {
+  const users = [...((await usersOf(client, kind, from))?.keys() ?? [])].map(({ ID, Spec }) => ({
+    id: ID,
+    name: Spec.Name,
+  }));
+  await forEach(users, async ({ id }) => {
+    const { Version, Spec } = await client.services.inspect(id);
+    await client.services.update(id, Version.Index, withVersion(Spec, from.id, to));
+  }).catch((error: unknown) => {
+    throw new Error(t('{0} exists, but some services still use {1}: {2}', to.name, from.name, messageOf(error)));
+  });
+  return users.map(({ id }) => id);
+}
+
+/** Makes a new version and updates the users of the old one, which stays for a rollback; `{ secret, data or file, newName?, wait? }`. */
+const rotate = (kind: Kept) => async (app: App, input: Input) => {
+  const client = app.session.clientForCommand();
+  const store = client[`${kind}s`];
+  const old = await target(app, kind, input);
+  if (!old) return undefined;
+  const spec: SecretSpec = (await store.inspect(old.id)).Spec;
+  if (spec.Driver) throw new Error(t('The driver {0} supplies this secret. Rotate it there.', spec.Driver.Name ?? ''));
+  const taken = await takenNames(app, kind);
+  const users = await usersOf(client, kind, old);
+  const specs = [...(users?.keys() ?? [])].map(({ Spec }) => Spec);
+  const finish = async (form: ContentForm): Promise<Version | undefined> => {
+    const Data = await contentOf(kind, form);
+    if (users && !(await sure(app, input, t('Rotate {0}, {1}?', old.name, usersText(users))))) return undefined;
+    return { id: (await store.create({ ...spec, Name: form.name, Data })).ID, name: form.name };
+  };
+  const state = givenContent({ ...input.form, name: input.text('newName') }, nextName(old.name, taken));
+  const made = input.form
+    ? await finish(state)
+    : await runWizard(quickInput, {
+        title: formTitle(app, t('Rotate {0}', old.name)),
+        state,
+        questions: [
+          nameQuestion<ContentForm>(taken, t('Name of the new version. The path in the containers stays the same.')),
+          ...contentQuestions(kind),
+        ],
+        command: (form) =>
+          inTurn([
+            contentCommand(kind, form, spec),
+            ...specs.map((one) => updateCommand(one, withVersion(one, old.id, { ...form, id: '' }), String)),
+          ]),
+        finish,
+      });
+  if (!made) return undefined;
+  const services = await moveUsers(client, kind, old, made);
+  const inStack = specs.some(({ Labels }) => Labels?.[stackLabel])
+    ? t('Put the new name into the stack file, or its next deployment takes the old one.')
+    : '';
+  const undo = {
+    text: `${t('{0} replaces {1}, which stays for a rollback.', made.name, old.name)} ${inStack}`.trim(),
+    run: async () => follow(app, input, await moveUsers(client, kind, made, old), t('Rolling back {0}', old.name)),
+  };
+  await follow(app, input, services, t('Rotating {0}', old.name), { undo });
+  return { [kind]: made.id, name: made.name, services };
+};
+
+/** Opens a copy of a config's content, from which *Rotate Config…* can make the next version. */
+async function showConfig(app: App, input: Input): Promise<string | undefined> {
+  const object = await target(app, 'config', input);
+  if (!object) return undefined;
+  const { Data = '' } = (await app.client.configs.inspect(object.id)).Spec;
+  const content = new TextDecoder().decode(fromBase64(Data));
+  await vscode.window.showTextDocument(await vscode.workspace.openTextDocument({ content }));
+  return content;
+}
+
+export const dataCommands: readonly Command[] = [
+  { id: 'createSecret', run: create('secret') },
+  { id: 'createConfig', run: create('config') },
+  { id: 'createVolume', run: createVolume },
+  { id: 'rotateSecret', run: rotate('secret') },
+  { id: 'rotateConfig', run: rotate('config') },
+  { id: 'removeSecret', run: remove('secret') },
+  { id: 'removeConfig', run: remove('config') },
+  { id: 'removeVolume', run: remove('volume') },
+  { id: 'showConfig', run: showConfig },
+];

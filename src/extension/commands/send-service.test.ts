@@ -1,0 +1,53 @@
+import { afterAll, expect, it, vi } from 'vitest';
+import { EngineClient } from '../../client/engine-client';
+import { openSimulation } from '../../client/simulation';
+import { nodeTimers } from '../../engine/listeners/host-timers';
+import { applyForm } from '../../views/model/service-settings';
+import { emptyService } from '../../views/model/spec';
+import type { App } from '../app';
+import { sendService } from './send-service';
+
+const ask = vi.hoisted(() => vi.fn());
+vi.mock('vscode', () => ({ window: { showWarningMessage: ask } }));
+vi.mock('../../client/node/user-logins', () => ({
+  userLogins: () => async () => ({ registry: 'docker.io', auth: 'e30=' }),
+}));
+
+const simulation = await openSimulation({ host: nodeTimers, paused: true });
+afterAll(() => simulation.close());
+const client = new EngineClient(simulation.transportFor('swarm-1'));
+const request = vi.spyOn(client.transport, 'request');
+let choices = {};
+const globalState = {
+  get: () => choices,
+  update: (_: string, value: object) => {
+    choices = value;
+  },
+};
+
+/** Gives the image that the service has then, the number of questions, and the number of requests with the login. */
+async function send(real: string | undefined, answer: string | undefined, { isProgram = false, updates = false } = {}) {
+  const app = { real, context: { globalState }, model: { touch() {} }, log: { warn() {} } } as unknown as App;
+  const [service] = updates ? await client.services.list() : [];
+  ask.mockReset().mockResolvedValue(answer);
+  request.mockClear();
+  const spec = applyForm(service?.Spec ?? emptyService(), { image: service ? 'redis' : 'nginx' });
+  const sent = await sendService(app, client, spec, { isProgram, ...(service && { service }) });
+  const image = sent && (await client.services.inspect(sent.ID)).Spec.TaskTemplate.ContainerSpec?.Image;
+  return [
+    image?.replace(/:\w{64}$/, ''),
+    ask.mock.calls.length,
+    request.mock.calls.filter(([{ headers }]) => headers?.['X-Registry-Auth']).length,
+  ];
+}
+
+it('pins the image on a real swarm, and sends a login only after one question for that swarm', async () => {
+  const pinned = 'nginx:latest@sha256';
+  expect(await send('prod', undefined)).toEqual([undefined, 1, 0]);
+  expect(await send('prod', 'Send Login', { isProgram: true })).toEqual([pinned, 0, 0]);
+  expect(await send('prod', 'Send Login')).toEqual([pinned, 1, 2]);
+  expect(await send('prod', undefined, { updates: true })).toEqual(['redis:latest@sha256', 0, 2]);
+  expect(await send('stage', 'Continue Without It')).toEqual([pinned, 1, 0]);
+  expect(await send('stage', 'Send Login')).toEqual([pinned, 0, 0]);
+  expect(await send(undefined, 'Send Login')).toEqual(['nginx:latest', 0, 0]);
+});

@@ -1,0 +1,55 @@
+import type { Service, ServiceSpec } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
+import { pinImage } from '../../stack/deploy/image';
+import type { App } from '../app';
+import type { Sender } from '../cluster/logins';
+import { loginsFor } from '../cluster/logins';
+import { notify } from '../ui/notify';
+
+export interface Sent {
+  readonly ID: string;
+  readonly Warnings?: string[] | null;
+}
+
+interface Sending extends Sender {
+  /** The service to update; without it, one is created. */
+  readonly service?: Service;
+  readonly resolvesImage?: boolean;
+}
+
+export const replacesTasks = (before: ServiceSpec, after: ServiceSpec): boolean =>
+  JSON.stringify(before.TaskTemplate) !== JSON.stringify(after.TaskTemplate);
+
+/** Creates or updates a service. On a real swarm it pins a new image and sends its login, as the docker command does. Undefined when the user cancels. */
+export async function sendService(
+  app: App,
+  client: EngineClient,
+  wanted: ServiceSpec,
+  sending: Sending,
+): Promise<Sent | undefined> {
+  const { service, isProgram } = sending;
+  const [image = '', before = ''] = [wanted, service?.Spec].map((spec) => spec?.TaskTemplate?.ContainerSpec?.Image);
+  const pulls = image !== '' && (!service || sending.resolvesImage || replacesTasks(service.Spec, wanted));
+  const logins = await loginsFor(app, client, pulls ? [image] : [], sending);
+  if (!logins) return undefined;
+  const auth = logins(image);
+  const pins = (sending.resolvesImage ?? image !== before) && (app.real !== undefined || before.includes('@'));
+  const { spec, warning } = pins ? await pinImage(client, wanted, auth) : { spec: wanted, warning: undefined };
+  const sent = service
+    ? {
+        ID: service.ID,
+        ...(await client.services.update(service.ID, await versionOf(client, service), spec, {}, auth)),
+      }
+    : await client.services.create(spec, auth);
+  const warnings = [...(sent.Warnings ?? []), warning ?? ''].join(' ').replace(/\s+/g, ' ').trim();
+  if (warnings) app.log.warn(warnings);
+  if (warnings && app.real && !isProgram) void notify('warning', warnings);
+  app.model.touch(sent.ID);
+  return sent;
+}
+
+/** The version moves with every step of an update. The engine gets the old one, and refuses it, only when others changed the spec. */
+async function versionOf(client: EngineClient, before: Service): Promise<number> {
+  const now = await client.services.inspect(before.ID);
+  return (JSON.stringify(now.Spec) === JSON.stringify(before.Spec) ? now : before).Version.Index;
+}

@@ -1,0 +1,47 @@
+import { shownOption, shownText, shownVariable, shownWords } from '../../formats/credentials';
+import { quoted } from '../../formats/words';
+
+/** A command for a POSIX shell: whole, and without its credentials. */
+export interface DockerCommand {
+  readonly text: string;
+  readonly shown: string;
+}
+
+/** A flag without its dashes, and its value; `true` for a switch. */
+export type Flag = readonly [name: string, value: string | true];
+
+/** `docker PATH FLAGS OPERANDS`. */
+export function dockerCommand(path: string, flags: readonly Flag[], ...operands: string[]): DockerCommand {
+  const line = (show: typeof shownValue, last: readonly string[]) => {
+    const words = flags.flatMap(([name, value]) => (value === true ? [`--${name}`] : [`--${name}`, show(name, value)]));
+    return ['docker', path, ...[...words, ...last].map(quoted)].join(' ');
+  };
+  return { text: line((_, value) => value, operands), shown: line(shownValue, shownWords(operands)) };
+}
+
+/** The value of a flag without its credentials. */
+export function shownValue(flag: string, value: string): string {
+  if (flag.startsWith('env')) return shownVariable(value);
+  if (!/label|opt$/.test(flag)) return shownText(value);
+  return value.replace(/^([^=]*)=(.*)/s, (_, name, text) => `${name}=${shownOption(name, text)}`);
+}
+
+/** Commands that run one after the other, as long as each succeeds. */
+export const inTurn = (commands: readonly DockerCommand[]): DockerCommand => ({
+  text: commands.map(({ text }) => text).join(' && '),
+  shown: commands.map(({ shown }) => shown).join(' && '),
+});
+
+export const pairsOf = (map: Readonly<Record<string, string>> | null | undefined): string[] =>
+  Object.entries(map ?? {}).map(([key, value]) => `${key}=${value}`);
+
+export const keyOf = (pair: string): string => pair.split('=', 1)[0]!;
+
+/** `--NAME-rm` and `--NAME-add` for entries of which a new one replaces the old one with the same key. */
+export function changedEntries(name: string, before: readonly string[], after: readonly string[], key = keyOf): Flag[] {
+  const kept = new Set(after.map(key));
+  return [
+    ...before.filter((one) => !kept.has(key(one))).map((one): Flag => [`${name}-rm`, key(one)]),
+    ...after.filter((one) => !before.includes(one)).map((one): Flag => [`${name}-add`, one]),
+  ];
+}

@@ -1,0 +1,100 @@
+import { messageOf } from '../../api/errors';
+import { t } from '../../views/model/l10n';
+import { plainText } from '../../views/model/markdown';
+import type { MenuQuestion, PickItem, WizardQuestion } from '../wizard/wizard';
+import { keyOf, shownValue } from './docker-command';
+
+/** A setting with several entries, each written as the value of a docker flag. */
+export interface List<S> {
+  readonly flag: 'env' | 'label' | 'mount' | 'secret' | 'config';
+  readonly title: string;
+  /** Explains one entry, with an example. */
+  readonly prompt: string;
+  /** New entries are picked from these; without them, they are typed. */
+  readonly choices?: () => Promise<readonly string[]>;
+  read(state: S): readonly string[];
+  /** Throws for an entry that isn't valid. */
+  write(entries: readonly string[], state: S): S;
+}
+
+/** Checks entries `NAME=value`; the last one with a name counts. */
+export function checkedPairs(entries: readonly string[]): string[] {
+  if (entries.some((entry) => keyOf(entry) === '')) throw new Error(t('Enter NAME=value.'));
+  return [...new Map(entries.map((entry) => [keyOf(entry), entry])).values()];
+}
+
+/** A list in which the user adds, changes and removes entries. Credentials are hidden. */
+export function listQuestion<S>(list: List<S>, done = t('Done')): MenuQuestion<S> {
+  const { flag, title, prompt, choices } = list;
+  const hasPairs = flag === 'env' || flag === 'label';
+  const rows = (state: S): PickItem[] =>
+    list.read(state).map((entry, index) => {
+      const shown = shownValue(flag, entry);
+      const label = hasPairs ? keyOf(shown) : shown;
+      return { label, description: shown.slice(label.length + 1), value: String(index) };
+    });
+  const input = (name: string, value: string, entries: (text: string) => readonly string[]) => ({
+    kind: 'input' as const,
+    title: name,
+    prompt,
+    value: () => value,
+    write: (text: string, state: S) => list.write(entries(text), state),
+    check(text: string, state: S) {
+      try {
+        list.write(entries(text), state);
+        return undefined;
+      } catch (error) {
+        return messageOf(error);
+      }
+    },
+  });
+  const several = { kind: 'pick', many: true, value: () => [] } as const;
+  const add = (entries: readonly string[]): WizardQuestion<S> => {
+    if (!choices) return input(t('Add'), '', (text) => [...entries, text.replace(/^([^=]*=)(["'])(.*)\2$/, '$1$3')]);
+    return {
+      ...several,
+      title: t('Add'),
+      prompt: t('Choose some, or create them first in the view "Secrets, Configs and Volumes"'),
+      async items() {
+        const names = await choices();
+        return names.filter((name) => !entries.includes(name)).map((name) => ({ label: name, value: name }));
+      },
+      write: (picked: readonly string[], state: S) => list.write([...entries, ...picked], state),
+    };
+  };
+  const change = (entries: readonly string[], index: number): WizardQuestion<S> => {
+    const entry = entries[index]!;
+    const password = shownValue(flag, entry) !== entry;
+    if (!hasPairs) return { ...input(t('Change'), entry, (text) => entries.with(index, text)), password };
+    const name = keyOf(entry);
+    const question = input(name, entry.slice(name.length + 1), (text) => entries.with(index, `${name}=${text}`));
+    return { ...question, prompt: t('Value of {0}', plainText(name)), password };
+  };
+  const remove = (entries: readonly string[]): WizardQuestion<S> => ({
+    ...several,
+    title: t('Remove'),
+    prompt: t('Choose the entries to remove'),
+    items: rows,
+    write: (gone: readonly string[], state: S) =>
+      list.write(
+        entries.filter((_, index) => !gone.includes(String(index))),
+        state,
+      ),
+  });
+  return {
+    kind: 'menu',
+    title,
+    prompt: t('Add an entry, or choose one to change it'),
+    items: (state) => [
+      { label: done, value: 'done', icon: 'check' },
+      { label: t('Add…'), value: 'add', icon: 'add' },
+      ...(list.read(state).length > 0 ? [{ label: t('Remove…'), value: 'remove', icon: 'trash' }] : []),
+      ...rows(state).map((row) => ({ ...row, icon: 'edit', group: title })),
+    ],
+    choose(value, state) {
+      const entries = list.read(state);
+      if (value === 'done') return [];
+      return [value === 'add' ? add(entries) : value === 'remove' ? remove(entries) : change(entries, Number(value))];
+    },
+  };
+}

@@ -1,0 +1,12 @@
+import * as vscode from 'vscode';
+import type { FormPlace } from '../../cli/docker/service/typed';
+import { homeFolder } from '../../client/node/home';
+import type { App } from '../app';
+
+/** Forms ask the cluster on show, and relative paths start at the workspace's folder. */
+export function formPlace({ client }: App): FormPlace {
+  const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(homeFolder());
+  const uriOf = (path: string) =>
+    /^(\/|[a-z]:)/i.test(path) ? vscode.Uri.file(path) : vscode.Uri.joinPath(folder, path);
+  return { client, folder: folder.path, readFile: async (path) => vscode.workspace.fs.readFile(uriOf(path)) };
+}

@@ -1,0 +1,240 @@
+import type { ConfigReference, Mount, PortConfig, SecretReference, ServiceSpec, UpdateConfig } from '../../api';
+import { csvFields } from '../../formats/csv';
+import { formatDuration } from '../../formats/duration';
+import { formatCpus, formatSize, parseSize } from '../../formats/size';
+import { healthCommand } from '../../views/model/service-settings';
+import { joinWords } from '../../views/model/units';
+import type { DockerCommand, Flag } from './docker-command';
+import { changedEntries, dockerCommand, inTurn, pairsOf } from './docker-command';
+
+type Value = string | number | boolean | undefined | readonly string[];
+type NetworkName = (id: string) => string;
+
+const listed = (values: Readonly<Record<string, Value>>): Flag[] =>
+  Object.entries(values).flatMap(([name, value]) =>
+    [value]
+      .flat()
+      .flatMap((one): Flag[] =>
+        one === undefined || one === false || one === '' ? [] : [[name, one === true || String(one)]],
+      ),
+  );
+
+/** `type=bind,source=/a,readonly`: the long form of a flag's value. */
+const fields = (values: Readonly<Record<string, Value>>): string =>
+  listed(values)
+    .map(([name, value]) => (value === true ? name : `${name}=${value}`))
+    .map((field) => (/[",\n]/.test(field) ? `"${field.replaceAll('"', '""')}"` : field))
+    .join(',');
+
+/** One field of a long form; a short form is its own key. */
+const fieldOf =
+  (name: string) =>
+  (text: string): string =>
+    csvFields(text)
+      .find((field) => field.startsWith(`${name}=`))
+      ?.slice(name.length + 1) ?? text;
+
+const duration = (time: number | undefined) => (time === undefined ? undefined : formatDuration(time));
+const size = (bytes = 0) => bytes > 0 && (parseSize(formatSize(bytes)) === bytes ? formatSize(bytes) : bytes);
+const cpus = (nano = 0) => nano > 0 && formatCpus(nano);
+
+/** The value of `--mount`. */
+export function mountText({
+  BindOptions: bind = {},
+  VolumeOptions: volume,
+  TmpfsOptions: tmpfs,
+  ...mount
+}: Mount): string {
+  return fields({
+    type: mount.Type,
+    source: mount.Source,
+    target: mount.Target,
+    readonly: mount.ReadOnly,
+    consistency: mount.Consistency,
+    'bind-propagation': bind.Propagation,
+    'bind-recursive': bind.NonRecursive
+      ? 'disabled'
+      : 'ReadOnlyNonRecursive' in bind
+        ? 'writable'
+        : 'ReadOnlyForceRecursive' in bind && 'readonly',
+    'volume-nocopy': volume?.NoCopy,
+    'volume-subpath': volume?.Subpath,
+    'volume-label': pairsOf(volume?.Labels),
+    'volume-driver': volume?.DriverConfig?.Name,
+    'volume-opt': pairsOf(volume?.DriverConfig?.Options),
+    'image-subpath': mount.ImageOptions?.Subpath,
+    'tmpfs-size': size(tmpfs?.SizeBytes),
+    'tmpfs-mode': tmpfs?.Mode?.toString(8),
+  });
+}
+
+/** The value of `--secret` or `--config`. */
+export function referenceText(reference: SecretReference | ConfigReference): string {
+  const source = 'SecretName' in reference ? reference.SecretName : reference.ConfigName;
+  const { Name = source, UID = '0', GID = '0', Mode = 0o444 } = reference.File ?? {};
+  const rest = fields({
+    target: Name !== source && Name,
+    uid: UID !== '0' && UID,
+    gid: GID !== '0' && GID,
+    mode: Mode !== 0o444 && `0${Mode.toString(8)}`,
+  });
+  return rest ? `source=${source},${rest}` : source;
+}
+
+function portText({ PublishedPort, TargetPort, Protocol = 'tcp', PublishMode }: PortConfig): string {
+  if (PublishMode === 'host')
+    return fields({ published: PublishedPort, target: TargetPort, protocol: Protocol, mode: 'host' });
+  return `${PublishedPort ? `${PublishedPort}:` : ''}${TargetPort}${Protocol === 'tcp' ? '' : `/${Protocol}`}`;
+}
+
+const updateFlags = (kind: string, config: Partial<UpdateConfig> = {}): Record<string, Value> => ({
+  [`${kind}-parallelism`]: config.Parallelism !== 1 && config.Parallelism,
+  [`${kind}-delay`]: duration(config.Delay || undefined),
+  [`${kind}-monitor`]: duration(config.Monitor || undefined),
+  [`${kind}-failure-action`]: config.FailureAction !== 'pause' && config.FailureAction,
+  [`${kind}-max-failure-ratio`]: config.MaxFailureRatio || undefined,
+  [`${kind}-order`]: config.Order !== 'stop-first' && config.Order,
+});
+
+/** The flags of `docker service create` that make a spec, without those that have their default. */
+function flagsOf(
+  { Name, Labels, Mode = {}, TaskTemplate: task, ...spec }: ServiceSpec,
+  networkName: NetworkName,
+): Record<string, Value> {
+  const { ContainerSpec: container = {}, Placement: placement, RestartPolicy: restart, Resources: resources } = task;
+  const { Healthcheck: health, DNSConfig: dns } = container;
+  const isUnchecked = health?.Test?.[0] === 'NONE';
+  const replicas = Mode.Replicated?.Replicas ?? Mode.ReplicatedJob?.TotalCompletions;
+  const { File, Registry } = container.Privileges?.CredentialSpec ?? {};
+  const runtime = container.Configs?.find(({ Runtime }) => Runtime);
+  return {
+    name: Name,
+    mode: Mode.Global ? 'global' : Mode.GlobalJob ? 'global-job' : Mode.ReplicatedJob && 'replicated-job',
+    replicas: (replicas !== 1 || !Mode.Replicated) && replicas,
+    'max-concurrent': Mode.ReplicatedJob?.MaxConcurrent,
+    network: (task.Networks ?? spec.Networks ?? []).map(({ Target = '', Aliases, DriverOpts }) => {
+      const rest = fields({ alias: Aliases, 'driver-opt': pairsOf(DriverOpts) });
+      return rest ? `name=${networkName(Target)},${rest}` : networkName(Target);
+    }),
+    publish: spec.EndpointSpec?.Ports?.map(portText),
+    'endpoint-mode': spec.EndpointSpec?.Mode === 'dnsrr' && 'dnsrr',
+    env: container.Env,
+    secret: container.Secrets?.map(referenceText),
+    config: container.Configs?.filter(({ Runtime }) => !Runtime).map(referenceText),
+    mount: container.Mounts?.map(mountText),
+    label: pairsOf(Labels),
+    'container-label': pairsOf(container.Labels),
+    'no-healthcheck': isUnchecked,
+    'health-cmd': !isUnchecked && healthCommand(health),
+    'health-interval': duration(health?.Interval || undefined),
+    'health-timeout': duration(health?.Timeout || undefined),
+    'health-start-period': duration(health?.StartPeriod || undefined),
+    'health-start-interval': duration(health?.StartInterval || undefined),
+    'health-retries': health?.Retries || undefined,
+    constraint: placement?.Constraints,
+    'placement-pref': placement?.Preferences?.map(({ Spread }) => `spread=${Spread?.SpreadDescriptor}`),
+    'replicas-max-per-node': placement?.MaxReplicas || undefined,
+    'reserve-memory': size(resources?.Reservations?.MemoryBytes),
+    'reserve-cpu': cpus(resources?.Reservations?.NanoCPUs),
+    'limit-memory': size(resources?.Limits?.MemoryBytes),
+    'limit-cpu': cpus(resources?.Limits?.NanoCPUs),
+    'limit-pids': resources?.Limits?.Pids,
+    'memory-swap': resources?.SwapBytes,
+    'memory-swappiness': resources?.MemorySwappiness,
+    'generic-resource': resources?.Reservations?.GenericResources?.map((one) => {
+      const { Kind, Value } = 'DiscreteResourceSpec' in one ? one.DiscreteResourceSpec : one.NamedResourceSpec;
+      return `${Kind}=${Value}`;
+    }),
+    ...updateFlags('update', spec.UpdateConfig),
+    ...updateFlags('rollback', spec.RollbackConfig),
+    'restart-condition': restart?.Condition !== 'any' && restart?.Condition,
+    'restart-delay': duration(restart?.Delay),
+    'restart-max-attempts': restart?.MaxAttempts || undefined,
+    'restart-window': duration(restart?.Window || undefined),
+    entrypoint: joinWords(container.Command ?? []),
+    hostname: container.Hostname,
+    workdir: container.Dir,
+    user: container.User,
+    group: container.Groups,
+    init: container.Init === true,
+    tty: container.TTY,
+    'read-only': container.ReadOnly,
+    'stop-signal': container.StopSignal,
+    'stop-grace-period': duration(container.StopGracePeriod),
+    host: container.Hosts?.map((line) => line.replace(/^(\S+) (.*)/, '$2:$1')),
+    dns: dns?.Nameservers,
+    'dns-search': dns?.Search,
+    'dns-option': dns?.Options,
+    'cap-add': container.CapabilityAdd,
+    'cap-drop': container.CapabilityDrop,
+    sysctl: pairsOf(container.Sysctls),
+    ulimit: container.Ulimits?.map(({ Name, Soft, Hard }) => `${Name}=${Soft}:${Hard}`),
+    'oom-score-adj': container.OomScoreAdj,
+    isolation: container.Isolation,
+    'credential-spec': runtime
+      ? `config://${runtime.ConfigName}`
+      : File
+        ? `file://${File}`
+        : Registry && `registry://${Registry}`,
+    'log-driver': task.LogDriver?.Name,
+    'log-opt': pairsOf(task.LogDriver?.Options),
+  };
+}
+
+/** The `docker service create` that makes a spec. */
+export function createCommand(spec: ServiceSpec, networkName: NetworkName): DockerCommand {
+  const { Image = '', Args = [] } = spec.TaskTemplate.ContainerSpec ?? {};
+  return dockerCommand('service create', listed(flagsOf(spec, networkName)), Image, ...Args);
+}
+
+/** The values that take a flag back to its default. Other flags take an empty text. */
+const defaults: readonly (readonly [RegExp, string])[] = [
+  [/^replicas$|parallelism$/, '1'],
+  [/^restart-delay$/, '5s'],
+  [/(delay|monitor|interval|timeout|period)$/, '0s'],
+  [/(memory|cpu|ratio|retries|node)$/, '0'],
+  [/action$/, 'pause'],
+  [/order$/, 'stop-first'],
+  [/condition$/, 'any'],
+  [/^endpoint-mode$/, 'vip'],
+];
+
+/** Lists whose `-rm` takes all entries with a key away. */
+const removedBy: Readonly<Record<string, (entry: string) => string>> = {
+  secret: fieldOf('source'),
+  config: fieldOf('source'),
+  network: fieldOf('name'),
+  publish: (port) => port.replace(/^\d+:|^published=\d+,/, ''),
+  constraint: (constraint) => constraint,
+};
+
+function changedList(name: string, before: readonly string[], after: readonly string[]): Flag[] {
+  const key = removedBy[name];
+  if (!key) return changedEntries(name, before, after, name === 'mount' ? fieldOf('target') : undefined);
+  const gone = new Set(before.filter((one) => !after.includes(one)).map(key));
+  const added = after.filter((one) => !before.includes(one) || gone.has(key(one)));
+  return listed({ [`${name}-rm`]: [...gone], [`${name}-add`]: added });
+}
+
+/** The `docker service update` for the changes that a form can make. */
+export function updateCommand(before: ServiceSpec, after: ServiceSpec, networkName: NetworkName): DockerCommand {
+  const valuesOf = (spec: ServiceSpec): Record<string, Value> => {
+    const { Image, Args = [] } = spec.TaskTemplate.ContainerSpec ?? {};
+    return { image: Image, args: joinWords(Args), ...flagsOf(spec, networkName) };
+  };
+  const [old, now] = [valuesOf(before), valuesOf(after)];
+  const flags = Object.entries(now).flatMap(([name, value]): Flag[] => {
+    const [from, to] = [listed({ [name]: old[name] }), listed({ [name]: value })];
+    if (JSON.stringify(from) === JSON.stringify(to)) return [];
+    const texts = (some: readonly Flag[]) => some.map(([, one]) => String(one));
+    if (Array.isArray(value ?? old[name])) return changedList(name, texts(from), texts(to));
+    if (to.length > 0 || (name.startsWith('health') && now['no-healthcheck'])) return to;
+    if (name === 'no-healthcheck') return now['health-cmd'] ? [] : [['health-cmd', '']];
+    return [[name, defaults.find(([names]) => names.test(name))?.[1] ?? '']];
+  });
+  if (before.TaskTemplate.ForceUpdate !== after.TaskTemplate.ForceUpdate) flags.push(['force', true]);
+  // The docker command doesn't add a port that the service had, even if the same command removes it.
+  const again = flags.filter(([name, port]) => name === 'publish-add' && [old.publish].flat().includes(port));
+  const steps = again.length > 0 ? [flags.filter((flag) => !again.includes(flag)), again] : [flags];
+  return inTurn(steps.map((some) => dockerCommand('service update', some, before.Name)));
+}

@@ -1,0 +1,96 @@
+import type { Mount, ServiceSpec } from '../../api';
+import { parseMount } from '../../cli/docker/flags/mount';
+import { parseReference } from '../../cli/docker/flags/references';
+import type { DataListing } from '../../views/model/data-listing';
+import { t } from '../../views/model/l10n';
+import { container, inContainer } from '../../views/model/service-settings';
+import { parsePairs } from '../../views/model/units';
+import { pairsOf } from './docker-command';
+import type { List } from './list-question';
+import { checkedPairs } from './list-question';
+import { mountText, referenceText } from './service-command';
+
+/** An entry whose text is unchanged stays as it is: it may have fields that no flag sets. */
+const reread = <T>(
+  entries: readonly string[],
+  before: readonly T[] | undefined,
+  text: (one: T) => string,
+  read: (entry: string) => T,
+): T[] => entries.map((entry) => before?.find((one) => text(one) === entry) ?? read(entry));
+
+/** Reads the value of `--mount`, or `SOURCE:TARGET[:ro]`. */
+function readMount(text: string, folder: string): Mount {
+  const [, source, target, access] = /^([^=,:]+):(\/[^=,:]*)(?::(r[ow]))?$/.exec(text) ?? [];
+  if (source === undefined) return parseMount(text, folder);
+  const type = /^[./]/.test(source) ? 'bind' : 'volume';
+  return parseMount(`type=${type},source=${source},target=${target}${access === 'ro' ? ',readonly' : ''}`, folder);
+}
+
+/** The lists of a service's form, by the keys that programs use. Relative paths start at `folder`. */
+export function serviceLists(data: DataListing, folder: string) {
+  const reference = (kind: 'secret' | 'config', entry: string) => {
+    const { name, file } = parseReference(kind, entry);
+    const id = data.named(kind).find((one) => one.name === name)?.id;
+    if (id === undefined) throw new Error(data.failures[kind] ?? `${kind} not found: ${name}`);
+    return { id, name, file };
+  };
+  const choices = (kind: 'secret' | 'config') => async () => {
+    await data.read();
+    return data.named(kind).map(({ name }) => name);
+  };
+  return {
+    env: {
+      flag: 'env',
+      title: t('Environment'),
+      prompt: t('One variable, such as DB=go-demo-db'),
+      read: (spec) => container(spec).Env ?? [],
+      write: (entries, spec) => inContainer(spec, { Env: checkedPairs(entries) }),
+    },
+    secrets: {
+      flag: 'secret',
+      title: t('Secrets'),
+      prompt: t('A name, or a long form such as {0}', 'source=db_key,target=key,mode=0400'),
+      choices: choices('secret'),
+      read: (spec) => (container(spec).Secrets ?? []).map(referenceText),
+      write: (entries, spec) =>
+        inContainer(spec, {
+          Secrets: reread(entries, container(spec).Secrets, referenceText, (entry) => {
+            const { id, name, file } = reference('secret', entry);
+            return { File: file, SecretID: id, SecretName: name };
+          }),
+        }),
+    },
+    configs: {
+      flag: 'config',
+      title: t('Configs'),
+      prompt: t('A name, or a long form such as {0}', 'source=site,target=/etc/nginx/nginx.conf'),
+      choices: choices('config'),
+      read: (spec) => (container(spec).Configs ?? []).map(referenceText),
+      write: (entries, spec) =>
+        inContainer(spec, {
+          Configs: reread(entries, container(spec).Configs, referenceText, (entry) => {
+            const { id, name, file } = reference('config', entry);
+            return { File: file, ConfigID: id, ConfigName: name };
+          }),
+        }),
+    },
+    mounts: {
+      flag: 'mount',
+      title: t('Mounts'),
+      prompt: t('One mount, such as data:/var/lib/data, /srv/site:/site:ro or type=tmpfs,target=/tmp'),
+      read: (spec) => (container(spec).Mounts ?? []).map(mountText),
+      write(entries, spec) {
+        const Mounts = reread(entries, container(spec).Mounts, mountText, (entry) => readMount(entry, folder));
+        if (new Set(Mounts.map(({ Target }) => Target)).size < Mounts.length) throw new Error('duplicate mount target');
+        return inContainer(spec, { Mounts });
+      },
+    },
+    labels: {
+      flag: 'label',
+      title: t('Labels'),
+      prompt: t('One label, such as {0}', 'team=web'),
+      read: (spec) => pairsOf(spec.Labels),
+      write: (entries, spec) => ({ ...spec, Labels: parsePairs(checkedPairs(entries)) }),
+    },
+  } satisfies Record<string, List<ServiceSpec>>;
+}

@@ -1,0 +1,81 @@
+import type { Service, ServiceSpec } from '../../api';
+import type { FormPlace } from '../../cli/docker/service/typed';
+import { splitWords } from '../../formats/words';
+import { t } from '../../views/model/l10n';
+import type { NewService } from '../../views/model/new-service';
+import { newServices, withSleep } from '../../views/model/new-service';
+import { container, inContainer, mainSettings } from '../../views/model/service-settings';
+import { emptyService, withNetwork } from '../../views/model/spec';
+import { joinWords } from '../../views/model/units';
+
+/** One service that a typed text can mean. */
+export interface TypedService {
+  readonly label: string;
+  readonly purpose: string | undefined;
+  readonly spec: ServiceSpec;
+  readonly resolvesImage: boolean;
+}
+
+const command = /^\s*(?:[$#>]\s+)?(?:sudo\s+)?(?:docker\s+)?service\s+create(?:\s|$)/;
+
+/**
+ * Reads `web nginx --replicas 5`, which joins `network` unless it names another, or a pasted `docker service create`, which is taken
+ * as it is. Rejects with the reason why the text makes no service.
+ */
+export async function typedServices(
+  text: string,
+  place: FormPlace,
+  services: readonly Service[],
+  network?: string,
+): Promise<TypedService[]> {
+  const isCommand = command.test(text) || /^\s*-/.test(text);
+  if (!isCommand && /^\W*(?:sudo\s+)?docker\s+\S/.test(text))
+    throw new Error(t('This form takes "docker service create". Run other commands in the Swarm terminal.'));
+  const words = splitWords(isCommand ? withoutShell(text.replace(command, '')) : text);
+  const { spec, operands, resolvesImage } = await readFlags(words, isCommand, place);
+  const [image, ...args] = operands;
+  if (isCommand && image === undefined) throw new Error(t('Add the image, such as nginx.'));
+  const isNamed = image !== undefined && (isCommand || spec.Name !== '');
+  const choices: NewService[] = isNamed
+    ? [{ name: spec.Name, image, args }]
+    : newServices(joinWords(operands), services);
+  const base = network && !isCommand && !spec.TaskTemplate.Networks ? withNetwork(spec, network) : spec;
+  const { Command, TTY } = container(spec);
+  const mayEnd = Command || TTY || spec.Mode?.ReplicatedJob || spec.Mode?.GlobalJob;
+  return choices
+    .flatMap((choice) => (mayEnd ? choice : withSleep(choice)))
+    .map((choice) => {
+      const named = mainSettings.image.write(choice.image, { ...base, Name: choice.name });
+      return {
+        label: joinWords([choice.image, ...choice.args]),
+        purpose: choice.purpose,
+        spec: choice.args.length > 0 ? inContainer(named, { Args: choice.args }) : named,
+        resolvesImage,
+      };
+    });
+}
+
+async function readFlags(words: string[], isCommand: boolean, place: FormPlace) {
+  if (!words.some((word) => word.startsWith('-')))
+    return { spec: emptyService(), operands: words, resolvesImage: true };
+  const { readServiceCreate } = await import('../../cli/swarm-shell');
+  return readServiceCreate(words, isCommand ? 0 : 2, place).catch((error: Error) => {
+    if (isCommand || !/^unknown (shorthand )?flag/.test(error.message)) throw error;
+    throw new Error(t('{0}. Put -- before the arguments of the container.', error.message));
+  });
+}
+
+/** Joins continued lines, whose ends are blanks in a box of one line. Refuses text that a shell would replace or run. */
+function withoutShell(text: string): string {
+  const refuse = (part: string): never => {
+    throw new Error(t('A form can’t work out {0}. Write the value, or run the command in the Swarm terminal.', part));
+  };
+  // In double quotes, a shell keeps a backslash before most characters.
+  const inQuotes = (part: string) =>
+    /^\\[$`"\\]/.test(part) ? part : part.startsWith('\\') ? `\\${part}` : refuse(part);
+  return text.replace(
+    /('[^']*')|("(?:\\.|[^"\\])*")|((?<!\S)(?:#.*|[\\`^]\s)|\\\s\s|\\\n)|(\\.)|\$[\w{(]\S*|[`|;&<>]/g,
+    (part, single?: string, double?: string, lineEnd?: string, escaped?: string) =>
+      lineEnd ? ' ' : (single ?? escaped ?? double?.replace(/\\.|\$[\w{(][^\s"]*|`/g, inQuotes) ?? refuse(part)),
+  );
+}

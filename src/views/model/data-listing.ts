@@ -1,0 +1,88 @@
+import { messageOf } from '../../api/errors';
+import type { EngineClient } from '../../client/engine-client';
+import type { DataType, RowObject } from './rows';
+import { byName } from './rows';
+
+export const dataTypes: readonly DataType[] = ['secret', 'config', 'volume'];
+export const isData = (type: string): type is DataType => dataTypes.some((one) => one === type);
+
+export interface DataObject extends RowObject {
+  readonly created?: string;
+  readonly driver?: string;
+}
+
+/** Events that come together are answered by one listing; wall milliseconds. */
+const debounce = 200;
+
+/** The swarm's secrets and configs, and the volumes of the connected node. Nothing is listed before the first `read`. */
+export class DataListing {
+  /** The engine's refusals of the last listing. */
+  failures: Partial<Record<DataType, string>> = {};
+  #objects: readonly DataObject[] = [];
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #begun = 0;
+  /** Listings up to this one are out of date. */
+  #taken = 0;
+
+  constructor(
+    private readonly client: EngineClient,
+    private readonly changed: () => void,
+  ) {}
+
+  named(type: DataType): DataObject[] {
+    return this.#objects.filter((one) => one.type === type);
+  }
+
+  async read(): Promise<void> {
+    const turn = ++this.#begun;
+    const failures: typeof this.failures = {};
+    const lists = await Promise.all(
+      dataTypes.map((type) =>
+        this.#list(type).catch((error: unknown) => {
+          failures[type] = messageOf(error);
+          return [];
+        }),
+      ),
+    );
+    if (turn <= this.#taken) return;
+    this.#taken = turn;
+    const objects = lists.flat().sort((a, b) => byName(a.name, b.name));
+    if (JSON.stringify([objects, failures]) === JSON.stringify([this.#objects, this.failures])) return;
+    this.#objects = objects;
+    this.failures = failures;
+    this.changed();
+  }
+
+  /** Some of the objects may have changed. */
+  touch(): void {
+    if (this.#begun === 0) return;
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
+      void this.read();
+    }, debounce);
+  }
+
+  clear(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    this.#taken = this.#begun;
+    this.#objects = [];
+    this.failures = {};
+  }
+
+  async #list(type: DataType): Promise<DataObject[]> {
+    if (type === 'volume')
+      return (await this.client.volumes.list()).map(({ Name, Driver }) => ({
+        type,
+        id: Name,
+        name: Name,
+        driver: Driver,
+      }));
+    return (await this.client[`${type}s`].list()).map(({ ID, Spec, CreatedAt }) => ({
+      type,
+      id: ID,
+      name: Spec.Name,
+      created: CreatedAt,
+    }));
+  }
+}

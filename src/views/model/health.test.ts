@@ -1,0 +1,71 @@
+// Sick services in rows, hovers and the progress of a change.
+import { afterAll, expect, it, vi } from 'vitest';
+import { EngineClient } from '../../client/engine-client';
+import { openSimulation } from '../../client/simulation';
+import { nodeTimers } from '../../engine/listeners/host-timers';
+import { ClusterModel } from './cluster-model';
+import { followServices } from './follow';
+import { ServiceRows } from './service-rows';
+import { applyForm } from './service-settings';
+import { sicknessText } from './sickness';
+import { emptyService, withMode } from './spec';
+
+const simulation = await openSimulation({ host: nodeTimers, paused: true });
+const client = new EngineClient(simulation.transportFor('swarm-1'));
+const model = new ClusterModel(client);
+await model.start();
+afterAll(() => {
+  model.stop();
+  return simulation.close();
+});
+
+type Form = Record<string, unknown>;
+const crash = { image: 'alpine', args: ['sh', '-c', 'echo no database, password=hunter2; exit 1'] };
+
+async function create(name: string, form: Form): Promise<string> {
+  const empty = withMode(emptyService(name), form.global ? 'global' : 'replicated');
+  const { ID } = await client.services.create(applyForm(empty, { image: 'nginx', ...form }));
+  await client.lab.step({ milliseconds: 60_000 });
+  return ID;
+}
+async function update(id: string, form: Form): Promise<void> {
+  const { Version, Spec } = await client.services.inspect(id);
+  await client.services.update(id, Version.Index, applyForm(Spec, form));
+  await client.lab.step({ milliseconds: 60_000 });
+}
+async function shows(name: string, text: RegExp): Promise<void> {
+  await model.refresh();
+  await vi.waitFor(() =>
+    expect(new ServiceRows(model).roots().find(({ label }) => label === name)?.description).toMatch(text),
+  );
+}
+const ending = (id: string) =>
+  followServices(client, model, [id], { patience: 0, report: () => void client.lab.step({ milliseconds: 11_000 }) });
+
+it.each([
+  ['loop', crash, /^0\/1 · exits with 1, \d times/],
+  ['agent', { ...crash, global: true }, /^0\/3 · exits with 1/],
+  ['large', { reserveMemory: '900g' }, /^0\/1 · no node has 900/],
+  ['nowhere', { global: true, constraints: 'node.labels.a==b' }, /^0\/0 · no node meets/],
+])('the row of %s says why it is sick, and its progress ends', async (name, form, text) => {
+  const id = await create(name, form);
+  await shows(name, text);
+  expect(model.health.sick).toBe(1);
+  expect(await ending(id)).toMatchObject({ outcome: 'failed', text: expect.stringContaining(name) });
+  await client.services.remove(id);
+  expect(await ending(id)).toEqual({ outcome: 'removed' });
+});
+
+it('a paused update shows the log and the next step, and a corrected service is well again', async () => {
+  const id = await create('web', { endpointMode: 'dnsrr' });
+  await update(id, crash);
+  await shows('web', /^0\/1 · update paused/);
+  expect(await sicknessText(model, client, id)).toMatch(
+    /no database, password=\(hidden\).*Next step.*docker service rollback web/s,
+  );
+  await update(id, { image: 'nginx', args: [], updateFailureAction: 'rollback' });
+  await shows('web', /^1\/1 · nginx:latest · DNS round robin$/);
+  expect([model.health.sick, await ending(id)]).toEqual([0, { outcome: 'ready' }]);
+  await update(id, crash);
+  expect(await ending(id)).toMatchObject({ outcome: 'rolled back' });
+});

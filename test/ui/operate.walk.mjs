@@ -1,0 +1,211 @@
+// An operator's day: typed services, a sick one, secrets, several rows at once, and a real engine (our own program on a socket).
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
+import { connect, serve } from './real-engine.mjs';
+import { changeSettings, makeNetwork } from './web-service.mjs';
+
+export const options = { theme: 'light', settings: { 'swarmscope.speed': 10 }, viewport: { width: 1280, height: 900 } };
+export const follows = 'terminal';
+
+const data = 'Secrets, Configs and Volumes';
+
+export default async function walk(workbench, step) {
+  const run = (title, row) => workbench.runCommand(`Swarmscope: ${title}`, row);
+  const create = async (text, command) => {
+    await run('Create Service…');
+    await workbench.question('Type a name');
+    await workbench.quickInput.fill(text);
+    await workbench.question(command);
+    await workbench.shot('typed');
+    await workbench.press('Enter');
+  };
+  const setting = async (title) => {
+    await workbench.question('Press Enter to finish');
+    await workbench.quickInput.fill(title);
+    await workbench.quickRow(title).click();
+  };
+  const select = async (view, ...rows) => {
+    for (const row of rows)
+      await (await workbench.row(view, row)).locator('.label-name').click({ modifiers: ['ControlOrMeta'] });
+  };
+  const open = async (name, text) => {
+    fs.writeFileSync(path.join(workbench.folder, name), text);
+    await workbench.openFile(name);
+  };
+
+  await step('the palette finds each action by its usual word', async () => {
+    await workbench.openContainer('Swarmscope');
+    await workbench.row('Nodes', 'swarm-1');
+    const wanted = {
+      rolling: 'Update Image',
+      rollback: 'Roll Back',
+      scale: 'Scale Service',
+      drain: 'Drain Node',
+      alias: 'Copy Aliases',
+      dns: 'Ask DNS',
+      secret: 'Rotate Secret',
+    };
+    for (const [word, title] of Object.entries(wanted))
+      await workbench.until(
+        async () => (await workbench.commands(word)).some((one) => one.includes(title)),
+        `${title} for ${word}`,
+      );
+  });
+
+  await step('Create Service takes flags, and rows show addresses and names', async () => {
+    await makeNetwork(workbench, 'shop');
+    await create(
+      'web nginx --replicas 2 -e DB_PASSWORD=hunter2',
+      "--replicas 2 --network shop --env 'DB_PASSWORD=(hidden)'",
+    );
+    await workbench.row('Services', /^web\s*2\/2.*VIP\s10\./);
+    await create('util alpine --endpoint-mode dnsrr', 'sleep infinity');
+    await workbench.expand('Networks', 'shop');
+    await workbench.row('Networks', /^util\s*DNS round robin · 10\..*answers to util, tasks\.util/);
+  });
+
+  await step('a pasted service that crashes says why, and its progress ends in one notification', async () => {
+    await create(
+      `docker service create \\\n  --name api alpine sh -c 'echo starting; echo no database; exit 1'`,
+      '--name api alpine:latest',
+    );
+    await workbench.notification(/api (keeps crashing|exited)/);
+    assert.equal((await workbench.notifications()).length, 1);
+    await workbench.row('Services', /^api.*exits with 1, \d times/);
+    await workbench.page.getByLabel('1 sick service').first().waitFor();
+    await run('Pause Time');
+    assert.match((await workbench.tooltip('Services', /^api/)).text, /no database[\s\S]*Next step/);
+    await workbench.shot('sick');
+    await run('Resume Time');
+  });
+
+  await step('the form gives a service a secret, a volume and a health check', async () => {
+    await run('Create Secret…');
+    await workbench.answer('Services use it by this name', 'key');
+    await workbench.pick('Choose the source', 'Type one line');
+    await workbench.answer('Content, without', 'one');
+    await workbench.row(data, /^key\s*no service uses it/);
+    await run('Update Settings…', 'web');
+    await setting('Environment');
+    assert.match((await workbench.choices('Add an entry')).join(), /DB_PASSWORD ?\(hidden\)/);
+    await workbench.shot('variables');
+    await workbench.pick('Add an entry', 'Done');
+    await setting('Secrets');
+    await workbench.pick('Add an entry', 'Add…');
+    await workbench.pick('Choose some', 'key');
+    await workbench.pick('Add an entry', 'Done');
+    await changeSettings(workbench, { Mounts: 'files:/files', 'Health command': 'true' });
+    await workbench.question(
+      '--secret-add key --mount-add type=volume,source=files,target=/files --health-cmd true web',
+    );
+    await workbench.quick.getByLabel('Copy the docker Command').first().click();
+    await workbench.notification('The command is copied');
+    await workbench.shot('form');
+    await workbench.pick('Press Enter to finish', 'Apply the changes');
+    await workbench.row(data, /^files\s*used by web/);
+  });
+
+  await step('a rotated secret keeps its path, the old one can go, and the events show it', async () => {
+    await run('Show Events');
+    await workbench.rowAction(data, /^key/, 'Rotate');
+    await workbench.question('docker secret create key_v2');
+    await workbench.shot('rotate');
+    await workbench.press('Enter');
+    await workbench.pick('Choose the source', 'Type one line');
+    await workbench.answer('Content, without', 'two');
+    await workbench.expand(data, /^key_v2\s*used by web/);
+    await workbench.row(data, /^web\s*\/run\/secrets\/key$/);
+    await workbench.shot('rotating');
+    await workbench.notification('key_v2 replaces key');
+    await run('Remove Secret…', 'key');
+    await workbench.dialog('Remove key?', 'Remove');
+    await workbench.page
+      .getByText(/secret\sremove\skey/)
+      .first()
+      .waitFor();
+    await workbench.rows(data, 'no service uses it').waitFor({ state: 'detached' });
+  });
+
+  await step('a node gets a label, and drain, restart and remove take several rows', async () => {
+    await run('Edit Node Labels…', 'swarm-2');
+    await workbench.pick('Add an entry', 'Add…');
+    await workbench.answer('One label', 'disk=ssd');
+    await workbench.question('docker node update --label-add disk=ssd swarm-2');
+    await workbench.pick('Add an entry', 'Apply the changes');
+    await select('Nodes', 'swarm-2', 'swarm-3');
+    await workbench.rowMenu('Nodes', 'swarm-3', 'Drain Node');
+    await workbench.row('Nodes', /^swarm-2\s*Drain · 0/);
+    assert.match((await workbench.tooltip('Nodes', 'swarm-2')).text, /disk=ssd/);
+    await select('Services', /^util/, /^web/);
+    await workbench.rowMenu('Services', /^util/, 'Restart All Tasks');
+    await workbench.row('Services', /^web.*updating/);
+    await workbench.rowMenu('Services', /^util/, 'Remove Service…');
+    await workbench.dialog('Remove the services util, web?', 'Remove');
+    await workbench.until(async () => (await workbench.rowTexts('Services')).length === 1, 'one service');
+  });
+
+  await step('a file that isn’t a stack file loses its lenses, and can get them back', async () => {
+    await open('far-stack.yml', 'services:\n  web:\n    image: nginx\n');
+    await workbench.until(async () => (await workbench.lenses()).length > 0, 'lenses');
+    await run('This Isn’t a Stack File');
+    await workbench.until(async () => (await workbench.lenses()).length === 0, 'no lenses');
+    await run('Treat as a Stack File');
+  });
+
+  const socket = path.join(workbench.dataDir, 'd.sock');
+  const server = await serve(socket);
+  try {
+    await step(
+      'a real swarm is read only until the status bar allows changes; a deployment asks about the login',
+      async () => {
+        await connect(workbench, socket, 'Read only');
+        await workbench.until(
+          async () => (await workbench.lenses()).join() === 'Plan',
+          'no lens that changes something',
+        );
+        await (await workbench.statusItem('READ ONLY')).click();
+        await workbench.dialog('Allow changes to', 'Allow Changes');
+        const settings = path.join(workbench.dataDir, 'home/.docker/config.json');
+        fs.mkdirSync(path.dirname(settings), { recursive: true });
+        fs.writeFileSync(settings, JSON.stringify({ auths: { 'https://index.docker.io/v1/': { auth: btoa('a:b') } } }));
+        await workbench.lens('Deploy (real: unix');
+        await workbench.answer('Name of the stack', 'far');
+        await workbench.dialog('Deploy the stack far?', 'Deploy');
+        await workbench.dialog('Send your login for docker.io', 'Send Login');
+        await workbench.notification('The stack far is deployed');
+        await workbench.shot('deployed');
+      },
+    );
+
+    await step('a script’s lens names the real swarm and asks, and read only holds in its terminal', async () => {
+      await (await workbench.statusItem('CHANGES ALLOWED')).click();
+      await open('clean.sh', 'docker service rm far_web\n');
+      await workbench.lens('Run on the real swarm unix');
+      await workbench.dialog('docker service rm far_web', 'Run');
+      await workbench.terminalShows('Error response from daemon: The connection to');
+      await workbench.row('Services', 'far_web');
+      await workbench.shot('refused');
+      await run('Disconnect and Return to the Simulation');
+      await workbench.terminalShows('This terminal belongs to');
+    });
+  } finally {
+    server.kill('SIGKILL');
+  }
+
+  await step('the address is remembered, and a missing socket is named', async () => {
+    fs.rmSync(socket);
+    await run('Connect to a Real Swarm…');
+    assert.match((await workbench.choices('Choose a Docker context'))[0], /d\.sock ?used before.*doesn’t exist/);
+    await workbench.shot('addresses');
+    await workbench.press('Escape');
+  });
+
+  await step('closing a lesson brings the user’s swarm back', async () => {
+    await run('Start a Lesson…', '1. Your first service');
+    await workbench.page.getByText('Do It for Me').first().waitFor();
+    await workbench.welcome('Services');
+    await workbench.runCommand('View: Close All Editors');
+    await workbench.row('Services', /^api/);
+  });
+}
