@@ -15,7 +15,16 @@ import type { Transport } from './transport';
 export interface OpenSimulationOptions
   extends Pick<
     LiveOptions,
-    'branches' | 'openFormer' | 'memory' | 'remembers' | 'troubled' | 'damaged' | 'progress' | 'signal'
+    | 'branches'
+    | 'openFormer'
+    | 'memory'
+    | 'remembers'
+    | 'troubled'
+    | 'damaged'
+    | 'unrepeated'
+    | 'playing'
+    | 'progress'
+    | 'signal'
   > {
   /** Settings that differ from the default cluster, which has three nodes in a swarm. */
   readonly config?: Partial<ClusterConfig>;

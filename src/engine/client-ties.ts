@@ -3,7 +3,10 @@ import type { EngineRequest, EngineResponse, StreamSink } from './http';
 import type { InputEntry } from './journal/format';
 
 /** What the client of a request says after it. */
-export type Later = Omit<InputEntry, 't' | 'of'>;
+type Later = Omit<InputEntry, 't' | 'of'>;
+
+/** Hands a client's words to the cluster. `hold` gets a promise for their storage, before they have any effect. */
+export type Say = (what: Later, hold: (kept: Promise<void>) => void) => void;
 
 /** What ties a living cluster to its clients beyond request and answer: what they say later, and answers that go on. */
 export class ClientTies {
@@ -16,23 +19,39 @@ export class ClientTies {
     this.#enter = enter;
   }
 
-  /** Tells what the client of a request says later. */
-  listen(request: EngineRequest, say: (what: Later) => void): void {
-    request.signal?.addEventListener('abort', () => say({ gone: true }));
-    request.input?.onData((chunk) => say({ input: toBase64(chunk) }));
-    request.input?.onEnd(() => say({ end: true }));
-  }
-
-  /** The answer to a request that is written down; that its client went away is told. */
-  forward(response: EngineResponse, say: (what: Later) => void): EngineResponse {
-    const { stream } = response;
-    if (!stream) return response;
-    return {
-      ...response,
-      stream: (sink) => {
-        stream(sink);
-        sink.onClose(() => say({ gone: true }));
-      },
+  /**
+   * Passes on what the client of a request sends later, and that it went away. Returns what ties the answer to the client: its
+   * output waits until `say` has kept the input before it, so that the client never sees a result that a crash takes back.
+   */
+  listen(request: EngineRequest, say: Say): (answer: EngineResponse) => EngineResponse {
+    let waiting: Promise<unknown> | undefined;
+    const waitFor = (step: Promise<unknown>): void => {
+      waiting = step;
+      void step.then(() => {
+        if (waiting === step) waiting = undefined;
+      });
+    };
+    const hear = (what: Later): void => {
+      say(what, (kept) => waitFor(Promise.all([waiting, kept])));
+    };
+    const send = (act: () => void): void => (waiting ? waitFor(waiting.then(act)) : act());
+    request.signal?.addEventListener('abort', () => hear({ gone: true }));
+    request.input?.onData((chunk) => hear({ input: toBase64(chunk) }));
+    request.input?.onEnd(() => hear({ end: true }));
+    return (answer) => {
+      const { stream } = answer;
+      if (!stream) return answer;
+      return {
+        ...answer,
+        stream: (sink) => {
+          stream({
+            write: (chunk) => send(() => sink.write(chunk)),
+            end: () => send(() => sink.end()),
+            onClose: (listener) => sink.onClose(listener),
+          });
+          sink.onClose(() => hear({ gone: true }));
+        },
+      };
     };
   }
 

@@ -23,6 +23,7 @@ export interface OpenRequest {
 interface OpenLine {
   readonly engine: NodeEngine;
   readonly line: ClientLine;
+  readonly takesInput: boolean;
   readonly give: (response: EngineResponse) => void;
 }
 
@@ -63,7 +64,7 @@ export class Desk {
     const response = new Promise<EngineResponse>((resolve) => {
       give = resolve;
     });
-    this.#open.set(number, { engine, line, give });
+    this.#open.set(number, { engine, line, takesInput: request.input !== undefined, give });
     const result = this.door.open(engine, from).begin(from);
     if (result instanceof Promise) {
       this.#count(1);
@@ -79,6 +80,16 @@ export class Desk {
   /** Leaves a request out that was refused: it has its number all the same. */
   skip(): void {
     this.#next++;
+  }
+
+  /** Takes back the number of the last request, which has its answer: the next attempt at it gets the same. */
+  takeBack(): void {
+    this.#next--;
+  }
+
+  /** Whether an exec or an attached client is connected, whose request has this number or a later one. */
+  hasSession(from: number): boolean {
+    return [...this.#open].some(([number, { takesInput }]) => takesInput && number >= from);
   }
 
   /** The line of a request that can still be heard. What is said there may change something on the machine. */

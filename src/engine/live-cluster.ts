@@ -1,6 +1,6 @@
 import type { Micros } from '../sim';
 import { millisecond } from '../sim';
-import type { Later } from './client-ties';
+import type { Say } from './client-ties';
 import { ClientTies } from './client-ties';
 import type { Cluster } from './cluster';
 import type { ClusterConfig } from './config';
@@ -280,10 +280,9 @@ export class LiveCluster implements Keeper {
     const safe = write(complete(entry, request, begun, this.#blobs));
     told?.(response);
     noted?.(response);
-    const say = this.#sayer(number);
-    this.#ties.listen(request, say);
+    const tie = this.#ties.listen(request, this.#sayer(number));
     const kept = Promise.all([response, safe, begun.atOnce ?? this.#noteLate(begun)]);
-    return { answer: kept.then(([answer]) => this.#ties.forward(answer, say), unkept) };
+    return { answer: kept.then(([answer]) => tie(answer), unkept) };
   }
 
   /** A request that waited gave its IDs out later: they are written down before it is answered. */
@@ -296,15 +295,20 @@ export class LiveCluster implements Keeper {
   }
 
   /** What the client says later enters like a request, and is written down like one. */
-  #sayer(number: number): (what: Later) => void {
+  #sayer(number: number): Say {
     const run = this.#run;
-    return (what) =>
+    return (what, hold) =>
       void run.pacer.enter(() => {
         if (run !== this.#run || !run.desk.line(number)) return;
         this.#touches++;
         const entry = { t: run.cluster.sim.now, of: number, ...what };
+        const keep = () => this.#saver.keepInput(run, number, () => run === this.#run);
         // Where it cannot be kept, the cluster goes back to a time before it, and the connection ends.
-        this.#journal.append(entry).catch(() => {});
+        const kept = this.#journal
+          .append(entry)
+          .then(keep)
+          .catch(() => {});
+        if (this.#options.sink) hold(kept);
         run.deliver(entry);
       });
   }

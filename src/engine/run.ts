@@ -34,12 +34,16 @@ export class Run {
 
   /**
    * Does what an entry of a journal tells, at its time: the same entries give the same bytes. `answered` gets a request's
-   * answer; `late` are IDs that it gave out after it had waited.
+   * answer; `late` are IDs that it gave out after it had waited. Returns the answer, where it was there at once.
    */
-  async again(entry: JournalEntry, answered?: (answer: Promise<EngineResponse>) => void, late?: Ids): Promise<void> {
+  async again(
+    entry: JournalEntry,
+    answered?: (answer: Promise<EngineResponse>) => void,
+    late?: Ids,
+  ): Promise<EngineResponse | undefined> {
     await this.pacer.advanceTo(entry.t);
     if (isInput(entry)) await this.pacer.enter(() => this.deliver(entry));
-    else if (isRequest(entry)) await this.pacer.enter(() => this.#repeat(entry, answered, late));
+    return isRequest(entry) ? await this.pacer.enter(() => this.#repeat(entry, answered, late)) : undefined;
   }
 
   /** What the client of a request said later. */
@@ -51,23 +55,29 @@ export class Run {
     if (entry.gone) line.gone();
   }
 
-  #repeat(entry: RequestEntry, answered?: (answer: Promise<EngineResponse>) => void, late?: Ids): void {
+  #repeat(
+    entry: RequestEntry,
+    answered?: (answer: Promise<EngineResponse>) => void,
+    late?: Ids,
+  ): EngineResponse | undefined {
     if (entry.refused) {
       const { status, message } = entry.refused;
       this.desk.skip();
       answered?.(Promise.resolve({ status, headers: {}, json: { message } }));
-      return;
+      return undefined;
     }
     const wantsInput = entry.headers?.upgrade !== undefined || entry.headers?.connection === 'Upgrade';
     const input = wantsInput ? { onData: () => {}, onEnd: () => {} } : undefined;
     try {
-      const { response } = this.desk.begin(entry.node, toRequest(entry, this.#stage.blobs, { input }), {
+      const { response, atOnce } = this.desk.begin(entry.node, toRequest(entry, this.#stage.blobs, { input }), {
         ...entry.ids,
         ...late,
       });
       answered?.(response);
+      return atOnce;
     } catch (error) {
       if (!(error instanceof EngineUnreachable)) throw error;
+      return undefined;
     }
   }
 }

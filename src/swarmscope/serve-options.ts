@@ -37,7 +37,8 @@ Options:
       --write-files       Let containers create, change and delete your real files below bind mounts of that folder.
                           Without it, their changes stay in the simulation
       --journal FILE      Save the cluster in this file, and restore it from there
-      --undo              Open the saved cluster as it was before its last change
+      --undo              Open the saved cluster as it was before its last change, or without the
+                          request at which its last opening stopped
       --sync              Write each journal line to the disk before the answer to its request
       --log-level LEVEL   error, info or debug, which shows each request (default info)
 `;

@@ -13,7 +13,7 @@ import { ForeignJournal } from '../engine/journal/foreign';
 import { BranchFiles } from '../engine/listeners/branch-files';
 import { dnsOpener } from '../engine/listeners/dns-listener';
 import { FileSink, setAside } from '../engine/listeners/file-sink';
-import { undoLastChange } from '../engine/listeners/histories';
+import { skipUnfinished, undoLastChange } from '../engine/listeners/histories';
 import { nodeTimers, wallClock } from '../engine/listeners/host-timers';
 import type { ListenAddress } from '../engine/listeners/hosts';
 import { checkSocketPath } from '../engine/listeners/hosts';
@@ -22,6 +22,8 @@ import { listenHttp } from '../engine/listeners/http-listener';
 import type { Fence, Held } from '../engine/listeners/lock';
 import { lock } from '../engine/listeners/lock';
 import { memoryLimit } from '../engine/listeners/memory-limit';
+import { noteOf, Opening, stoppedAt } from '../engine/listeners/opening';
+import { linkTarget } from '../engine/listeners/replace-file';
 import { useShellLibrary } from '../engine/listeners/shell-library';
 import { refusal } from '../engine/refusal';
 import type { ServeOptions } from './serve-options';
@@ -40,11 +42,14 @@ export async function serve(args: readonly string[]): Promise<number> {
     return 0;
   }
   useShellLibrary();
-  const release = options.journal === undefined ? undefined : await claim(options.journal);
+  if (options.journal === undefined) return run(options, undefined);
+  // The lock and the large contents lie beside the file itself.
+  const journal = linkTarget(options.journal);
+  const release = await claim(journal);
   try {
-    return await run(options, release?.fence);
+    return await run({ ...options, journal }, release.fence);
   } finally {
-    await release?.();
+    await release();
   }
 }
 
@@ -161,28 +166,36 @@ async function open(options: ServeOptions, fence: Fence | undefined): Promise<Op
     ...(options.speed === undefined ? {} : { speed: options.speed }),
   };
   if (journal === undefined) return openSimulation(common);
+  const say = (text: string): void => void process.stderr.write(`swarmscope: ${journal}: ${text}\n`);
   const kept = {
     ...common,
-    damaged: (damage: string) => {
+    damaged: (damage: string, whole: boolean) => {
       const aside = setAside(journal);
-      if (options.log !== 'error') process.stderr.write(`swarmscope: ${journal}: ${damage}; kept as ${aside}\n`);
+      if (options.log === 'error') return;
+      say(`${damage}; kept as ${aside}`);
+      say(whole ? 'nothing of it is usable, so this is a new swarm' : 'opens with the part that is whole');
+    },
+    unrepeated: (requests: readonly string[]) => {
+      for (const request of requests) say(`a request from before the last stop has no effect: ${request}`);
     },
     ...(options.log !== 'error' && { progress: sayProgress(journal) }),
-    sink: new FileSink(journal, { sync: options.sync, fence }),
+    sink: new FileSink(journal, { sync: options.sync, fence, closed: () => opening.remove() }),
     branches: new BranchFiles(journal),
     troubled: (trouble: Error | undefined) => {
       const text = trouble ? `cannot be written, so changes are refused: ${trouble.message}` : 'is written again';
       process.stderr.write(`swarmscope: ${journal} ${text}\n`);
     },
   };
-  const opened = await opening(journal, options.undo);
-  const simulation = await openSimulation({ ...kept, reopen: true }).catch((error) => {
-    opened();
+  if (options.undo) say(await undo(journal));
+  else if (fs.existsSync(noteOf(journal))) say(await wayOut(journal));
+  const opening = new Opening(journal);
+  const simulation = await openSimulation({ ...kept, reopen: true, playing: opening.playing }).catch((error) => {
+    opening.remove();
     if (error instanceof ForeignJournal)
       throw new Error(`${journal} can't be opened as a stored swarm, and stays as it is: ${error.message}`);
     throw isSystemError(error) ? new Error(fileTrouble(journal, error)) : error;
   });
-  opened();
+  opening.finish();
   const vain = withoutEffect(options, simulation.cluster.config);
   if (vain.length > 0 && options.log !== 'error')
     process.stderr.write(
@@ -191,20 +204,18 @@ async function open(options: ServeOptions, fence: Fence | undefined): Promise<Op
   return simulation;
 }
 
-/**
- * What was asked of a cluster last may need more memory than there is, and so may opening it again: a file beside the journal
- * says that an opening has begun, and the next one offers the way out. Gives what takes that file away.
- */
-async function opening(journal: string, undo: boolean): Promise<() => void> {
-  const begun = `${journal}.opening`;
-  const say = (text: string): void => void process.stderr.write(`swarmscope: ${journal}: ${text}\n`);
-  if (undo) {
-    const change = await undoLastChange(journal);
-    say(change === undefined ? 'there is no change to undo' : `opens as it was before ${change}`);
-  } else if (fs.existsSync(begun))
-    say('the program ended while it opened this cluster. To open it as it was before its last change, add --undo');
-  if (fs.existsSync(journal)) fs.writeFileSync(begun, '');
-  return () => fs.rmSync(begun, { force: true });
+/** Takes out the entry that kept the swarm from opening, or else its last change. Returns what it did. */
+async function undo(journal: string): Promise<string> {
+  const skipped = await skipUnfinished(journal);
+  if (skipped !== undefined) return `opens without ${skipped}`;
+  const change = await undoLastChange(journal);
+  return change === undefined ? 'there is no change to undo' : `opens as it was before ${change}`;
+}
+
+async function wayOut(journal: string): Promise<string> {
+  const stopped = await stoppedAt(journal);
+  const how = stopped ? `without ${stopped.name}, which it played last` : 'as it was before its last change';
+  return `the program ended while it opened this cluster. To open it ${how}, add --undo`;
 }
 
 /** Says every few seconds how far an opening is: a swarm of the first release that has lived long takes minutes, once. */

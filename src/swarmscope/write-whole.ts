@@ -1,12 +1,16 @@
 import fs from 'node:fs/promises';
+import { linkTarget, rename } from '../engine/listeners/replace-file';
 import { fileTrouble } from './usage';
 
 /** Writes a file in one step: a disk that fills leaves the old one. */
 export async function writeWhole(file: string, text: string, mode: number): Promise<void> {
-  const fresh = `${file}.${process.pid}`;
+  const target = linkTarget(file);
+  const fresh = `${target}.${process.pid}`;
   try {
+    // A device or a pipe, such as /dev/stdout, can't be replaced.
+    if ((await fs.stat(file).catch(() => undefined))?.isFile() === false) return await fs.writeFile(file, text);
     await fs.writeFile(fresh, text, { mode });
-    await fs.rename(fresh, file);
+    await rename(fresh, target);
   } catch (error) {
     await fs.rm(fresh, { force: true });
     throw new Error(fileTrouble(file, error));

@@ -91,6 +91,7 @@ export type FromSimulation =
   | { readonly kind: 'trouble'; readonly message?: string }
   /** The file was damaged, and is kept under this name; `whole`: nothing of it could be read. */
   | { readonly kind: 'damaged'; readonly aside: string; readonly whole: boolean }
+  | { readonly kind: 'unrepeated'; readonly requests: readonly string[] }
   | { readonly kind: 'progress'; readonly share: number }
   | {
       readonly kind: 'open';

@@ -36,6 +36,8 @@ export interface BackgroundListeners {
   readonly signal?: AbortSignal;
   /** Hears that the file was damaged, and under which name it was kept; `whole`: nothing of it could be read. */
   readonly damaged?: (aside: string, whole: boolean) => void;
+  /** Hears of requests that the replay could not repeat. */
+  readonly unrepeated?: (requests: readonly string[]) => void;
   /** Hears how much of a journal was played: a share of 1. */
   readonly progress?: (share: number) => void;
   /** Hears when the journal cannot be kept any more (why), and when it can again. */
@@ -56,7 +58,7 @@ export const usualMemory = (): number => {
 /** Opens a simulation in a thread of its own, whose program stands beside this one. */
 export function openInBackground(
   options: BackgroundOptions,
-  { signal, progress, damaged, troubled, lost }: BackgroundListeners = {},
+  { signal, progress, damaged, unrepeated, troubled, lost }: BackgroundListeners = {},
   program = path.join(__dirname, 'simulation-worker.js'),
 ): Promise<RemoteSimulation> {
   return new Promise((resolve, reject) => {
@@ -75,6 +77,7 @@ export function openInBackground(
     const begin = (message: FromSimulation): void => {
       if (message.kind === 'progress') progress?.(message.share);
       else if (message.kind === 'damaged') damaged?.(message.aside, message.whole);
+      else if (message.kind === 'unrepeated') unrepeated?.(message.requests);
       else if (message.kind === 'closed') {
         failure = message.foreign ? new ForeignJournal(message.message) : new Error(message.message);
         void end();

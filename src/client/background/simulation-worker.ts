@@ -8,6 +8,7 @@ import { FileSink, setAside } from '../../engine/listeners/file-sink';
 import { nodeTimers, wallClock } from '../../engine/listeners/host-timers';
 import { LentFiles } from '../../engine/listeners/lent-files';
 import { memoryLimit } from '../../engine/listeners/memory-limit';
+import { Opening } from '../../engine/listeners/opening';
 import { useShellLibrary } from '../../engine/listeners/shell-library';
 import { openSimulation } from '../simulation';
 import type { FromSimulation } from './messages';
@@ -21,6 +22,8 @@ async function main(options: BackgroundOptions): Promise<void> {
   const { file, fence, from, beside = from, ...rest } = options;
   useShellLibrary();
   let told = 0;
+  const opening = file === undefined ? undefined : new Opening(file);
+  const closed = () => opening?.remove();
   try {
     const simulation = await openSimulation({
       ...rest,
@@ -29,6 +32,8 @@ async function main(options: BackgroundOptions): Promise<void> {
       wallClock,
       memory: memoryLimit(),
       remembers: true,
+      playing: opening?.playing,
+      unrepeated: (requests) => say({ kind: 'unrepeated', requests }),
       openDns: dnsOpener,
       troubled: (trouble) => say({ kind: 'trouble', ...(trouble && { message: trouble.message }) }),
       progress: (share) => {
@@ -38,10 +43,12 @@ async function main(options: BackgroundOptions): Promise<void> {
       },
       ...(file !== undefined && { damaged: (_, whole) => say({ kind: 'damaged', aside: keep(file), whole }) }),
       ...(beside !== undefined && { sink: new LentFiles(beside) }),
-      ...(file !== undefined && { sink: new FileSink(file, { fence }), branches: new BranchFiles(file) }),
+      ...(file !== undefined && { sink: new FileSink(file, { fence, closed }), branches: new BranchFiles(file) }),
     });
+    opening?.finish();
     new SimulationServer(port, simulation);
   } catch (error) {
+    closed();
     const foreign = error instanceof ForeignJournal && { foreign: true };
     say({ kind: 'closed', message: error instanceof Error ? error.message : String(error), ...foreign });
   }

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import { makeFolder } from '../../engine/listeners/make-folder';
+import { rename } from '../../engine/listeners/replace-file';
 import type { EngineEndpoint, EngineTls } from './endpoint';
 import { homeFolder } from './home';
 
@@ -156,7 +157,7 @@ export async function writeContext(
   makeFolder(path.dirname(file));
   const fresh = `${file}.${process.pid}`;
   await fs.writeFile(fresh, JSON.stringify(meta), { mode: 0o644 });
-  await fs.rename(fresh, file);
+  await rename(fresh, file);
 }
 
 /** Removes a context that this extension wrote; false when there is none of ours. */

@@ -81,7 +81,7 @@ export function entryFault(entry: JournalEntry | undefined, last: Micros): strin
   if (!isCount(entry.t, latest)) return 'has no time';
   if (entry.t < last) return 'goes back in time';
   if (isRequest(entry)) {
-    const { node, method, path, by, headers, text, bytes, blob, ids, refused } = entry as Readonly<
+    const { node, method, path, by, headers, text, bytes, blob, ids, refused, accepted, pruned } = entry as Readonly<
       Record<keyof typeof entry, unknown>
     >;
     if (!isText(node) || !isText(path)) return 'is a request without node or path';
@@ -92,6 +92,8 @@ export function entryFault(entry: JournalEntry | undefined, last: Micros): strin
       maybe(bytes, isBase64) &&
       maybe(blob, (name) => isText(name) && digestForm.test(name)) &&
       maybe(ids, areIds) &&
+      maybe(accepted, (value) => typeof value === 'boolean') &&
+      maybe(pruned, isCount) &&
       maybe(refused, (one) => isRecord(one) && isCount(one.status, 599) && maybe(one.message, isText)) &&
       maybe(headers, (all) => isRecord(all) && Object.values(all).every(isText));
     return fits ? undefined : 'is a request of another form';

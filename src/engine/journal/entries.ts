@@ -17,6 +17,8 @@ export function toEntry(t: Micros, node: string, request: EngineRequest): Reques
     const value = request.headers?.[name];
     if (value !== undefined) headers[name] = value;
   }
+  // A replay knows by this header that input may follow.
+  if (request.input && headers.upgrade === undefined) headers.connection = 'Upgrade';
   return {
     t,
     node,
@@ -55,10 +57,20 @@ export function complete(
 ): RequestEntry {
   const ids = hasIds(made) && { ids: made };
   const large = largeBody(body);
-  if (!large) return ids ? { ...entry, ...ids } : entry;
-  if (atOnce === undefined || atOnce.status < 400) return { ...entry, blob: blobs.put(large), ...ids };
-  const { message } = (atOnce.json ?? {}) as { readonly message?: string };
-  return { ...entry, refused: { status: atOnce.status, ...(message !== undefined && { message }) } };
+  const accepted = atOnce === undefined || atOnce.status < 400;
+  // With other timing, a removal that was refused could succeed in a replay.
+  if (!accepted && (large || entry.method === 'DELETE')) {
+    const { message } = (atOnce.json ?? {}) as { readonly message?: string };
+    return { ...entry, refused: { status: atOnce.status, ...(message !== undefined && { message }) } };
+  }
+  const pruned = prunedBy(atOnce);
+  return { ...entry, ...(large && { blob: blobs.put(large) }), ...ids, accepted, ...(pruned > 0 && { pruned }) };
+}
+
+/** How many objects the answer of a prune lists. */
+export function prunedBy(answer: EngineResponse | undefined): number {
+  const lists = (answer?.json ?? {}) as Readonly<Record<string, readonly unknown[] | undefined>>;
+  return (lists.VolumesDeleted ?? lists.NetworksDeleted ?? lists.ContainersDeleted ?? lists.ImagesDeleted ?? []).length;
 }
 
 export const hasIds = (ids: Ids): boolean => {

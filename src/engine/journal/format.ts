@@ -45,7 +45,11 @@ export interface RequestEntry {
   readonly blob?: string;
   /** The IDs that it gave out, by the kind of what they name. A replay gives out the same. */
   readonly ids?: Ids;
-  /** It was refused, so its large body isn't kept. A replay doesn't handle it again. */
+  /** Whether the engine took it, rather than refusing it at once. Absent in the files of earlier releases. */
+  readonly accepted?: boolean;
+  /** How many objects a prune removed. */
+  readonly pruned?: number;
+  /** It was refused, and is a removal or has a large body, which isn't kept. A replay doesn't handle it again. */
   readonly refused?: { readonly status: number; readonly message?: string };
 }
 

@@ -78,28 +78,6 @@ async function* inTurn(all: readonly Lines[]): AsyncGenerator<string> {
   for (const lines of all) yield* lines;
 }
 
-/** A journal without the lines of its state that are no JSON. */
-export function withoutGarbage(lines: Lines): Lines {
-  return { [Symbol.asyncIterator]: () => readable(lines) };
-}
-
-async function* readable(lines: Lines): AsyncGenerator<string> {
-  let isState = true;
-  for await (const line of lines) {
-    if (!isState || isJson(line)) yield line;
-    if (line === stateEnd) isState = false;
-  }
-}
-
-function isJson(line: string): boolean {
-  try {
-    JSON.parse(line);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 /** Lines as they stand in a file, in texts of at least so many characters but for the last: a write for each line takes long. */
 export async function* textsOf(lines: Lines, size: number): AsyncGenerator<string> {
   let text = '';

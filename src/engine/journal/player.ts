@@ -2,6 +2,7 @@ import type { Micros } from '../../sim';
 import type { Cluster } from '../cluster';
 import type { ClusterConfig } from '../config';
 import type { Recorder } from '../past/recorder';
+import type { ReplicaOptions } from '../past/replica';
 import { Replica } from '../past/replica';
 import type { Run } from '../run';
 import type { Stage } from '../stage';
@@ -12,10 +13,12 @@ import { fold, journalVersion } from './format';
 import type { FormerOpener } from './former';
 import { translated } from './former';
 import type { Lines } from './lines';
-import { Walk, withoutGarbage } from './lines';
+import { Walk } from './lines';
 import type { Origin } from './origin';
 import { beginning, originOf } from './origin';
 import { beginningOf, EntryReader, readHead } from './read';
+import { repaired } from './repair';
+import { Retiming } from './retiming';
 import { withoutBlobs } from './with-blobs';
 
 /** The share of the way that restoring a state is; the entries after it are the rest. */
@@ -44,7 +47,9 @@ export interface Played {
   readonly stale: boolean;
 }
 
-export interface PlayerOptions {
+export interface PlayerOptions extends Pick<ReplicaOptions, 'playing'> {
+  /** Hears of requests that a replay could not repeat. */
+  readonly unrepeated?: (requests: readonly string[]) => void;
   /** Opens journals of earlier formats; without it they are played as today's code behaves. */
   readonly openFormer?: FormerOpener;
   /** Hears how much of a journal was played: a share of 1. */
@@ -89,7 +94,9 @@ export class Player {
       const damage = (error as Error).message;
       await way.end();
       if (isMended || this.#options.signal?.aborted) return this.#anew(damage, otherwise);
-      return { ...(await this.playReadable(withoutGarbage(given), otherwise, true)), stale: true, damage };
+      const rest = otherwise && (await repaired(lines, this.#stage.blobs).catch(() => undefined));
+      if (!rest) return this.#anew(damage, otherwise);
+      return { ...(await this.playReadable(rest, otherwise, true)), stale: true, damage };
     }
     const reader = new EntryReader((header.state ?? 0) + 2, header.t);
     for (let line = await way.next(); line !== undefined && reader.take(line); line = await way.next());
@@ -120,10 +127,27 @@ export class Player {
     const entries = read.map((entry) => JSON.stringify(entry));
     const end = read.at(-1)?.t ?? origin.t;
     const pace = read.findLast((entry) => 'paused' in entry) as Checkpoint | undefined;
-    const { run, recorder } = await this.repeat(origin, ['', ...entries], end, { collects: true });
+    const { playing, unrepeated } = this.#options;
+    const retiming = new Retiming();
+    const { run, recorder } = await this.repeat(origin, ['', ...entries], end, { collects: true, retiming, playing });
+    if (retiming.lost.length > 0) unrepeated?.(retiming.lost);
     const { damage } = reader;
     const stale = damage !== undefined || header.swarmscope !== journalVersion;
-    return { run, origin, header, entries, end, pace, recorder, stale, ...(damage !== undefined && { damage }) };
+    const played = {
+      run,
+      origin,
+      header,
+      entries,
+      end,
+      pace,
+      recorder,
+      stale,
+      ...(damage !== undefined && { damage }),
+    };
+    if (retiming.delay === 0) return played;
+    // The recorder has seen each attempt, so the past is collected again from the new entries.
+    const moved = retiming.entries.map((entry) => JSON.stringify(entry));
+    return { ...played, entries: moved, end: end + retiming.delay, recorder: undefined, stale: true };
   }
 
   async #restore(records: number, way: Walk): Promise<Cluster> {
@@ -161,7 +185,7 @@ export class Player {
     origin: Origin,
     lines: readonly string[],
     t: Micros,
-    options: { readonly collects?: boolean } = {},
+    options: ReplicaOptions = {},
   ): Promise<{ readonly run: Run; readonly recorder: Recorder | undefined }> {
     const { progress, signal } = this.#options;
     const replica = new Replica(origin, this.#stage, options);

@@ -20,6 +20,11 @@ const many = 400;
 /** A closing program doesn't wait for a state that takes longer than this. */
 const longestGoodbye = 1.5 * second;
 
+/** A state ends execs and attached clients, whose later input a replay would drop. So it waits for them, until a replay takes this much. */
+const forSessions = { entries: 20_000, events: 500_000 };
+/** After that, their input causes a new state: `pause` wall milliseconds later, unless a state takes longer than `longest`. */
+const afterInput = { pause: 20, longest: 0.5 * second };
+
 /** Where a cluster stood when its state was taken. */
 interface Mark {
   readonly run: Run;
@@ -39,6 +44,8 @@ export class StateSaver {
   readonly #ready: () => void;
   readonly #stored: () => Promise<void>;
   #last: Mark | undefined;
+  /** The newest state, which may still be on its way. */
+  #taken: Mark | undefined;
   #storedAt = Number.NEGATIVE_INFINITY;
   #took = 0;
   #storing: Promise<void> | undefined;
@@ -68,11 +75,22 @@ export class StateSaver {
   tend(run: Run): void {
     if (run.pacer.isBehind || !this.#isNews(run)) return;
     const { now } = this.#stage.host;
-    const { entries = 0, requests = 0 } = this.#last ?? {};
+    const { entries = 0, requests = 0, executed = 0 } = this.#last ?? {};
+    const isShort =
+      this.#journal.count - entries < forSessions.entries && run.cluster.sim.executed - executed < forSessions.events;
+    if (isShort && run.desk.hasSession(this.#last?.run === run ? requests : 0)) return;
     const { soon } = rest;
     const least = run.desk.next !== requests || this.#journal.count >= entries + many ? soon : rest.least;
     if (now() - this.#storedAt < Math.max(least, rest.times * this.#took)) return;
     void this.#begin(run).catch(() => {});
+  }
+
+  /** Keeps the effect of a client's input where a replay can't: its request came before the last state. */
+  async keepInput(run: Run, request: number, isCurrent: () => boolean): Promise<void> {
+    if (this.#taken?.run !== run || request >= this.#taken.requests || this.#took > afterInput.longest) return;
+    await new Promise<void>((resolve) => void this.#stage.host.schedule(afterInput.pause, resolve));
+    await this.#storing;
+    if (isCurrent() && this.#isNews(run)) await this.store(run);
   }
 
   /** Stores the state before the program ends, unless that takes too long: then the next start plays the last entries again. */
@@ -131,6 +149,7 @@ export class StateSaver {
     this.#ready();
     const state = takeState(cluster);
     const mark = this.#markOf(run);
+    this.#taken = mark;
     const header: JournalHeader = {
       swarmscope: journalVersion,
       behaviour,

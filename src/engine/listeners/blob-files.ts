@@ -8,6 +8,7 @@ import { digestsOf } from '../journal/with-blobs';
 import { bytesOfFile } from './far-file';
 import { FileLines } from './file-lines';
 import { makeFolder } from './make-folder';
+import { rename } from './replace-file';
 
 /** The digest of these bytes, by the host's own library. */
 export const digestOf = (bytes: FarBytes): string => `sha256:${bytes.into(createHash('sha256')).digest('hex')}`;
@@ -109,7 +110,7 @@ export class BlobFiles implements Blobs {
       } finally {
         await handle.close();
       }
-      await fs.promises.rename(fresh, file);
+      await rename(fresh, file);
     } catch (error) {
       // On a full disk half a file would only be in the way.
       await fs.promises.rm(fresh, { force: true }).catch(() => {});

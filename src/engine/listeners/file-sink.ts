@@ -10,12 +10,15 @@ import type { Fence } from './lock';
 import { owns } from './lock';
 import { makeFolder } from './make-folder';
 import { PastFiles } from './past-files';
+import { linkTarget, rename } from './replace-file';
 
 export interface FileSinkOptions {
   /** Each line is on the disk before it counts as written. */
   readonly sync?: boolean;
   /** Proves that the journal is ours. */
   readonly fence?: Fence | undefined;
+  /** Called when the journal is closed in an orderly way. */
+  readonly closed?: () => void;
 }
 
 /** Characters that go to a file in one write. */
@@ -40,6 +43,7 @@ export class FileSink implements JournalSink {
   readonly #path: string;
   readonly #sync: boolean;
   readonly #fence: Fence | undefined;
+  readonly #closed: (() => void) | undefined;
   #file: fsPromises.FileHandle | undefined;
   #writing: Promise<void> = Promise.resolve();
   #waiting: string[] = [];
@@ -54,11 +58,12 @@ export class FileSink implements JournalSink {
   #broken: Error | undefined;
 
   constructor(file: string, options: FileSinkOptions = {}) {
-    this.#path = path.resolve(file);
+    this.#path = path.resolve(linkTarget(file));
     this.#sync = options.sync ?? false;
     this.#fence = options.fence;
-    this.blobs = new BlobFiles(file, options);
-    this.past = new PastFiles(file);
+    this.#closed = options.closed;
+    this.blobs = new BlobFiles(this.#path, options);
+    this.past = new PastFiles(this.#path);
   }
 
   /** What the file holds, which is a run's beginning from now on; undefined when there is none, or nothing in it. */
@@ -107,7 +112,7 @@ export class FileSink implements JournalSink {
       if (!this.#broken) return;
       await this.#checkOwner();
       const file = await this.#open();
-      if ((await file.stat()).size > this.#length!) await file.truncate(this.#length);
+      if ((await file.stat()).size > this.#length!) await fsPromises.truncate(this.#path, this.#length);
       this.#broken = undefined;
     });
   }
@@ -122,8 +127,8 @@ export class FileSink implements JournalSink {
       this.#file = await fsPromises.open(this.#path, 'a', 0o600);
       const { size } = await this.#file.stat();
       this.#length ??= this.#found?.length ?? size;
-      // The death of its last writer may have cut a line off.
-      if (size > this.#length && !this.#broken) await this.#file.truncate(this.#length);
+      // The death of its last writer may have cut a line off. Windows doesn't truncate through a handle that appends.
+      if (size > this.#length && !this.#broken) await fsPromises.truncate(this.#path, this.#length);
     }
     return this.#file;
   }
@@ -235,12 +240,13 @@ export class FileSink implements JournalSink {
     const { size } = await fsPromises.stat(fresh);
     await this.#file?.close();
     this.#file = undefined;
-    await fsPromises.rename(fresh, this.#path);
+    await rename(fresh, this.#path);
     this.#length = size;
     await this.#checkOwner();
   }
 
   close(): Promise<void> {
+    this.#closed?.();
     return this.#inOrder(async () => {
       await this.#file?.close();
       this.#file = undefined;

@@ -4,12 +4,28 @@ import { readJournal } from '../journal/read';
 import { BranchFiles } from './branch-files';
 import { FileSink } from './file-sink';
 import { readJournalFile } from './journal-file';
+import { stoppedAt } from './opening';
 import type { Part } from './past-files';
 import { PastFiles } from './past-files';
 
 /** Keeps the cluster that is to be left among the histories, if anything was done in it. */
 export async function keepHistory(file: string): Promise<void> {
   await keepLeft((await readJournalFile(file)) ?? [], new BranchFiles(file));
+}
+
+/** Leaves out the entry at which the last replay stopped, and returns its name. The whole is kept among the histories. */
+export async function skipUnfinished(file: string): Promise<string | undefined> {
+  const stopped = await stoppedAt(file);
+  if (stopped) await rewrite(file, stopped.without);
+  return stopped?.name;
+}
+
+/** Replaces the lines of a journal, and keeps the old ones among the histories. */
+export async function rewrite(file: string, lines: readonly string[]): Promise<void> {
+  await keepHistory(file);
+  const sink = new FileSink(file);
+  await sink.replace(lines);
+  await sink.close();
 }
 
 /** What goes on inside containers; the cluster is the same without it. */
@@ -38,10 +54,7 @@ export async function undoLastChange(file: string, unanswered: readonly string[]
   const { t, method, path } = JSON.parse(lines[last]!);
   const lost = unanswered.filter((change) => !inside.test(change));
   if (lost.length > 0 && !lost.includes(`${method} ${path}`)) return undefined;
-  await keepHistory(file);
-  const sink = new FileSink(file);
-  await sink.replace([...lines.slice(0, last), JSON.stringify({ t })]);
-  await sink.close();
+  await rewrite(file, [...lines.slice(0, last), JSON.stringify({ t })]);
   for (const part of left) await past.remove(part);
   return `${method} ${path}`;
 }

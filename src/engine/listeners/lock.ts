@@ -4,6 +4,7 @@ import * as fs from 'node:fs/promises';
 import os from 'node:os';
 import * as path from 'node:path';
 import { makeFolder } from './make-folder';
+import { rename } from './replace-file';
 
 /** How long a lock of a process that is just ending is waited for, as at a window reload. */
 const PATIENCE = 3_000;
@@ -133,7 +134,7 @@ function keep(first: FileHandle, own: string, fence: Fence, lost: () => void): H
 async function takeAway(file: string, dead: string): Promise<void> {
   const aside = `${file}.${randomUUID()}`;
   try {
-    await fs.rename(file, aside);
+    await rename(file, aside);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return;
     throw error;

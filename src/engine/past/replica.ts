@@ -1,8 +1,9 @@
 import type { Ids, Micros } from '../../sim';
 import { millisecond, second } from '../../sim';
-import type { InputEntry, JournalEntry, MadeEntry } from '../journal/format';
+import type { InputEntry, JournalEntry, MadeEntry, RequestEntry } from '../journal/format';
 import { isRequest } from '../journal/format';
 import type { Origin } from '../journal/origin';
+import type { Retiming } from '../journal/retiming';
 import { Run } from '../run';
 import type { Stage } from '../stage';
 import type { Place } from './moment';
@@ -90,15 +91,27 @@ export class Replica {
       this.#unask = undefined;
     }
     this.#findLate(lines);
+    const { retiming, playing } = this.#options;
     while (this.#entries < place.entries) {
       const number = this.#entries - this.#origin.entries;
-      const entry = JSON.parse(lines[number + 1]!) as JournalEntry;
+      const written = JSON.parse(lines[number + 1]!) as JournalEntry;
+      const entry = retiming?.next(written) ?? written;
       if (!(await this.#pass(entry.t, mayGoOn))) return false;
       this.#entries++;
-      if (isRequest(entry)) await run.again(entry, this.recorder?.request(entry), this.#late.get(run.desk.next));
+      playing?.(written);
+      if (isRequest(entry)) await this.#ask(entry);
       else await run.again(entry);
     }
-    return this.#pass(place.t, mayGoOn);
+    return this.#pass(place.t + (retiming?.delay ?? 0), mayGoOn);
+  }
+
+  async #ask(entry: RequestEntry): Promise<void> {
+    const { run } = this;
+    const answer = await run.again(entry, this.recorder?.request(entry), this.#late.get(run.desk.next));
+    const later = answer && this.#options.retiming?.retry(entry, answer);
+    if (!later) return;
+    run.desk.takeBack();
+    await this.#ask(later);
   }
 
   /** Makes the cluster. What is due at its first moment is still to be done. */
@@ -157,6 +170,9 @@ export class Replica {
 export interface ReplicaOptions {
   /** Collects what happens. */
   readonly collects?: boolean;
+  readonly retiming?: Retiming;
+  /** Hears of each entry before it is played. */
+  readonly playing?: (entry: JournalEntry) => void;
   /** Hears when there is a cluster. */
   readonly begun?: (run: Run) => void;
 }

@@ -22,11 +22,12 @@ interface Apart {
 export class Sharing {
   readonly #numbers = new Map<unknown, number>();
   readonly #blobs: BlobWriter;
-  #count = 0;
+  #count: number;
   /** Records that are to come before the one that is being made. */
   #fresh: SharedRecord[] = [];
 
-  constructor(blobs: BlobWriter) {
+  constructor(blobs: BlobWriter, firstNumber = 0) {
+    this.#count = firstNumber;
     this.#blobs = blobs;
   }
 

@@ -6,9 +6,11 @@ import { openInBackground } from '../../client/background/open';
 import type { SimulationEnded } from '../../client/background/simulation-ended';
 import type { HostedSimulation } from '../../client/hosted-simulation';
 import { ForeignJournal } from '../../engine/journal/foreign';
-import { keepHistory, undoLastChange } from '../../engine/listeners/histories';
+import { keepHistory, rewrite, skipUnfinished, undoLastChange } from '../../engine/listeners/histories';
 import { setAside } from '../../engine/listeners/journal-file';
 import type { Held } from '../../engine/listeners/lock';
+import { stoppedAt } from '../../engine/listeners/opening';
+import { linkTarget } from '../../engine/listeners/replace-file';
 import type { HostTimers } from '../../engine/pacer';
 import { t } from '../../views/model/l10n';
 import type { OpenCluster, Opener } from '../../views/session';
@@ -18,7 +20,7 @@ import { openHosted } from './open-hosted';
 import { readOnly } from './read-only';
 import { configured, setting } from './settings';
 import { sharedStorage } from './storage';
-import { reason, tellDamage, tellTrouble } from './trouble';
+import { reason, tellDamage, tellTrouble, tellUnrepeated } from './trouble';
 
 /** How time goes: virtual seconds a wall second, and whether it stands. */
 export interface Pace {
@@ -85,7 +87,8 @@ export function simulationOpener(host: OpenerHost): Opener {
     const place = setting('saveCluster') ? await claim(host, fresh, taken) : undefined;
     if (place?.held) return openFollower(place.file, host, taken);
     if (fresh && place?.release) await keepHistory(place.file).catch((error) => log.warn(`not kept: ${error}`));
-    if (undo && place?.release) await undoLastChange(place.file, unanswered);
+    if (undo && place?.release && (unanswered.length > 0 || !(await skipUnfinished(place.file))))
+      await undoLastChange(place.file, unanswered);
     const saved = place !== undefined && !fresh && (await isThere(place.file));
     const pace = (saved && (await readPace(context, place.file))) || { speed: setting('speed'), paused: false };
     const options: BackgroundOptions = {
@@ -97,6 +100,7 @@ export function simulationOpener(host: OpenerHost): Opener {
     const listeners: BackgroundListeners = {
       troubled: tellTrouble(log, () => simulation),
       damaged: tellDamage,
+      unrepeated: tellUnrepeated,
       lost: (error, asked) => {
         unanswered = asked;
         host.lost(error);
@@ -142,7 +146,9 @@ const paceFile = (journal: string): string => `${journal}.pace`;
 
 /** Where the journal of this workspace is; without one, the user's. */
 function placeOf({ storageUri, globalStorageUri }: vscode.ExtensionContext): string {
-  return path.join(storageUri ? sharedStorage(storageUri.fsPath) : globalStorageUri.fsPath, 'cluster.jsonl');
+  return linkTarget(
+    path.join(storageUri ? sharedStorage(storageUri.fsPath) : globalStorageUri.fsPath, 'cluster.jsonl'),
+  );
 }
 
 /** Plays a saved journal again. A long one shows how far it is, and can be put aside for a new cluster. */
@@ -152,6 +158,8 @@ async function comeBack(
   file: string,
 ): Promise<HostedSimulation> {
   const abort = new AbortController();
+  const stopped = options.file === undefined ? undefined : await stoppedAt(file);
+  const skip = t('Open Without It');
   let report: (share: number) => void = () => {};
   const progress = (share: number) => report(share);
   const opened = openInBackground(
@@ -163,6 +171,10 @@ async function comeBack(
     () => {},
   );
   const long = setTimeout(() => {
+    if (stopped) {
+      const text = t('Last time, restoring the swarm didn’t get past {0}.', stopped.name);
+      void vscode.window.showWarningMessage(text, skip).then((chosen) => chosen && abort.abort(skip));
+    }
     const title = t('Restoring the swarm from its history');
     const where = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
     void vscode.window.withProgress(where, (shown, token) => {
@@ -190,6 +202,10 @@ async function comeBack(
       return openInBackground(unsaved, listeners);
     }
     if (!abort.signal.aborted) throw error;
+    if (stopped && abort.signal.reason === skip) {
+      await rewrite(file, stopped.without);
+      return comeBack(options, listeners, file);
+    }
     const aside = await setAside(file).catch(() => path.basename(file));
     void vscode.window.showInformationMessage(
       t('This window starts with a new swarm. Your saved swarm is kept as {0}.', aside),

@@ -46,3 +46,12 @@ export function tellDamage(aside: string, whole: boolean): void {
     t('OK'),
   );
 }
+
+export function tellUnrepeated(requests: readonly string[]): void {
+  void vscode.window.showWarningMessage(
+    t(
+      'Some changes from before the last stop have no effect in the restored swarm: {0}',
+      requests.slice(0, 3).join('; '),
+    ),
+  );
+}
