@@ -1,5 +1,6 @@
 // Plans by the program, as people start it. Goals from the command to the report: 1.5 s for an ordinary stack, and 3 s for one of 500
-// services that runs on 50 nodes, which are read first.
+// services that runs on 50 nodes, which are read first. On that swarm `doctor` takes no longer than the plan, and `--what-if`
+// at most ten times as long.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -22,8 +23,8 @@ networks: {edge: {external: true}, back: {}}
 `;
 
 /** The fastest of some runs of the program, in seconds. */
-function fastest(args: readonly string[]): number {
-  const times = Array.from({ length: rounds }, () => {
+function fastest(args: readonly string[], length = rounds): number {
+  const times = Array.from({ length }, () => {
     const began = performance.now();
     run(args);
     return performance.now() - began;
@@ -59,9 +60,15 @@ export default async function bench(): Promise<Result[]> {
     await once(server.stdout, 'data');
     run(['sh', '--host', host, '-c', `docker stack deploy -c ${write('old.yml', largeStack('nginx:1.27'))} shop`]);
     const large = fastest(['plan', '--host', host, '--stack', 'shop', write('new.yml', largeStack('nginx:1.28'))]);
-    return [
+    const doctor = (...options: string[]): Result => {
+const value = fastest(['doctor', '--host', host, ...options], options.length > 0 ? 2 : rounds);
+return { name: `${['doctor', ...options].join(' ')} on that swarm`, value, unit: 's', anchor: 'plan', anchorValue: large, ratio: large / value };
+};
+return [
       { name: 'plan of an ordinary stack, with program start', value: small, unit: 's' },
       { name: 'plan of a stack of 500 services that runs on 50 nodes', value: large, unit: 's' },
+doctor(),
+doctor('--what-if'),
     ];
   } finally {
     server.kill();
