@@ -77,7 +77,7 @@ const program = [
   },
   sharing('dist/program', {
     ...Object.fromEntries(parts.map((part) => [part, `./src/swarmscope/${part}`])),
-    'simulation-worker': 'src/client/background/simulation-worker.ts',
+    'simulation-worker': 'src/swarmscope/simulation-worker.ts',
   }),
 ];
 
@@ -128,11 +128,12 @@ function sharing(outdir, entryPoints) {
     setup(build) {
       build.onEnd(async ({ metafile, errors }) => {
         if (errors.length > 0) return undefined;
-        const tooMuch = light.find(
-          (name) => entryPoints[name] && loads(metafile, path.join(modules, `${name}.js`), simulated),
-        );
+        const has = (name, module) => loads(metafile, path.join(modules, `${name}.js`), module);
+        const tooMuch = light.find((name) => entryPoints[name] && has(name, simulated));
         if (tooMuch)
           return { errors: [{ text: `${tooMuch} loads ${simulated}: import from a single file, not from a folder` }] };
+        const bare = Object.keys(entryPoints).find((name) => has(name, simulated) && !has(name, guests));
+        if (bare) return { errors: [{ text: `${bare} simulates clusters without guests: import ${guests}` }] };
         await esbuild.build({
           ...node,
           bundle: false,
@@ -184,6 +185,7 @@ const shorten = {
 /** Files that start at once, since they have no simulation in them; `simulated` would bring it. */
 const light = ['check', 'swarms', 'extension'];
 const simulated = 'src/daemon/daemon.ts';
+const guests = 'src/guests/install.ts';
 
 /** Whether a written file has a module in it, or loads one that has it. */
 function loads({ outputs }, file, module) {

@@ -4,14 +4,14 @@ import { justBashSource } from './just-bash.mjs';
 import { root } from './lib.mjs';
 
 /**
- * Names how the simulation behaves: a digest of the core's code, without comments, spaces and names, and of the shell library, whose
+ * Names how the simulation behaves: a digest of the code of the core and its guests, without comments, spaces and names, and of the shell library, whose
  * commands run in containers. Stored swarms have it in their head,
  * and are played again only by the same code.
  */
 export async function behaviourMark() {
   const { outputFiles } = await esbuild.build({
     absWorkingDir: root,
-    entryPoints: ['src/engine/live-cluster.ts'],
+    stdin: { contents: "import './src/guests/install'; export * from './src/engine/live-cluster';", resolveDir: root },
     bundle: true,
     minify: true,
     write: false,

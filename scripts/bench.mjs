@@ -31,6 +31,8 @@ const common = {
   platform: 'node',
   format: 'cjs',
   target: 'node20',
+  // Clusters have their guests, as in the product.
+  inject: ['src/guests/install.ts'],
   // In a file of its own: it would count as memory.
   sourcemap: 'linked',
   logLevel: 'warning',

@@ -11,6 +11,9 @@ export interface TlsOffer {
 /** A server takes HTTP/2, or ends the handshake with one of these alerts. */
 export type TlsAnswer = 'h2' | 'internal error' | 'unrecognized name';
 
+export const databaseProtocols = ['mongo', 'redis', 'sql'] as const;
+export type DatabaseProtocol = (typeof databaseProtocols)[number];
+
 /** `POST /lab/http`: an HTTP request inside or into the cluster. */
 export interface LabHttpRequest {
   /** A container (ID, ID prefix or name), a task ID, or a node's name; absent: from outside of the cluster. */
@@ -22,6 +25,8 @@ export interface LabHttpRequest {
   readonly body?: string;
   /** Text that isn't HTTP. A listening program may read it. */
   readonly raw?: string;
+  /** The body is a query for a simulated database, and the headers are its login. */
+  readonly protocol?: DatabaseProtocol;
   /** The client only checks the port, so servers don't log the request. */
   readonly isProbe?: boolean;
   /** The request uses the connection of the one before it, so a balancer leads it to the same task. */

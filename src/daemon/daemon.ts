@@ -9,7 +9,6 @@ import type {
 } from '../api';
 import { DaemonError, messageOf } from '../api/errors';
 import { serverAt } from '../formats/machine-servers';
-import { MachineServers } from '../guests/proxies/on-machine';
 import { hostOf } from '../network/address';
 import type { NetworkController } from '../network/libnetwork';
 import type { Micros, Random, Simulation } from '../sim';
@@ -28,10 +27,12 @@ import { StdinHub } from './containers/stdin';
 import { bridgeSettings, engineSettings, genericResourcesOf } from './engine-settings';
 import type { Recorded } from './events/event-log';
 import { EventLog } from './events/event-log';
+import type { MachinePorts } from './guest';
 import type { StoredDisk } from './host-disk';
 import { HostDisk } from './host-disk';
 import { ImageStore } from './images/image-store';
 import { Registry } from './images/registry';
+import { askGuests } from './installed-guests';
 import { describeNode } from './node-description';
 import type { ManagedPlugin } from './plugins/plugin-store';
 import { PluginStore } from './plugins/plugin-store';
@@ -141,7 +142,7 @@ export class Daemon implements WireNode {
   readonly #logDrivers = new Set<string>();
   readonly #changing: () => void;
   #description: NodeDescription | undefined;
-  #servers: MachineServers | undefined;
+  #servers: MachinePorts | undefined;
   #powered = true;
   /** Counts power cuts: timers of before do nothing. */
   #epoch = 0;
@@ -452,10 +453,12 @@ export class Daemon implements WireNode {
   }
 
   serve(port: number, request: HttpRequest): HttpOutcome | undefined {
-    this.#servers ??= new MachineServers(this.sim, this.disk.files, this.hostname, (host, to, asked) =>
-      this.containers.httpToNode(host, to, { ...asked, client: this.address }, this.hostname),
+    this.#servers ??= askGuests((guest) =>
+      guest.onMachine?.(this.sim, this.disk.files, this.hostname, (host, to, asked) =>
+        this.containers.httpToNode(host, to, { ...asked, client: this.address }, this.hostname),
+      ),
     );
-    return this.#servers.answer(port, request);
+    return this.#servers?.answer(port, request);
   }
 
   get ownPorts() {

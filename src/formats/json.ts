@@ -42,3 +42,7 @@ export function parsed(text: string): unknown {
     return undefined;
   }
 }
+
+export const textOf = (value: unknown): string => (/^(?:string|number)$/.test(typeof value) ? String(value) : '');
+
+export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);

@@ -1,3 +1,4 @@
+import '../guests/install';
 import fs from 'node:fs';
 import path from 'node:path';
 import { disk } from '../client/node/disk';

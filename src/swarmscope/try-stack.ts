@@ -1,3 +1,4 @@
+import '../guests/install';
 import path from 'node:path';
 import type { ProfileName } from '../api';
 import { defaultProfile, profileFor } from '../api';

@@ -1,27 +1,42 @@
 /** The programs inside containers, and how they are found and run. */
 
-import { nodeLine } from '../guests/languages/node/node';
-import { perlLine } from '../guests/languages/perl';
-import { pythonProgram } from '../guests/languages/python/python';
 import { bridgePrograms, libraryProgram } from './library/command';
-import type { Program } from './process';
+import type { Process, Program } from './process';
 import { programs } from './programs';
+import type { TextProtocol } from './programs/connection';
+import { textProtocols } from './programs/connection';
 import { diff } from './programs/diff';
 import { socatLine } from './programs/socat';
-import { install, installInterpreter } from './table';
+import { install, installInterpreter, programNames } from './table';
 
 /** Programs that the library does, at least a part of. */
 const ofLibrary = new Set<Program>([libraryProgram, diff]);
 const simulated = Object.entries(programs).flatMap(([name, { run }]) => (run ? [[name, run] as const] : []));
-install(Object.fromEntries(simulated));
-installInterpreter(({ argv }) => nodeLine(argv));
-installInterpreter(({ argv }) => perlLine(argv));
-installInterpreter(pythonProgram);
-installInterpreter(({ argv }) => socatLine(argv));
-bridgePrograms(
-  simulated.map(([name]) => name),
-  simulated.filter(([, run]) => !ofLibrary.has(run)).map(([name]) => name),
-);
+const libraryNames = simulated.flatMap(([name, run]) => (ofLibrary.has(run) ? name : []));
+
+/** Additions to the userland of containers and of the shell. */
+export interface GuestPrograms {
+  /** A container has one of these where its image or a package brings the name. */
+  readonly programs?: Readonly<Record<string, Program>>;
+  /** Finds the program for an interpreter's command line. */
+  readonly interpreter?: (process: Process) => Program | undefined;
+  readonly protocol?: TextProtocol;
+}
+
+export function installPrograms(all: readonly GuestPrograms[]): void {
+  for (const { programs = {}, interpreter, protocol } of all) {
+    install(programs);
+    if (interpreter) installInterpreter(interpreter);
+    if (protocol) textProtocols.set(protocol.port, protocol);
+  }
+  const names = programNames();
+  bridgePrograms(
+    names,
+    names.filter((name) => !libraryNames.includes(name)),
+  );
+}
+
+installPrograms([{ programs: Object.fromEntries(simulated), interpreter: ({ argv }) => socatLine(argv) }]);
 
 export { type LibraryFactory, provideShellLibrary, readyShellLibrary } from './library/library';
 export type { Machine } from './machine';

@@ -107,8 +107,6 @@ export interface Process {
   isBuiltIn?(path: string): boolean;
   /** Its image has files that the catalogue doesn't list. */
   readonly hasUnlistedFiles?: boolean;
-  /** Makes the SQLite of one program, which answers the questions of `python/sqlite3.py`. */
-  sqlite?(process: Process): (question: Readonly<Record<string, unknown>>) => object;
   /** Whether a name is a program of this container. */
   hasTool(name: string): boolean;
   /** Path of the program of a name. */

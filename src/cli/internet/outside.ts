@@ -365,7 +365,7 @@ export function outside(
       if (process.argv[0] === 'ab' && way !== last?.way)
         lastWays.set(process, { until: process.sim.now + wayLasts, way });
       const { host, machines, own, target } = way;
-      const { method, headers, body, path, raw, isProbe, isSequel, isPlain, tls } = request;
+      const { method, headers, body, path, raw, protocol, isProbe, isSequel, isPlain, tls } = request;
       const url = `http://${host}:${port}${path}`;
       // Another address may be a container's. Only the container's own machine reaches it.
       const from = own?.power === 'off' || machines.some((node) => hasAddress(node, host)) ? undefined : own?.Hostname;
@@ -384,6 +384,7 @@ export function outside(
           body,
           ...(from && { from }),
           ...(raw !== undefined && { raw }),
+          ...(protocol && { protocol }),
           ...(isProbe && { isProbe }),
           ...(isSequel && { isSequel }),
           ...(isPlain && { isPlain }),

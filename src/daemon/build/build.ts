@@ -10,7 +10,7 @@ import { hashText } from '../../sim/hash';
 import { FileSystem, normalizePath } from '../../unix/files/file-system';
 import { validMode } from '../../unix/programs/chmod';
 import type { Container } from '../containers/container';
-import { hasUnlistedFiles } from '../containers/missing-parts';
+import { hasUnlistedFiles } from '../containers/unknown-files';
 import type { Daemon } from '../daemon';
 import { cachedSteps } from '../images/build-cache';
 import { withChanges } from '../images/changes';

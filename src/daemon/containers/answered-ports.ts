@@ -1,47 +1,8 @@
 import { toolName } from '../../unix';
+import { ofServers, usualPorts } from '../images/catalogue/programs';
 import type { Behaviour } from '../images/definition';
 import type { Wire } from '../wire';
 import type { Container } from './container';
-
-/** Ports that clients ask when they are not told one. */
-const usualPorts: Readonly<Record<string, number>> = {
-  cqlsh: 9042,
-  http: 80,
-  https: 443,
-  mariadb: 3306,
-  'mariadb-admin': 3306,
-  mongo: 27017,
-  mongosh: 27017,
-  mysql: 3306,
-  mysqladmin: 3306,
-  pg_isready: 5432,
-  psql: 5432,
-  'redis-cli': 6379,
-  'valkey-cli': 6379,
-  'keydb-cli': 6379,
-};
-
-/** Ports of well-known servers, for an image that isn't described and whose command names one. Its usual command has the image's name. */
-const ofServers: ReadonlyMap<string, number> = new Map(
-  Object.entries({
-    mariadb: 3306,
-    mariadbd: 3306,
-    memcached: 11211,
-    mongo: 27017,
-    mongod: 27017,
-    mongodb: 27017,
-    mysql: 3306,
-    mysqld: 3306,
-    nginx: 80,
-    'php-fpm': 9000,
-    postgres: 5432,
-    postgresql: 5432,
-    redis: 6379,
-    'redis-server': 6379,
-    valkey: 6379,
-    'valkey-server': 6379,
-  }),
-);
 
 /** Variables that say where the program itself listens. */
 const ownPort =
@@ -119,13 +80,4 @@ export function answersOn(
   if (!checkedPorts(container).includes(port)) return false;
   const isOutside = published.some(({ outside }) => outside === port);
   return !isOutside && toldPorts(container, true).length === 0;
-}
-
-/** Whether a database's flags close a port to others. Its own clients have a socket file, whatever the flags say. */
-export function isClosedToOthers({ argv }: Container, { site }: Behaviour, port: number): boolean {
-  if (site !== 'mongodb' && site !== 'mysql' && site !== 'postgres') return false;
-  const line = `${argv.filter((word) => !word.includes(' ')).join(' ')} `;
-  const told = / (?:-p |--port[ =]|-c port=)(\d+) /.exec(line)?.[1];
-  const isLocal = / (?:--bind[-_](?:ip|address)[ =]|-c listen_addresses=)(?:127\.0\.0\.1|localhost) /.test(line);
-  return isLocal || Number(told ?? port) !== port;
 }

@@ -1,7 +1,8 @@
-import { Redis } from '../../guests/servers/redis/redis';
 import type { Process, Program } from '../../unix';
 import { Running } from '../../unix';
 import { derive } from '../../unix/derive';
+import { GuestHost } from '../guest';
+import { guestNamed, guestOf } from '../installed-guests';
 import type { Container, StartedServer } from './container';
 import { say } from './server-log';
 
@@ -9,7 +10,7 @@ import { say } from './server-log';
 function replaces(next: StartedServer, earlier: StartedServer): boolean {
   const { site } = next.behaviour;
   if (!earlier.isBehind) return !next.isBehind;
-  if (site !== undefined && site !== 'redis') return site === earlier.behaviour.site;
+  if (site !== undefined && !guestNamed(site)?.runsSideBySide) return site === earlier.behaviour.site;
   return !earlier.end && next.argv?.join(' ') === earlier.argv?.join(' ');
 }
 
@@ -27,9 +28,10 @@ export function endServer(container: Container, server: StartedServer, code = 0)
 
 /** Gives a signal to a server that a shell has started; false when the signal has its usual effect. */
 function hears(container: Container, server: StartedServer, process: Process, number: number): boolean {
-  const { onTerm, site } = server.behaviour;
+  const { onTerm } = server.behaviour;
+  const guest = guestOf(server.behaviour);
   if (server.site?.hears?.(number) || (number === 1 && server.argv?.[0]?.endsWith('gunicorn'))) return true;
-  if (number === 1 && (site === 'nginx' || site === 'haproxy')) {
+  if (number === 1 && guest?.reload) {
     server.site = undefined;
     return true;
   }
@@ -38,7 +40,7 @@ function hears(container: Container, server: StartedServer, process: Process, nu
   const usual = container.definition.stopSignal ?? 'SIGTERM';
   if (usual === (number === 2 ? 'SIGINT' : number === 3 ? 'SIGQUIT' : 'SIGTERM'))
     say(container, server.behaviour, 'stopLogs', process);
-  if (site === 'redis') new Redis(process, server.argv).files.end(true);
+  guest?.end?.(new GuestHost(container, process, server), true);
   endServer(container, server, onTerm);
   return true;
 }
@@ -70,6 +72,12 @@ export const asChild = (container: Container, server: StartedServer, program: Pr
     return code ?? 137;
   };
 
-/** Flags with which a server goes into the background by itself. */
-export const daemonizes =
-  / (?:--daemonize(?! no)|--fork|-detached)\b|^\S*(?:php-fpm|gunicorn)\S* (?:.* )?(?:-D|--daemon)(?: |$)/;
+/** Tells a container's servers that they end, because it `isAsked` to or all of a sudden. */
+export function endSite(container: Container, isAsked: boolean): void {
+  const { files, shellServers, definition } = container;
+  for (const started of (files && (shellServers ?? [undefined])) ?? []) {
+    const guest = guestOf((started ?? definition).behaviour);
+    const process = guest?.end && container.serverProcess(started);
+    if (process) guest.end?.(new GuestHost(container, process, started), isAsked);
+  }
+}

@@ -1,40 +1,20 @@
 // Decides by a command line's words whether its program ends soon, does a job, or is one of the simulation's.
 
-import { installsModules } from '../../guests/languages/node/npm';
-import { pythonCommand } from '../../guests/languages/python/python';
 import type { Program } from '../../unix';
 import { isSimulated, toolName } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
 import { asksVersion } from '../../unix/programs/versions';
+import { serverHelper } from '../images/catalogue/programs';
 import type { Behaviour, ImageDefinition } from '../images/definition';
-import { takesCode } from './inline-server';
+import { applications, askGuests } from '../installed-guests';
 
 export const aboutItself = new Set(['--version', '--help', 'version']);
-/** With these, servers check their files or show their version, and end. */
-const ownChecks: ReadonlyMap<string, RegExp> = new Map([
-  ['httpd', /^-[tvVlLMSh]$/],
-  ['caddy', /^(?:fmt|hash-password|reload|validate)$/],
-  ['haproxy', /^-(?:c|v+|h)$/],
-  ['redis-server', /^-[vh]$/],
-  ['valkey-server', /^-[vh]$/],
-  ['postgres', /^(?:-V|--describe-config)$/],
-  ['mysqld', /^(?:-V|--validate-config)$/],
-  ['mariadbd', /^-V$/],
-  ['php-fpm', /^-[tvmih]$/],
-]);
-
 /** Whether a program is to do a line of code, or to show its version or help: then it ends, and isn't a server. */
 export function endsSoon([name = '', first = '', ...others]: readonly string[]): boolean {
-  const check = ownChecks.get(toolName(name));
-  if (check && [first, ...others].some((word) => check.test(word))) return true;
-  const python = pythonCommand([name, first, ...others]);
-  return (
-    python?.code !== undefined ||
-    python?.file === '-' ||
-    aboutItself.has(first) ||
-    asksVersion([name, first, ...others]) ||
-    takesCode(name, first)
-  );
+  const [program, argv] = [toolName(name), [name, first, ...others]];
+  const flags = askGuests(({ shortFlags }) => shortFlags && Object.hasOwn(shortFlags, program) && shortFlags[program]);
+  if (flags && [first, ...others].some((word) => flags.test(word))) return true;
+  return applications()?.endsSoon(argv) || aboutItself.has(first) || asksVersion(argv);
 }
 
 /** The program for a command line that the image's `outputs` answer, as `registry --version`. */
@@ -59,7 +39,7 @@ const jobs =
 
 /** Whether a package manager or build tool installs, builds or tests something, and ends. `npm start` runs a server. */
 export function isJob([name = '', ...words]: readonly string[], definition: ImageDefinition): boolean {
-  if (installsModules([name, ...words])) return true;
+  if (applications()?.installs([name, ...words])) return true;
   if (definition.anyTool && jobs.test(name) && !isUsualProgram(name, definition)) return true;
   // Maven and Gradle take several goals: `mvn clean spring-boot:run`.
   if (
@@ -69,13 +49,6 @@ export function isJob([name = '', ...words]: readonly string[], definition: Imag
     return false;
   const [first = '', second = ''] = words.filter((word) => !word.startsWith('-'));
   return builders.test(toolName(name)) && jobs.test(/^run(?:-script)?$/.test(first) ? second : first);
-}
-
-/** `pip install flask` for `python -m pip install flask`, and likewise for Poetry and its like; undefined for other commands. */
-export function installerOfPython(argv: readonly string[], definition: ImageDefinition): readonly string[] | undefined {
-  const { module = '', words = [] } = pythonCommand(argv) ?? {};
-  const line = [module, ...(module === 'uv' && words[0] === 'pip' ? words.slice(1) : words)];
-  return /^(?:pip|pipenv|poetry|uv)$/.test(module) && isJob(line, definition) ? [module, ...words] : undefined;
 }
 
 /** A command of a server's program that does one piece of work, which isn't simulated. */
@@ -117,14 +90,6 @@ export function isUsualProgram(command: string, { unknown, workingDir = '/' }: I
   if (command.includes('/')) return /^(?:\/usr(?:\/local)?)?\/s?bin\/[^/]+$/.test(normalizePath(command, folder));
   return !unknown || !ownCommands.has(command);
 }
-
-/** These tools ask a server or read its data, and then end. */
-export const client =
-  /(?:^|[-_])(?:admin|aof|cli|client|dump|dumpall|export|import|rdb|restore|shell|tool)$|ctl$|^(?:bsondump|mariadb-(?:backup|binlog|check|upgrade)|mariabackup|mysql(?:binlog|check|_upgrade)|pgbench|reindexdb|cowsay|cqlsh|createdb|influx|mosquitto_\w+|nodetool)$/;
-
-/** Tools that have their server's name in front, do one piece of work, and end. */
-export const serverHelper =
-  /^(?:(?:elasticsearch|kibana|logstash|opensearch)-(?:cert(?:gen|util)|encryption-keys|keystore|plugin|(?:re)?set(?:up)?-passwords?|users)|kafka-(?:acls|configs|consumer-groups|storage|topics)(?:\.sh)?|jenkins-plugin-cli|neo4j-admin)$/;
 
 /** Whether a command names such a tool, and its image has it. */
 export const isHelperOf = ({ tools = [] }: ImageDefinition, command: string): boolean =>

@@ -1,58 +1,28 @@
 import type { Architecture, EngineWay, Profile } from '../../api';
-import { buildGo, goProgramOf } from '../../guests/languages/go/build';
-import { buildJava } from '../../guests/languages/java/build';
-import { buildOutput } from '../../guests/languages/node/build-output';
-import { buildPages } from '../../guests/languages/node/front-end';
-import { perlLine } from '../../guests/languages/perl';
-import { pythonCommand } from '../../guests/languages/python/python';
-import { caddyCommand, isPlainCaddy } from '../../guests/proxies/caddy/caddy';
-import { afterStartScripts } from '../../guests/proxies/nginx/entry-script';
-import { traefikVersion } from '../../guests/proxies/traefik/version';
-import { switchModules } from '../../guests/servers/apache/command';
-import { Sqlite } from '../../guests/servers/sql/sqlite';
-import { apacheCommand, haproxyCheck, hasUnknownSettings, leavesDaemon, serverTool } from '../../guests/sites';
 import type { Sandbox } from '../../network/libnetwork';
 import type { Simulation } from '../../sim';
-import { second } from '../../sim';
 import type { HttpOutcome, HttpRequest, Input, Machine, Process, Program, Signals, Terminal } from '../../unix';
-import { httpRequest, isSimulated, ProcessTable, Running, sleep, toolName } from '../../unix';
-import { standsIn } from '../../unix/built-program';
+import { httpRequest, isSimulated, ProcessTable, Running, toolName } from '../../unix';
 import type { Ping, Tap } from '../../unix/capture';
 import type { FileSystem } from '../../unix/files/file-system';
-import { normalizePath } from '../../unix/files/file-system';
 import { ofMachineMark } from '../../unix/gnu';
 import type { Link } from '../../unix/machine';
 import type { Echo, HttpAnswer } from '../../unix/process';
 import { OutOfMemoryKill, ofLibraries, ofPackages, unlisted } from '../../unix/process';
-import { isPythonServer } from '../../unix/programs/file-server';
-import { launcherOf } from '../../unix/programs/launchers';
-import { caddyPassword } from '../../unix/programs/passwords';
-import { socatLine } from '../../unix/programs/socat';
-import { without } from '../../unix/programs/without';
-import { wrappers } from '../../unix/programs/wrappers';
-import { installServers, yum } from '../../unix/programs/yum';
 import { namedEngine, ownEnginePort } from '../../unix/remote-commands';
 import { call, derive } from '../../unix/run-command';
-import { contentsOf, isBaseTool, placeOf } from '../images/contents';
-import { assumedServer, installedServer } from '../images/made-image';
-import { addServer, asChild, daemonizes } from './background-server';
+import { ofSystem, waitsForServer } from '../images/catalogue/programs';
+import { contentsOf, placeOf } from '../images/contents';
+import { applications } from '../installed-guests';
 import { hasCapability } from './capabilities';
-import { describedOutput, endsSoon, installerOfPython, isJob, serverHelper } from './command-kinds';
+import { asksServer, commandProgram } from './commands';
 import type { Container } from './container';
-import { unwrapped } from './entry-scripts';
 import { environmentOf } from './environment';
-import { commandPid, firstProcesses, showServer } from './first-processes';
+import { commandPid, firstProcesses } from './first-processes';
 import { freezes } from './freezer';
-import { failureOf } from './lacking-files';
-import { endsIn, scriptOf } from './last-commands';
-import { installedBy, lacksLibrary, leavePackages, ofUnknownWork, pinnedBy, rowsBy } from './libraries';
-import { serverOf, serverProgram } from './main-process';
-import { hasUnlistedFiles, lacksFile, lacksPhpFile } from './missing-parts';
 import { diskOf, isNoExec } from './mounts';
-import { besideFirst, ownCheck, withPhp } from './own-checks';
-import { requestCheck } from './request-checks';
-import { serverCommand } from './server-commands';
 import { hasEngineSocket } from './socket-proxy';
+import { hasUnlistedFiles, lacksFile } from './unknown-files';
 import { unknownOwners } from './unknown-owners';
 import { UserFiles } from './user-files';
 import { groupID, groupsOf, userID } from './users';
@@ -96,26 +66,6 @@ export interface ProbeNotes {
 
 /** Package managers that other systems than the assumed one have. */
 const ofOthers = new Set(['apt', 'apt-get', 'dpkg', 'dnf', 'microdnf', 'yum']);
-/** Checks and clients with which scripts wait for a container's server. */
-const asksOwnServer =
-  /health|^(?:clickhouse-client|cqlsh|cypher-shell|etcdctl|influx|kafka-topics(?:\.sh)?|nodetool|rpk|zkServer\.sh)$/;
-/** Programs that come from the system's packages alone. Small images lack them, and many health checks fail for that. */
-const ofSystem = /^(?:bash|curl|dig|ifconfig|ip|nc|netstat|nslookup|pgrep|ping|ps|ss|wget)$/;
-const installers =
-  /^(?:bundle|cargo|composer|corepack|t?dnf|emerge|gem|git|go|install|microdnf|npm|pacman|pip3?|pipx|pnpm|poetry|rpm|swupd|uv|yarn|yum|zypper)$/;
-
-/** Tools of databases that would seem to have done their work. */
-const ofDatabases =
-  /^(?:bsondump|initdb|mariabackup|mariadb-(?:backup|binlog|check|upgrade)|mongo(?:stat|top)|mysql(?:binlog|check|sh|_upgrade)|pg_basebackup|pgbench|(?:redis|valkey|keydb)-(?:benchmark|check-aof|check-rdb)|reindexdb)$/;
-
-/** Commands that start a server, wherever a script has them. */
-const servers =
-  /^(?:supervisord|gunicorn|uvicorn|flask run|(?:npm|pnpm|yarn)(?: run)? start|python\S* \S*manage\.py runserver)(?: |$)/;
-
-/** Commands that a loop repeats until a database answers. */
-const waitsForServer =
-  /^(?:\S*\/)?(?:pg_isready(?!.* (?:-V|--version|--help))|(?:mysqladmin|mariadb-admin|(?:redis|valkey|keydb)-cli)\b.* (?:ping|status))/i;
-
 /** A process in a container. */
 export class ContainerProcess implements Process {
   private folder: string | undefined;
@@ -310,7 +260,7 @@ export class ContainerProcess implements Process {
     if (!reaches && !within) return undefined;
     // No shell runs the commands of health checks, so those only learn that the engine is there.
     const probe = extra?.probe;
-    return probe ? (process) => this.asksServer(process, probe) : this.host.dockerIn(container, within);
+    return probe ? (process) => asksServer(container, process, probe) : this.host.dockerIn(container, within);
   }
 
   engineAt(way?: EngineWay): Program | undefined {
@@ -333,7 +283,7 @@ export class ContainerProcess implements Process {
   }
 
   lacks(path: string, isIncluded = false): boolean {
-    return (isIncluded ? lacksPhpFile : lacksFile)(this.container, path);
+    return (isIncluded ? applications()?.lacksIncluded : lacksFile)?.(this.container, path) ?? false;
   }
 
   get hasUnlistedFiles(): boolean {
@@ -371,7 +321,7 @@ export class ContainerProcess implements Process {
     const { definition, extraTools, argv, builds } = this.container;
     const has = (mark: string) => extraTools?.has(mark) || contentsOf(definition).tools.has(mark);
     if (builds && has(unlisted)) return true;
-    if (!builds && lacksLibrary(name, definition, extraTools)) return false;
+    if (!builds && applications()?.lacksLibrary(name, definition, extraTools)) return false;
     // Packages that aren't listed may bring tools for networks, but hardly one of these two.
     if (ofSystem.test(name) && has(ofLibraries) && (/^(?:curl|wget)$/.test(name) || !has(unlisted))) return false;
     // An application's image, or an installer that ran, may have brought it.
@@ -400,156 +350,17 @@ export class ContainerProcess implements Process {
     };
   }
 
-  /**
-   * What a program does that is not simulated. In a health check it asks the image's server. Below the first process it is the
-   * server, or does its work and ends; what an exec starts beside it is neither.
-   */
   serverFor(argv: readonly string[], exec: boolean): Program | undefined {
-    const { container, extra } = this;
-    const { Image: image = '' } = container.config;
-    const described = describedOutput(container.definition, argv);
-    if (described) return described;
-    if (argv[1] === 'hash-password' && toolName(argv[0]!) === 'caddy') return caddyPassword;
-    if (/^(?:reload|validate)$/.test(argv[1] ?? '') && toolName(argv[0]!) === 'caddy')
-      return caddyCommand(isPlainCaddy(this.container));
-    // In front of an application's own files, `tini` stands for its server.
-    if (/^(?:tini|dumb-init)$/.test(toolName(argv[0] ?? ''))) {
-      const next = argv.slice(1).find((word) => !word.startsWith('-')) ?? '';
-      const isKnown = isSimulated(next) || container.definition.behaviour.runsFor !== undefined;
-      if (isKnown || (next.startsWith('/') && container.files?.isWritten(next))) return wrappers.init;
-    }
-    const isOther = extra?.probe || (extra?.first && !endsSoon(argv));
-    const ofApache = isOther || container.definition.behaviour.site !== 'httpd' ? undefined : apacheCommand(argv);
-    if (ofApache) return ofApache;
-    if (endsSoon(argv) || isPythonServer(argv))
-      return (
-        (extra?.probe && requestCheck(container, argv)) ??
-        traefikVersion(container.definition, image, argv) ??
-        (hasUnknownSettings(container) ? undefined : haproxyCheck(argv, image))
-      );
-    const command = serverCommand(container, this, argv, (number) => this.host.signalFirst(container, number));
-    if (command && extra?.first && !container.builds && toolName(argv[0]!) === 'nginx')
-      return afterStartScripts(container, command, argv === this.argv ? undefined : argv);
-    if (command) return command;
-    // No server runs in a build, so its tools work on files there.
-    const tool = container.builds ? undefined : serverTool(container.definition, argv, extra);
-    if (tool) return tool;
-    const before = launcherOf(argv);
-    const isCommand = before && extra?.first && unwrapped(container.definition, container.argv)[0] === argv[0];
-    if (before) return isCommand ? (process) => before(derive(process, { takesPlace: true })) : before;
-    if (extra?.probe) return ownCheck(container, (process) => this.asksServer(process, extra.probe!));
-    const ofNode = extra?.first ? undefined : besideFirst(argv);
-    if (ofNode) return ofNode;
-    if (!extra?.first && /^(?:yum|(?:micro)?dnf)$/.test(toolName(argv[0] ?? ''))) return yum;
-    if (!extra?.first && asksOwnServer.test(toolName(argv[0] ?? '')) && this.host.trouble(container) !== undefined)
-      return without('server');
-    if (!extra?.first && ofDatabases.test(toolName(argv[0] ?? ''))) return without('work');
-    // Python alone runs what it reads.
-    if (!extra?.first || (argv.length === 1 && pythonCommand(argv)) || socatLine(argv) || perlLine(argv))
-      return undefined;
-    const installer = installerOfPython(argv, container.definition);
-    if (installer) return (process) => this.serverFor(installer, exec)!(derive(process, { argv: installer }));
-    const name = toolName(argv[0] ?? '');
-    const own = container.builds
-      ? undefined
-      : (serverOf(container.definition, argv) ?? installedServer(name, container.extraTools));
-    if (!own && !container.builds && isBaseTool(name, container.definition)) return undefined;
-    // The container's own command may name another program of its build than the image does.
-    const isBuilt = argv === this.argv && goProgramOf(this, argv, this.cwd) !== undefined;
-    const goesOn = exec || isBuilt || servers.test([name, ...argv.slice(1)].join(' ')) || this.isLast(argv);
-    const isServer = !container.builds && goesOn && !isJob(argv, container.definition) && !serverHelper.test(name);
-    const behaviour = own ?? (isServer ? assumedServer : undefined);
-    if (!behaviour) {
-      return withPhp(argv, function* (process) {
-        const { builds, definition } = container;
-        const failure = builds && !definition.unknown ? failureOf(process, builds.guessed) : undefined;
-        if (failure) {
-          process.stderr(failure.said);
-          return failure.code;
-        }
-        if (container.mounts.length > 0) standsIn(process);
-        if (!builds && name === 'git' && argv.includes('clone'))
-          process.stderr("git: the simulation doesn't reach the real network: the clone has no files\n");
-        // Its user would take silence for the program's success.
-        else if (!builds && !installers.test(name) && !/^(?:go|jar|javac|mvn|gradle)/.test(name))
-          process.stderr(`${name}: what this program does is not simulated\n`);
-        if (name === 'go' || name === 'go-wrapper') buildGo(process);
-        if (/^(?:jar|javac|mvnw?|gradlew?)$/.test(name)) buildJava(process);
-        buildPages(process);
-        buildOutput(process);
-        switchModules(process);
-        if (builds) installServers(process);
-        leavePackages(process, builds !== undefined);
-        const libraries = installedBy(process);
-        builds?.guessed.add(libraries ? `${name} install` : name);
-        process.addTools([...(libraries ?? [ofUnknownWork]), ...pinnedBy(process), ...rowsBy(process)]);
-        yield sleep(process.sim, second);
-        const isFirst = !definition.anyTool && !container.extraTools?.has('*');
-        if (/dnf$|^(?:emerge|pacman|rpm|swupd|yum|zypper)$/.test(name))
-          process.addTools(['*', unlisted, ...argv.filter((word) => ofSystem.test(word))]);
-        else if (installers.test(name)) process.addTools(isFirst ? ['*', ofLibraries] : ['*']);
-        return 0;
-      });
-    }
-    return (process) => {
-      const own = environmentOf(this.container);
-      const isGiven = ([name, value]: readonly [string, string]) =>
-        own.get(name) !== value && !/^(?:HOME|OLDPWD|PATH|PWD|SHLVL|_)$/.test(name);
-      const env = [...process.env].filter(isGiven);
-      const isInBackground = process.backgroundSince !== undefined;
-      const isFirst = exec && !isInBackground;
-      const forks = !isFirst && (daemonizes.test(argv.join(' ')) || leavesDaemon(argv, process));
-      const server = {
-        ...{ behaviour, exec: isFirst, argv, cwd: process.cwd },
-        ...(env.length > 0 && { env }),
-        ...((isInBackground || forks) && { isBehind: true }),
-      };
-      addServer(container, server);
-      if (forks) return 0;
-      if (isFirst) showServer(container, process);
-      const program = serverProgram(container, behaviour, server);
-      // An application in front has handlers of its own for signals.
-      const isChild = isInBackground || (!isFirst && !behaviour.anyPort && process.processes.get(process.pid)?.end);
-      return isChild ? asChild(container, server, program)(process) : program(process);
-    };
-  }
-
-  /** Whether the script that the container runs ends in this command, or the one that its entrypoint goes on to. */
-  private isLast(argv: readonly string[]): boolean {
-    const { argv: words, definition, config, workingDir } = this.container;
-    const read = (word: string) => {
-      const path = normalizePath(word, workingDir || '/');
-      return definition.servers || this.fs.isWritten(path) ? this.fs.read(path) : undefined;
-    };
-    const supervised = this.env.has('SUPERVISOR_ENABLED') ? this.processes.list().map((one) => one.argv) : [];
-    return [words, config.Cmd ?? [], ...supervised].some((line) => endsIn(scriptOf(line, read) ?? '', argv, read));
-  }
-
-  private asksServer({ argv, stdout, stderr }: Process, notes: ProbeNotes): number {
-    const [name = ''] = argv;
-    const operator = argv.find((word) => /^(?:\|\|?|&&?|;|>)$/.test(word));
-    if (operator !== undefined) {
-      notes.failed = true;
-      stderr(`${name}: unexpected argument "${operator}"\n`);
-      return 1;
-    }
-    notes.guessed = true;
-    const trouble = this.host.trouble(this.container);
-    if (trouble === undefined) {
-      stdout(this.container.definition.outputs?.[toolName(name)] ?? '');
-      return 0;
-    }
-    notes.failed = true;
-    stderr(`${name}: ${trouble}\n`);
-    return 1;
+    const { container, extra: { first = false, probe } = {} } = this;
+    const signalFirst = (number: number) => this.host.signalFirst(container, number);
+    return commandProgram(
+      { container, process: this, argv, name: toolName(argv[0] ?? ''), first, probe, signalFirst },
+      exec,
+    );
   }
 
   get isProbe(): boolean {
     return this.extra?.probe !== undefined;
-  }
-
-  sqlite(process: Process) {
-    return new Sqlite(process).ask;
   }
 
   loseChild(): void {

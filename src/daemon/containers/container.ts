@@ -6,9 +6,6 @@ import type {
   HostConfig,
   Labels,
 } from '../../api';
-import type { Memory } from '../../guests/common/site';
-import type { Site } from '../../guests/sites';
-import type { HttpServer } from '../../guests/start-server';
 import type { EndpointOptions, Sandbox, ServiceBinding } from '../../network/libnetwork';
 import type { Micros } from '../../sim';
 import type { HttpRequest, Process, ProcessTable, Running } from '../../unix';
@@ -16,6 +13,7 @@ import { derive } from '../../unix/derive';
 import type { FileFacts } from '../../unix/files/file-facts';
 import type { FileSystem } from '../../unix/files/file-system';
 import type { HttpAnswer } from '../../unix/process';
+import type { Memory, Server } from '../guest';
 import type { Behaviour, ImageDefinition } from '../images/definition';
 import type { LocalImage } from '../images/image-store';
 import { describedBy } from '../images/label';
@@ -134,7 +132,7 @@ export interface ShellServer {
 
 /** Such a server while it runs. */
 export interface StartedServer extends ShellServer {
-  site?: Site | undefined;
+  site?: Server | undefined;
   /** Its process, where that isn't the container's first. */
   process?: Process;
   /** Ends its job. */
@@ -153,7 +151,7 @@ export class Container {
   /** The servers that a shell has started in it. The one in front is the last. */
   shellServers: readonly StartedServer[] | undefined;
   /** What answers on its ports, while its first process is a server that is more than fixed texts. */
-  server: HttpServer | undefined;
+  server: Server | undefined;
   /** The traffic of its node: its server reaches and sees what is there, whoever asks it. */
   home: Traffic | undefined = undefined;
   /** What its programs answer that listen on ports. */
@@ -197,7 +195,7 @@ export class Container {
   sentLogs: (() => void) | undefined = undefined;
   /** The memory of its server in a stored swarm, until the server is opened again. */
   siteMemory: Memory | undefined = undefined;
-  #site: Site | undefined;
+  #site: Server | undefined;
   #logs: LogBuffer | undefined;
   #attributes: Labels | undefined;
   #exits: ((exitCode: number) => void)[] | undefined;
@@ -281,17 +279,17 @@ export class Container {
   }
 
   /** The web server of that one, or its own. The first request since the start makes it. */
-  get site(): Site | undefined {
+  get site(): Server | undefined {
     return this.shellServer ? this.shellServer.site : this.#site;
   }
 
-  set site(site: Site | undefined) {
+  set site(site: Server | undefined) {
     if (this.shellServer) this.shellServer.site = site;
     else this.#site = site;
   }
 
   /** Gives a server its site. The one in front gets back the memory that it had in a stored swarm. */
-  openedSite(site: Site | undefined, started: StartedServer | undefined): void {
+  openedSite(site: Server | undefined, started: StartedServer | undefined): void {
     (started ?? this).site = site;
     if (!site || site !== this.site || this.siteMemory === undefined) return;
     site.recall?.(this.siteMemory);

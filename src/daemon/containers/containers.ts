@@ -1,6 +1,5 @@
 import type { Architecture, EngineWay, HostConfig, Profile } from '../../api';
 import { DaemonError } from '../../api/errors';
-import { endSite } from '../../guests/sites';
 import { mtuOf } from '../../network/controller/endpoint';
 import type { Micros, Random } from '../../sim';
 import { millisecond, second } from '../../sim';
@@ -11,6 +10,7 @@ import type { Link } from '../../unix/machine';
 import type { Echo } from '../../unix/process';
 import { bridgeName, machineLinks } from '../../unix/programs/machine-links';
 import { asDaemonError } from '../errors';
+import { endSite } from './background-server';
 import type { Container } from './container';
 import { filesOf } from './container-files';
 import { ContainerTable } from './container-table';

@@ -1,11 +1,10 @@
-import type { HttpReply } from '../../guests/start-server';
 import type { Micros } from '../../sim';
 import type { HttpRequest } from '../../unix';
 import { clientPort } from '../../unix/capture';
+import type { HttpReply } from '../guest';
 import type { Behaviour } from '../images/definition';
 import type { Container } from './container';
-import { isInstalled } from './nextcloud';
-import { serverLog } from './server-log';
+import { filledByGuests, serverLog } from './server-log';
 
 /** Kinds of pages by how they begin. */
 const kinds: readonly (readonly [RegExp, string])[] = [
@@ -57,9 +56,10 @@ export function describedAnswer(
   if (text === undefined) return { status: 404, headers: own, body: '404 page not found\n' };
   const process = requestLogs !== undefined && !request.isProbe ? container.serverProcess() : undefined;
   process?.stdout(withRequest(serverLog(container, requestLogs, process.sim.now), request, process.sim.now));
-  const filled = withVariables(container, serverLog(container, text, container.startedAt))
-    .replace('{{variables}}', () => environmentOf(container))
-    .replace('{{installed}}', () => String(isInstalled(container)));
+  const page = withVariables(container, serverLog(container, text, container.startedAt)).replace('{{variables}}', () =>
+    environmentOf(container),
+  );
+  const filled = page.includes('{{') ? filledByGuests(page, container, container.serverProcess()!) : page;
   const [, status = 302, target, body = ''] = /^-> (?:(30\d) )?(\S+)(?:\n(.*))?$/s.exec(filled) ?? [];
   if (target !== undefined) {
     const location = target.replaceAll('{{host}}', request.headers.host ?? 'localhost');

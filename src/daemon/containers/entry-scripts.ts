@@ -1,9 +1,10 @@
 // The scripts that images have as their entry points, and the commands that those run.
 import { toolName } from '../../unix';
+import { serverHelper } from '../images/catalogue/programs';
 import { contentsOf } from '../images/contents';
 import type { ImageDefinition } from '../images/definition';
 import { isForServer, wholeCommand, withoutInit } from '../images/made-image';
-import { ownCommands, serverHelper } from './command-kinds';
+import { ownCommands } from './command-kinds';
 
 /** Commands of docker that are tools of its image as well. */
 const commandsAndTools = new Set(['cp', 'diff', 'kill', 'login', 'ps', 'rm', 'top', 'wait']);

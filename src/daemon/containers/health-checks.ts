@@ -12,8 +12,7 @@ import { commandText } from './execs';
 import type { HealthHost, ProbeResult, StoredHealth } from './health';
 import { HealthMonitor, healthPlan } from './health';
 import type { Chunk } from './log-buffer';
-import { isOneOfMany, programOf } from './main-process';
-import { isAssumed } from './own-checks';
+import { isAssumed, isOneOfMany, programOf } from './main-process';
 
 const nothingToStop = () => {};
 

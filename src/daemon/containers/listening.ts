@@ -1,26 +1,27 @@
 // Finds the server of a container that listens on a port.
 
-import type { Neighbours, Site } from '../../guests/sites';
-import { hasUnknownSettings, openSite } from '../../guests/sites';
 import type { Micros } from '../../sim';
 import type { HttpRequest } from '../../unix';
 import { toolName } from '../../unix';
-import type { Behaviour, SiteName } from '../images/definition';
+import type { Server } from '../guest';
+import { GuestHost } from '../guest';
+import type { Behaviour } from '../images/definition';
+import { applications, guestNamed, guestOf } from '../installed-guests';
 import type { Wire } from '../wire';
-import { answersOn, isClosedToOthers } from './answered-ports';
+import { answersOn } from './answered-ports';
 import type { Container, StartedServer } from './container';
-import { mainOf, webAppOf } from './main-process';
+import { mainOf } from './main-process';
+import { hasUnknownSettings } from './unknown-files';
 
 /** The time and the surroundings of a request. */
 export interface Around {
   readonly now: Micros;
   readonly wire: Wire;
-  readonly neighbours: Neighbours;
 }
 
 interface Listening {
   readonly behaviour: Behaviour;
-  readonly site: Site | undefined;
+  readonly site: Server | undefined;
   /** It isn't described. */
   readonly assumed: true | undefined;
   /** Its program or settings name the port. */
@@ -37,12 +38,11 @@ export const isReady = (
 ): boolean => !isLockedOut && now >= startedAt + (behaviour?.readyAfter ?? 0);
 
 /** A server's site. Mounts from a machine that is assumed show nothing: then the image's description counts. */
-function siteOf(container: Container, name: SiteName, started: StartedServer | undefined, { neighbours }: Around) {
+function siteOf(container: Container, name: string, started: StartedServer | undefined) {
   const process = container.serverProcess(started);
   if (!process || hasUnknownSettings(container)) return undefined;
   const owner = started ?? container;
-  if (!owner.site)
-    container.openedSite(openSite(name, process, neighbours, started?.argv, container.config.Image), started);
+  if (!owner.site) container.openedSite(guestNamed(name)?.open(new GuestHost(container, process, started)), started);
   return owner.site;
 }
 
@@ -58,13 +58,13 @@ export function serverOn(
   const listening = (behaviour: Behaviour, started: StartedServer | undefined): Listening | undefined => {
     if (!isReady(container, behaviour, around.now)) return undefined;
     if (started?.isBehind && port !== 22 && helpers.test(toolName(started.argv?.[0] ?? ''))) return undefined;
-    if (client !== undefined && !client.startsWith('127.') && isClosedToOthers(container, behaviour, port))
+    if (client !== undefined && !client.startsWith('127.') && guestOf(behaviour)?.isClosed?.(container.argv, port))
       return undefined;
     const { anyPort = behaviour.site !== undefined && hasUnknownSettings(container) } = behaviour;
     const site = behaviour.site
-      ? siteOf(container, behaviour.site, started, around)
+      ? siteOf(container, behaviour.site, started)
       : anyPort
-        ? webAppOf(container, started)
+        ? applications()?.open(container, started)
         : undefined;
     const known = site?.listens?.(port, client);
     // A proxy in the same container knows the port of the application beside it.

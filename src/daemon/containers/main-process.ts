@@ -1,54 +1,25 @@
 import type { Profile } from '../../api';
 import { assumedText } from '../../api';
 import { closest } from '../../formats/spelling';
-import {
-  hasDatabase,
-  hasDataLine,
-  isLeftOpen,
-  makeDatabase,
-  otherVersion,
-  unfitFolder,
-} from '../../guests/common/database-files';
-import { installsModules } from '../../guests/languages/node/npm';
-import { perlLine } from '../../guests/languages/perl';
-import { pythonCommand } from '../../guests/languages/python/python';
-import { runStartScripts } from '../../guests/proxies/nginx/entry-script';
-import { garbageCollector } from '../../guests/servers/registry/store';
-import { isSupervisord } from '../../guests/servers/supervisor';
-import type { Site } from '../../guests/sites';
-import {
-  hasUnknownSettings,
-  isNginxCommand,
-  leavesDaemon,
-  mayBeWebApp,
-  openWebApp,
-  troubleOfSite,
-  withoutRunner,
-  workingSite,
-} from '../../guests/sites';
-import { startServer } from '../../guests/start-server';
-import type { Micros } from '../../sim';
-import { millisecond, second } from '../../sim';
+import { second } from '../../sim';
 import { goQuote } from '../../template/literals';
 import type { Process, Program, Wait } from '../../unix';
-import { findProgram, forever, sleep, toolName } from '../../unix';
-import { standsIn } from '../../unix/built-program';
+import { findProgram, sleep, toolName } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
-import { isPythonServer } from '../../unix/programs/file-server';
 import { launcherOf } from '../../unix/programs/launchers';
 import { socatLine } from '../../unix/programs/socat';
 import { asksVersion } from '../../unix/programs/versions';
 import { onPath } from '../../unix/search-path';
-import { interpreterOf, kernelRefusal } from '../../unix/table';
+import { kernelRefusal } from '../../unix/table';
+import { client, formerNames, prompts, secondNames } from '../images/catalogue/programs';
 import { contentsOf, resolvedIn } from '../images/contents';
-import type { Behaviour, ImageDefinition, SiteName } from '../images/definition';
+import type { Behaviour, ImageDefinition } from '../images/definition';
 import { assumedServer } from '../images/made-image';
 import { programFile } from '../images/system-files';
-import { endServer } from './background-server';
+import { applications, askGuests } from '../installed-guests';
 import {
   aboutItself,
   chore,
-  client,
   describedOutput,
   endsSoon,
   isChore,
@@ -57,20 +28,9 @@ import {
   isUsualProgram,
 } from './command-kinds';
 import { usualArgv } from './configuration';
-import type { Container, StartedServer } from './container';
+import type { Container } from './container';
 import { unwrapped } from './entry-scripts';
-import { makeCollections, makeTables } from './first-scripts';
-import { lockData, wasLockedOut } from './folder-locks';
-import { hardenedEnd } from './hardened';
-import { inlineServer } from './inline-server';
-import { hasSupervisor } from './libraries';
-import { hasUnlistedFiles, lacksFile, lacksProgram, missingPart } from './missing-parts';
-import { writesOnMachine } from './mounts';
-import { refusedFolder, refusedSetting, unknownServer } from './refused-settings';
-import { missingVariable } from './required-variables';
-import { awaitsMajority, awaitsOthers, say, sayAndWait, sayReady } from './server-log';
-import { portRefusal } from './taken-ports';
-import { notFoundLine } from './wrapped-failure';
+import { hasUnlistedFiles, lacksFile } from './unknown-files';
 
 /** What a container's first process is: the image's own server, or a program. */
 export type Main =
@@ -80,8 +40,6 @@ export type Main =
 const nothing: Behaviour = { onTerm: 0, runsFor: 0, exitCode: 0 };
 const job: Behaviour = { ...nothing, runsFor: second };
 
-/** Languages whose command alone is a prompt. */
-const prompts = /^(?:irb|jshell|node|php|python3?)$/;
 const openPrompt: Main = { kind: 'server', behaviour: { onTerm: 'ignored' } };
 
 /** Decisions by command line. Each list belongs to one image, and the tasks of a service share theirs. */
@@ -96,7 +54,7 @@ export function mainOf(container: Container): Main {
     const [program = '', ...words] = unwrapped(definition, argv);
     // Its input stays open, as with `docker run -dit python`.
     if (!AttachStdin && prompts.test(toolName(program)) && words.every((word) => word === '-a')) return openPrompt;
-    if (argv.length === 1 && pythonCommand(argv)) return { kind: 'program', argv };
+    if (argv.length === 1 && applications()?.isInterpreted(argv)) return { kind: 'program', argv };
   }
   if (runsGivenScript(container)) return { kind: 'program', argv };
   if (argv !== usualArgv(definition) && runsUnknownFile(container)) return unknownFile;
@@ -166,8 +124,8 @@ function isOwnScript(command: string, image: ImageDefinition): boolean {
 
 /** Whether a word names the image's own program, or its script behind `tini --`: most of these run the program without more words. */
 function isOwnProgram(name: string, usual: string, { entrypoint = [], servers }: ImageDefinition): boolean {
-  if (toolName(name) === toolName(usual) || (usual === 'redis-server' && name === 'redis-sentinel')) return true;
-  if (usual === 'valkey-server' && toolName(name) === 'redis-server') return true;
+  if (toolName(name) === toolName(usual) || secondNames.get(usual) === name) return true;
+  if (formerNames.get(usual) === toolName(name)) return true;
   if (/^dockerd(?:-entrypoint\.sh)?$/.test(toolName(name)) && entrypoint[0] === 'dockerd-entrypoint.sh') return true;
   return !servers && entrypoint.length > 1 && name.startsWith('/') && name === entrypoint.at(-1);
 }
@@ -181,21 +139,16 @@ function decide(definition: ImageDefinition, argv: readonly string[]): Main {
   // Tiny images have one of them outside the usual folders.
   const result = /^\/(true|false)$/.exec(name)?.[1];
   if (result) return { kind: 'server', behaviour: { onTerm: 0, runsFor: 0, exitCode: result === 'true' ? 0 : 1 } };
-  const inline = inlineServer(wanted);
+  const inline = applications()?.inlineServer(wanted);
   if (inline) return { kind: 'server', behaviour: inline };
   if (
     endsSoon(wanted) ||
     describedOutput(definition, wanted) ||
-    garbageCollector(definition, wanted) ||
-    isNginxCommand(wanted) ||
-    isPythonServer(wanted) ||
+    askGuests((guest) => guest.isProgram?.(wanted, definition)) ||
     socatLine(wanted) ||
-    perlLine(wanted) ||
     isOwnScript(name, definition) ||
     isHelperOf(definition, name) ||
     (definition.servers && launcherOf(wanted)) ||
-    (isSupervisord(name) && hasSupervisor(definition)) ||
-    lacksProgram(name, definition) ||
     // A whole command line in the place of the program, as in `CMD ["npm start"]`.
     (definition.servers && /^[^/\s]+\s/.test(name))
   )
@@ -203,7 +156,8 @@ function decide(definition: ImageDefinition, argv: readonly string[]): Main {
   // These leave their results in a mounted folder.
   const leavesFiles =
     /^(?:go|gradle|mvn|npm|pnpm|yarn)$/.test(name) &&
-    (contentsOf(definition).tools.has(name) || (installsModules(wanted) && contentsOf(definition).tools.has('*')));
+    (contentsOf(definition).tools.has(name) ||
+      (applications()?.installs(wanted) && contentsOf(definition).tools.has('*')));
   if (isJob(wanted, definition))
     return leavesFiles ? { kind: 'program', argv: wanted } : { kind: 'server', behaviour: job };
   // The entry point of an image that nobody described mostly has the image's name: `alpine/git version`.
@@ -248,65 +202,11 @@ function decide(definition: ImageDefinition, argv: readonly string[]): Main {
 export const isOneOfMany = ({ name, task }: Container): boolean =>
   task !== undefined && Number(name.split('.')[1]) > 10;
 
-/** Whether files of a container came from a build here, or from the machine. */
-const hasGivenFiles = ({ definition, mounts }: Container): boolean =>
-  definition.files !== undefined || mounts.length > 0;
-
-/** The command line of a container's server: its own, or the one of a server that a shell started in it. */
-function serverArgv(container: Container, process: Process, started = container.shellServer): readonly string[] {
-  const { definition, argv } = container;
-  const words = withoutRunner(started?.argv ?? unwrapped(definition, argv));
-  const [file = ''] = words;
-  // Files that only the image's makers know aren't looked for: each container would get files of its own.
-  const text =
-    file.includes('/') && hasGivenFiles(container) ? process.fs.read(normalizePath(file, process.cwd)) : undefined;
-  const interpreter = interpreterOf(text ?? '');
-  return interpreter === undefined ? words : [interpreter, ...words];
-}
-
-/** The web application that a container runs, where its program can be run. It says what it says at its start when `isStart`. */
-export function webAppOf(container: Container, started = container.shellServer, isStart = false): Site | undefined {
-  const process = container.serverProcess(started);
-  if (!process) return undefined;
-  const owner = started ?? container;
-  const ends = (code: number): void => {
-    if (!started?.isBehind) container.running?.end(code);
-    else endServer(container, started, code);
-  };
-  owner.site = owner.site?.reloaded?.() ?? owner.site;
-  owner.site ??= openWebApp(
-    process,
-    serverArgv(container, process, started),
-    started?.cwd ?? process.cwd,
-    !isStart,
-    ends,
-  );
-  return owner.site;
-}
-
-/** Lets a running nginx read its files before a command changes them. Most containers never get a request, so they don't at their start. */
-export function keepSettings(container: Container): void {
-  const main = mainOf(container);
-  const process = container.serverProcess();
-  if (main.kind === 'server' && main.behaviour.site === 'nginx' && process && !container.site)
-    troubleOfSite('nginx', container, process, true);
-}
-
-/** Gives a signal to the container's application; false where it has none that does something with it. */
-export function applicationHears(container: Container, { anyPort, site }: Behaviour, signal: number): boolean {
-  if (!anyPort || site || isOneOfMany(container)) return false;
-  const process = container.serverProcess();
-  if (!process || !mayBeWebApp(process, serverArgv(container, process), hasGivenFiles(container))) return false;
-  // After the swarm was closed it starts only now. A program in Python that runs is there already.
-  const application = pythonCommand(serverArgv(container, process)) ? container.site : webAppOf(container);
-  return application?.hears?.(signal) ?? false;
-}
-
 /** The image's own server, where a shell of its container names the command of it. */
 export function serverOf(definition: ImageDefinition, argv: readonly string[]): Behaviour | undefined {
-  const inline = inlineServer(argv);
+  const inline = applications()?.inlineServer(argv);
   if (inline) return inline;
-  if (installsModules(argv)) return undefined;
+  if (applications()?.installs(argv)) return undefined;
   const made = definition.servers?.[toolName(argv[0] ?? '')];
   if (made) return endsSoon(argv) ? undefined : made;
   const usual = unwrapped(definition, usualArgv(definition))[0] ?? '';
@@ -318,94 +218,6 @@ export function serverOf(definition: ImageDefinition, argv: readonly string[]): 
   if (!isOwn || endsSoon(argv) || (definition.behaviour.runsFor !== undefined && isJob(argv, definition)))
     return undefined;
   return isChore(argv, definition) ? chore : definition.behaviour;
-}
-
-/** The image's server as a program. */
-export function serverProgram(container: Container, behaviour: Behaviour, started?: StartedServer): Program {
-  return (process) => serve(container, behaviour, process, started);
-}
-
-/** The image's server goes on as it was stored: it has said that it started. `known` is what its own HTTP server knew. */
-export function resumedServer(container: Container, behaviour: Behaviour, known: unknown): Program {
-  return (process) => serveOn(container, behaviour, known, process);
-}
-
-function* serveOn(
-  container: Container,
-  behaviour: Behaviour,
-  known: unknown,
-  process: Process,
-): Generator<Wait, number, void> {
-  const { server, readyLogs, readyAfter = 0, runsFor, exitCode = 0 } = behaviour;
-  const { sim } = process;
-  if (wasLockedOut(container, behaviour.site, process)) {
-    // The other server takes its lock again meanwhile.
-    yield sleep(sim, 0);
-    return yield* serve(container, behaviour, process);
-  }
-  noteStandIn(container, behaviour, process);
-  if (awaitsOthers(behaviour)) yield* sayAndWait(container, behaviour, process, true);
-  const ready = container.startedAt + ((server ?? readyLogs) ? readyAfter : 0);
-  if (server && known !== undefined) container.server = startServer(server, process, known);
-  else if (server || ready > sim.now || awaitsMajority(container, behaviour)) {
-    yield sleep(sim, Math.max(0, ready - sim.now));
-    if (server) container.server = startServer(server, process);
-    yield* sayReady(container, behaviour, process, container.shellServer?.argv);
-  }
-  yield* container.server?.work?.() ?? [];
-  if (behaviour.site) yield* workOf(container, behaviour.site, process);
-  const status = yield* runApplication(container, behaviour, process, false);
-  if (status !== undefined) return status;
-  if (isUnknownJob(container, behaviour)) return yield* takenAsDone(process);
-  if (runsFor === undefined) yield forever;
-  else yield sleep(sim, Math.max(0, ready + runsFor - sim.now));
-  return exitCode;
-}
-
-/**
- * Runs the container's application, where its program can be run. Gives its exit code when it ends by itself. After the swarm was
- * closed, only programs in Python begin again at once: others start with the first request.
- */
-function* runApplication(
-  container: Container,
-  { anyPort, site }: Behaviour,
-  process: Process,
-  isStart: boolean,
-  started = container.shellServer,
-): Generator<Wait, number | undefined, void> {
-  if (!anyPort || site || isOneOfMany(container)) return undefined;
-  const argv = serverArgv(container, process, started);
-  if (isStart ? !mayBeWebApp(process, argv, hasGivenFiles(container)) : !pythonCommand(argv)) return undefined;
-  yield sleep(process.sim, 300 * millisecond);
-  return yield* webAppOf(container, started, isStart)?.work?.() ?? [];
-}
-
-/** Whether a program is expected to end, and the simulation knows nothing of its work. */
-const isUnknownJob = ({ task, site }: Container, behaviour: Behaviour): boolean =>
-  behaviour === chore ||
-  (task?.isOneOff === true &&
-    behaviour.anyPort === true &&
-    behaviour.runsFor === undefined &&
-    !behaviour.site &&
-    !site);
-
-function* takenAsDone({ sim, stderr }: Process): Generator<Wait, number, void> {
-  yield sleep(sim, 5 * second);
-  stderr("# The simulation doesn't run this program, and takes it as done\n");
-  return 0;
-}
-
-/** Does the work that the container's server has without requests. */
-function* workOf(
-  container: Container,
-  name: SiteName,
-  process: Process,
-  started?: StartedServer,
-): Generator<Wait, void, void> {
-  const site = container.home && workingSite(name, process, container.home.neighbours);
-  if (!site) return;
-  container.openedSite(site, started);
-  yield* site.work!();
 }
 
 /** A program that starts again with the next event after it was stored. */
@@ -423,148 +235,6 @@ function* startAgain(program: Program, process: Process): Generator<Wait, number
 export function runsOwnEntrypoint({ definition, argv }: Container): boolean {
   const script = definition.entrypointRunsArguments ? definition.entrypoint?.[0] : undefined;
   return script === undefined || argv.some((word) => word.includes(toolName(script)));
-}
-
-/** Whether the image's own entry script runs, and a build, a mount or a config may have given it more scripts. */
-const hasGivenScripts = ({ argv, definition, mounts, task }: Container): boolean =>
-  toolName(argv[0] ?? '') === 'docker-entrypoint.sh' && Boolean(definition.steps || task?.files || mounts.length > 0);
-
-/** Servers that write what the real ones write. Others keep their data in files of the simulation's own kind. */
-const trueWriters: ReadonlySet<SiteName> = new Set(['nginx', 'httpd', 'fluentd']);
-
-/** Marks a container whose server is imitated, or whose program's code doesn't run. */
-function noteStandIn(container: Container, { site, server }: Behaviour, process: Process): void {
-  if (!writesOnMachine(container.mounts) || (site && trueWriters.has(site))) return;
-  if (site || server || !mayBeWebApp(process, serverArgv(container, process), true)) standsIn(process);
-}
-
-/** The last words of a server that can't start, and how long it takes to find that out. */
-interface FalseStart {
-  readonly after: Micros;
-  readonly said: string;
-  readonly code: number;
-}
-
-function falseStart(
-  container: Container,
-  behaviour: Behaviour,
-  process: Process,
-  isNew: boolean,
-  started: StartedServer | undefined,
-): FalseStart | undefined {
-  const { definition, mounts } = container;
-  const isAsked = behaviour === definition.behaviour && runsOwnEntrypoint(container);
-  const needsLogin = isNew && !(behaviour.site === 'postgres' && isLeftOpen(process));
-  const missing =
-    isAsked &&
-    (missingVariable(definition, process, needsLogin) ??
-      refusedSetting(definition, process, isNew) ??
-      refusedFolder(container, process));
-  if (missing) return { after: 100 * millisecond, said: missing.log, code: missing.exitCode };
-  const taken = portRefusal(container, behaviour);
-  if (taken) return { after: 100 * millisecond, said: taken, code: 1 };
-  const unfit = isNew && isAsked && mounts.some((one) => !one.anonymous) && unfitFolder(definition.name, process);
-  if (unfit) return { after: 100 * millisecond, said: unfit, code: 1 };
-  // Not all tags of images that are made from it show the version.
-  const older = !isNew && definition.name === 'postgres' && otherVersion(process);
-  if (older) return { after: 100 * millisecond, said: older, code: 1 };
-  // A shell may have fetched or made the script of an image that wasn't built here.
-  const inner = definition.complete ? started : undefined;
-  const argv = inner?.argv ?? unwrapped(definition, container.argv);
-  const absent = missingPart(container, process, argv, inner?.cwd ?? process.cwd);
-  if (absent) return { after: 50 * millisecond, ...absent };
-  // The image's makers have tried the files that only the image has.
-  const isCustom =
-    /^(?:etcd|minio|mongodb|nginx-proxy|traefik)$/.test(behaviour.site ?? '') ||
-    (behaviour.site === 'nginx' && container.argv !== usualArgv(definition)) ||
-    (behaviour.site === 'redis' && process.argv.includes('--requirepass')) ||
-    container.given.User ||
-    container.hostConfig.ReadonlyRootfs ||
-    mounts.length > 0 ||
-    container.task?.files ||
-    container.files ||
-    definition.servers;
-  const said =
-    behaviour.site && isCustom
-      ? troubleOfSite(behaviour.site, container, process, !isOneOfMany(container), started)
-      : undefined;
-  const last = said ?? (isAsked ? hardenedEnd(container, process) : undefined);
-  if (last !== undefined) return { after: 50 * millisecond, said: last, code: /^BadValue/.test(last) ? 2 : 1 };
-  // The script of nginx's image takes a flag for a program.
-  const [script, flag = ''] = container.argv;
-  if (definition.name === 'nginx' && script === '/docker-entrypoint.sh' && flag.startsWith('-'))
-    return definition.base === 'alpine'
-      ? { after: 50 * millisecond, said: `${script}: exec: line 47: illegal option ${flag.slice(0, 2)}\n`, code: 2 }
-      : { after: 50 * millisecond, said: `${notFoundLine(container, flag)}\n`, code: 127 };
-  // Without `daemon off;` the command ends, and its container with it.
-  const leaves =
-    behaviour.site === 'nginx' &&
-    leavesDaemon(unwrapped(definition, process.argv), process) &&
-    !hasUnknownSettings(container);
-  return leaves ? { after: 50 * millisecond, said: '', code: 0 } : undefined;
-}
-
-/**
- * One function for all: a generator function of its own for each container would be a class for each in the machine. Each running
- * container keeps its variables, so they are few.
- */
-function* serve(
-  container: Container,
-  behaviour: Behaviour,
-  process: Process,
-  started = container.shellServer,
-): Generator<Wait, number, void> {
-  noteStandIn(container, behaviour, process);
-  const { site } = behaviour;
-  if (site === 'nginx') {
-    const status = yield* runStartScripts(container, process, started?.argv);
-    if (status !== 0) return status;
-  }
-  const database = site === 'mysql' || site === 'postgres' ? site : undefined;
-  const isNew = database === undefined || !hasDatabase(database, process);
-  let failure = falseStart(container, behaviour, process, isNew, started);
-  if (!failure && behaviour === container.definition.behaviour && unknownServer(container.definition, process)) {
-    // Its database may come up while it starts.
-    yield sleep(process.sim, Math.max(0, (behaviour.readyAfter ?? 0) - millisecond));
-    const lost = unknownServer(container.definition, process);
-    failure = lost && { after: 0, said: lost.log, code: lost.exitCode };
-  }
-  if (failure) {
-    yield sleep(process.sim, failure.after);
-    process.stderr(failure.said);
-    return failure.code;
-  }
-  if (database && isNew) makeDatabase(database, process);
-  else if (database === 'postgres' && runsOwnEntrypoint(container)) process.stdout(hasDataLine);
-  const lockedOut = site && (yield* lockData(container, site, process));
-  if (lockedOut) return lockedOut;
-  if (awaitsOthers(behaviour)) yield* sayAndWait(container, behaviour, process);
-  else say(container, behaviour, 'logs', process);
-  const limit = container.hostConfig.Memory ?? 0;
-  if (behaviour.memory !== undefined && limit > 0 && limit < behaviour.memory) {
-    yield sleep(process.sim, 200 * millisecond);
-    container.oomKilled = true;
-    return 137;
-  }
-  if (behaviour.server ?? behaviour.readyLogs) {
-    container.server = undefined;
-    yield sleep(process.sim, behaviour.readyAfter ?? 0);
-    if (behaviour.server) container.server = startServer(behaviour.server, process);
-    if (database && isNew) {
-      const status = yield* makeTables(container, behaviour, database, process);
-      if (status !== 0) return status;
-    } else if (isNew) say(container, behaviour, 'firstLogs', process);
-    if (site === 'mongodb') yield* makeCollections(container, process, hasGivenScripts(container));
-    yield* sayReady(container, behaviour, process, started?.argv);
-  }
-  const status = yield* runApplication(container, behaviour, process, true, started);
-  if (status !== undefined) return status;
-  if (behaviour.server) yield* container.server?.work?.() ?? [];
-  if (site) yield* workOf(container, site, process, started);
-  if (isUnknownJob(container, behaviour)) return yield* takenAsDone(process);
-  if (behaviour.runsFor === undefined) yield forever;
-  else yield sleep(process.sim, behaviour.runsFor);
-  return behaviour.exitCode ?? 0;
 }
 
 /** Runs a program as the first process; 126/127 with the runtime's text when it cannot be found (API-60). */
@@ -590,4 +260,11 @@ export function programOf(
   }
   const why = name.includes('/') ? `stat ${name}: no such file or directory` : 'executable file not found in $PATH';
   return { exitCode: 127, error: `exec: ${goQuote(name)}: ${why}` };
+}
+
+/** Whether it is not known what runs in a container. */
+export function isAssumed(container: Container): boolean {
+  const main = mainOf(container);
+  const behaviour = main.kind === 'server' ? main.behaviour : container.shellServer?.behaviour;
+  return behaviour?.anyPort ?? false;
 }

@@ -1,11 +1,11 @@
 import { isAtOrBelow, mountAt } from '../../formats/paths';
 import { closest } from '../../formats/spelling';
-import { serverLines } from '../../guests/servers/sql/mysql-settings';
 import type { Process } from '../../unix';
 import { hostAddresses } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
 import { optionValue } from '../../unix/option-value';
 import type { ImageDefinition, Refusal } from '../images/definition';
+import { guestOf } from '../installed-guests';
 import type { Container } from './container';
 import { userID } from './users';
 
@@ -73,8 +73,8 @@ export function refusedSetting(
 ): Pick<Refusal, 'log' | 'exitCode'> | undefined {
   const { refuses = [] } = definition;
   if (refuses.length === 0) return undefined;
-  const inFiles = definition.behaviour.site === 'mysql' ? serverLines(process) : [];
-  const settings = [...settingsOf(process.argv), ...inFiles.map((line) => line.replace(/ *= */, '='))];
+  const inFiles = guestOf(definition.behaviour)?.settings?.(process) ?? [];
+  const settings = [...settingsOf(process.argv), ...inFiles];
   for (const refusal of refuses) {
     const { variables, files, oneDash = [], unless = '' } = refusal;
     // The entry script of a database checks its variables only where it finds no data.

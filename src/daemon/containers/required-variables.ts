@@ -1,6 +1,8 @@
 import type { Process } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
+import { exclusiveVariables } from '../images/catalogue/programs';
 import type { ImageDefinition, Requirement } from '../images/definition';
+import { guestOf } from '../installed-guests';
 
 const firstWord = (name: string): string => name.split('_')[0]!;
 
@@ -10,14 +12,14 @@ export function missingVariable(
   process: Pick<Process, 'cwd' | 'env' | 'fs' | 'machine'>,
   isNew: boolean,
 ): Pick<Requirement, 'log' | 'exitCode'> | undefined {
-  if (required.length === 0 && behaviour.site !== 'mongodb') return undefined;
+  const optional = guestOf(behaviour)?.fileVariables;
+  if (required.length === 0 && !optional) return undefined;
   // Its entry point reads the files of all its settings: MYSQL_USER_FILE beside MYSQL_ROOT_PASSWORD.
   const own = new Set(required.flatMap(({ any }) => any.map(firstWord)));
-  if (behaviour.site === 'mongodb') own.add('MONGO');
   for (const [name, file] of process.env) {
-    if (!name.endsWith('_FILE') || !own.has(firstWord(name)) || /^MONGO_(?!INITDB_ROOT)/.test(name)) continue;
+    if (!name.endsWith('_FILE') || !(own.has(firstWord(name)) || optional?.test(name))) continue;
     const plain = name.slice(0, -'_FILE'.length);
-    if (file && process.env.get(plain) && /^(?:MARIADB|MONGO|MYSQL|POSTGRES)_/.test(name))
+    if (file && process.env.get(plain) && exclusiveVariables.test(name))
       return { log: `error: both ${plain} and ${name} are set (but are exclusive)\n`, exitCode: 1 };
     const isUnknown = process.machine?.mounts.some(({ assumed, target }) => assumed && file.startsWith(`${target}/`));
     const path = normalizePath(file, process.cwd);

@@ -1,19 +1,18 @@
-import { isQuiet } from '../../guests/proxies/nginx/start';
-import { lacksMajority } from '../../guests/servers/etcd/etcd';
-import { databaseLog, redisLog, startLogOf } from '../../guests/sites';
 import type { Micros } from '../../sim';
 import { second } from '../../sim';
 import type { Process, Wait } from '../../unix';
 import { hostAddresses, httpRequest, sleep } from '../../unix';
 import { formattedTime } from '../../unix/programs/date';
+import { databaseQuery } from '../../unix/programs/http';
+import type { LogPart } from '../guest';
+import { GuestHost } from '../guest';
 import type { Behaviour } from '../images/definition';
-import type { Container } from './container';
+import { askGuests, guestNamed, guestOf } from '../installed-guests';
+import type { Container, StartedServer } from './container';
 import type { Chunk } from './log-buffer';
 
-type Part = 'logs' | 'firstLogs' | 'readyLogs' | 'stopLogs';
-
 /** The characters that a log keeps in place of what servers write when they start, answer and stop. */
-export const serverLines: Readonly<Record<string, Part>> = {
+export const serverLines: Readonly<Record<string, LogPart>> = {
   '\u0001': 'logs',
   '\u0002': 'firstLogs',
   '\u0003': 'readyLogs',
@@ -23,7 +22,7 @@ export const serverLines: Readonly<Record<string, Part>> = {
 const marks = new Map(Object.entries(serverLines).map(([mark, part]) => [part, mark]));
 
 /** The character for a text of the container's own image; undefined for texts that differ from container to container. */
-function markOf(container: Container, behaviour: Behaviour, part: Part): string | undefined {
+function markOf(container: Container, behaviour: Behaviour, part: LogPart): string | undefined {
   if (behaviour !== container.definition.behaviour || behaviour[part]?.includes('{{address')) return undefined;
   return marks.get(part);
 }
@@ -50,44 +49,50 @@ export function serverWrites(container: Container, text: string | undefined, tim
     .filter((chunk) => chunk.text !== '');
 }
 
+export const filledByGuests = (text: string, container: Container, process: Process): string =>
+  askGuests((guest) => guest.fill?.(text, container, process)) ?? text;
+
 function write(container: Container, text: string, process: Process): void {
   for (const chunk of serverWrites(container, withAddresses(text, process), process.sim.now))
     process[chunk.stream](chunk.text);
 }
 
-/** Writes what a server says at one of these moments. `argv` is its command line, where it has taken a shell's place. */
+/** Writes what a server says at one of these moments. `started` is given where it has taken a shell's place. */
 export function say(
   container: Container,
   behaviour: Behaviour,
-  part: Part,
+  part: LogPart,
   process: Process,
-  argv?: readonly string[],
+  started?: StartedServer,
 ): void {
   const usual = behaviour[part];
-  // Traefik 3 says something only where its settings ask for that.
-  if (usual === undefined && behaviour.site !== 'traefik') return;
-  if (part === 'stopLogs' && behaviour.site === 'nginx' && isQuiet(container, process)) return;
-  let own = databaseLog(behaviour.site, usual ?? '', process);
+  const guest = guestOf(behaviour);
+  // A server's settings may ask for lines that its image doesn't write by itself.
+  if (usual === undefined && !(guest?.log && part === 'logs')) return;
+  let text = usual ?? '';
   for (const [path, fresh] of Object.entries((behaviour.writesOnce && behaviour.writes) || {}))
-    own = own.replace(fresh, () => process.fs.read(path) ?? fresh);
-  let text = part === 'logs' ? startLogOf(behaviour.site, own, container, process) : own;
-  if (behaviour.site === 'redis') text = redisLog(text, process, argv);
+    text = text.replace(fresh, () => process.fs.read(path) ?? fresh);
+  text = filledByGuests(
+    guest?.log?.(text, new GuestHost(container, process, started), part) ?? text,
+    container,
+    process,
+  );
   // Only the first process writes to the log itself, which knows what the character means.
   const mark = process.pid === process.commandPid && text === usual ? markOf(container, behaviour, part) : undefined;
   if (mark) process.stdout(mark);
   else write(container, text, process);
 }
 
-/** Writes that a server is ready. A member of etcd waits for a majority first, and looks for it more and more rarely. */
-export function* sayReady(container: Container, behaviour: Behaviour, process: Process, argv?: readonly string[]) {
-  while (behaviour.site === 'etcd' && lacksMajority(process, argv))
+/** Writes that a server is ready. A member of a cluster waits for a majority first, and looks for it more and more rarely. */
+export function* sayReady(container: Container, behaviour: Behaviour, process: Process, started?: StartedServer) {
+  while (guestOf(behaviour)?.awaitsPeers?.(new GuestHost(container, process, started)))
     yield sleep(process.sim, Math.max(second, Math.round((process.sim.now - container.startedAt) / 20)));
   say(container, behaviour, 'readyLogs', process);
 }
 
-/** Whether a member of etcd still waited for a majority when it was stored. */
+/** Whether a member of a cluster still waited for a majority when it was stored. */
 export const awaitsMajority = ({ logs, startedAt }: Container, { site }: Behaviour): boolean =>
-  site === 'etcd' && !logs.chunks.some(({ time }) => time >= startedAt);
+  guestNamed(site)?.awaitsPeers !== undefined && !logs.chunks.some(({ time }) => time >= startedAt);
 
 /** Whether a server waits for others while it starts. */
 export const awaitsOthers = ({ logs }: Behaviour): boolean => logs?.includes('{{await') ?? false;
@@ -107,9 +112,9 @@ export function* sayAndWait(
   if (goesOn) yield sleep(process.sim, second);
   for (const [, place, port, line, text = ''] of steps.slice(first)) {
     const [, user, authorization = '', host = place] = /^(.*?):(.*)@(.*)/.exec(place ?? '') ?? [];
-    const login = user && { method: 'SQL', headers: { user, authorization, database: user } };
+    const login = user && databaseQuery('sql', { headers: { user, authorization, database: user } });
     const answers = (address: string): boolean => {
-      const outcome = process.http(address, Number(port), httpRequest('/', login || { isProbe: true }));
+      const outcome = process.http(address, Number(port), login || httpRequest('/', { isProbe: true }));
       return outcome.kind === 'answer' && !(login && outcome.status === 403);
     };
     while (host && !hostAddresses(process, host).some(answers)) {
@@ -121,11 +126,7 @@ export function* sayAndWait(
 }
 
 function withAddresses(text: string, process: Process): string {
-  // Apache first says that it can't look its own name up.
-  const unknown = (whole: string, name: string) =>
-    `AH00557: ${name}: apr_sockaddr_info_get() failed for ${process.hostname}\n${whole}`;
-  const lacksName = text.includes('AH00558') && hostAddresses(process, process.hostname).length === 0;
-  return (lacksName ? text.replace(/AH00558: (\w+)/g, unknown) : text).replace(
+  return text.replace(
     /\{\{address ?([^}]*)\}\}/g,
     (_, name: string) => hostAddresses(process, name || process.hostname)[0] ?? '127.0.0.1',
   );

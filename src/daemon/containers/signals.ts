@@ -1,9 +1,11 @@
-import { troubleOfSite } from '../../guests/sites';
+import { GuestHost } from '../guest';
 import type { Behaviour } from '../images/definition';
+import { guestNamed } from '../installed-guests';
 import type { Container } from './container';
 import type { ContainerContext } from './context';
-import { applicationHears, mainOf } from './main-process';
+import { mainOf } from './main-process';
 import { say } from './server-log';
+import { applicationIn } from './server-process';
 
 const names =
   'HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG XCPU XFSZ VTALRM PROF WINCH IO PWR SYS'.split(
@@ -30,13 +32,13 @@ const harmless = new Set([17, 18, 19, 20, 21, 22, 23, 28]);
 
 /** Lets a server read its files again, where a signal means that to it. One whose files have a mistake goes on as it was. */
 function reloads(container: Container, { site }: Behaviour, number: number): boolean {
-  if (site === 'prometheus' || site === 'caddy') return container.site?.hears?.(number) ?? false;
+  if (site && container.site?.hears) return container.site.hears(number);
   const process = container.serverProcess();
-  if (!process || !(site === 'haproxy' ? number === 1 || number === 12 : site === 'nginx' && number === 1))
-    return false;
+  const reload = guestNamed(site)?.reload;
+  if (!process || !reload?.signals.includes(number)) return false;
   const before = container.site;
   container.site = undefined;
-  const trouble = troubleOfSite(site!, container, process, true);
+  const trouble = reload.read(new GuestHost(container, process, container.shellServer));
   if (trouble === undefined) return true;
   container.site = before;
   process.stderr(trouble);
@@ -56,12 +58,12 @@ export function deliver(container: Container, number: number, context: Container
   const { shellServer } = container;
   const behaviour = main.kind === 'server' ? main.behaviour : shellServer?.exec ? shellServer.behaviour : undefined;
   if (behaviour) {
-    if (running.hears(number) || applicationHears(container, behaviour, number)) return;
+    if (running.hears(number) || applicationIn(container, behaviour)?.hears(container, number)) return;
     if (reloads(container, behaviour, number)) return;
     const { onTerm, termDelay = 0 } = behaviour;
     if (onTerm !== 'ignored') {
       if (!heard.includes(number)) return;
-      say(container, behaviour, 'stopLogs', running.process, shellServer?.argv);
+      say(container, behaviour, 'stopLogs', running.process, shellServer);
       context.work(termDelay, () => running.end(onTerm));
       return;
     }

@@ -1,9 +1,9 @@
 import type { SocketProxy } from '../../api';
 import { proxyPasses, proxyRefusal } from '../../api';
-import { variablesOf } from '../../guests/common/site';
 import type { HttpOutcome, HttpRequest } from '../../unix';
 import type { Wire } from '../wire';
 import type { Container } from './container';
+import { variablesOf } from './neighbours';
 
 /** Where machines have the engine's socket, and the folder that it is in. */
 const engineSocket = /^(?:\/var)?\/run(?:\/docker\.sock)?$/;

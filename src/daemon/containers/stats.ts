@@ -1,10 +1,10 @@
 import type { Profile } from '../../api';
-import type { Usage } from '../../guests/sites';
 import type { Micros } from '../../sim';
 import { second, timestamp, zeroTime } from '../../sim';
 import type { Container } from './container';
 import { processesIn } from './first-processes';
 import { mainOf } from './main-process';
+import type { Usage } from './neighbours';
 import { loads, processorUse, quotaOf } from './processors';
 
 /** What a node gives its containers. */

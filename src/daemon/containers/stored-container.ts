@@ -1,5 +1,5 @@
 import type { Architecture, ContainerConfig, ContainerStateName, EndpointSettings, HostConfig } from '../../api';
-import { listOf, textOf } from '../../guests/common/json-file';
+import { listOf, textOf } from '../../formats/json';
 import type { StoredSandbox } from '../../network/libnetwork';
 import type { Micros } from '../../sim';
 import type { StoredFiles } from '../../unix/files/file-system';
@@ -62,7 +62,7 @@ export interface StoredContainer {
   readonly EarlierServers?: readonly ShellServer[];
   /** What its own HTTP server knows. */
   readonly Server?: unknown;
-  /** See `Site.memory`. */
+  /** See `Server.memory`. */
   readonly SiteMemory?: unknown;
   readonly Sandbox?: StoredSandbox;
   /** The container whose network it shares. Without `Sandbox` it has the one that that container has now. */

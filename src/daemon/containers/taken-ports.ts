@@ -1,5 +1,6 @@
 // Servers that share a network, as in the host's, can't listen on the same port.
 import type { Behaviour } from '../images/definition';
+import { guestOf } from '../installed-guests';
 import { toldPorts } from './answered-ports';
 import type { Container } from './container';
 
@@ -38,9 +39,5 @@ function takenPort(container: Container, { listens = [] }: Behaviour): number | 
 export function portRefusal(container: Container, behaviour: Behaviour): string | undefined {
   const port = takenPort(container, behaviour);
   if (port === undefined) return undefined;
-  if (behaviour.site === 'nginx')
-    return `nginx: [emerg] bind() to 0.0.0.0:${port} failed (98: Address already in use)\nnginx: [emerg] still could not bind()\n`;
-  if (behaviour.site === 'httpd')
-    return `(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:${port}\nno listening sockets available, shutting down\n`;
-  return `listen tcp :${port}: bind: address already in use\n`;
+  return guestOf(behaviour)?.portTaken?.(port) ?? `listen tcp :${port}: bind: address already in use\n`;
 }

@@ -1,11 +1,4 @@
 import { assumedText } from '../../api';
-import { certificatesIn, wantsTls } from '../../guests/common/http';
-import { hasTls } from '../../guests/common/site';
-import { WebApp } from '../../guests/languages/apps/web-app';
-import { Exporter } from '../../guests/servers/exporters/exporters';
-import { Whoami } from '../../guests/servers/whoami/whoami';
-import type { Neighbours } from '../../guests/sites';
-import type { HttpServer } from '../../guests/start-server';
 import { hostOf } from '../../network/address';
 import { overlaps } from '../../network/ipam';
 import type { Random } from '../../sim';
@@ -16,8 +9,11 @@ import type { Connection, Ping, Tap } from '../../unix/capture';
 import { isCaptured, tell, telling } from '../../unix/capture';
 import type { Echo } from '../../unix/process';
 import type { Holder } from '../../unix/programs/http';
-import { tlsHello } from '../../unix/programs/http';
+import { certificatesIn, tlsHello, wantsTls } from '../../unix/programs/http';
+import type { Server } from '../guest';
+import { hasTls } from '../guest';
 import { contentsOf } from '../images/contents';
+import { guestNamed } from '../installed-guests';
 import type { Crossing } from '../tunnels';
 import type { Container } from './container';
 import type { ContainerContext } from './context';
@@ -25,8 +21,9 @@ import { describedAnswer, foreignAnswer } from './described-answer';
 import type { Around } from './listening';
 import { isReady, serverOn } from './listening';
 import { isOneOfMany, mainOf } from './main-process';
+import type { Neighbours } from './neighbours';
+import { neighboursOf } from './neighbours';
 import { innerEngine, proxyAnswer, proxyOf } from './socket-proxy';
-import { usageOf } from './stats';
 
 /** The world outside has web servers. Nothing is known of their pages. */
 function fromOutside(host: string, port: number, { headers }: HttpRequest): HttpOutcome {
@@ -110,44 +107,12 @@ export class Traffic {
     containers: () => readonly Container[],
   ) {
     this.#random = context.random.stream('packets');
-    const running = () => containers().filter(({ status }) => status === 'running');
-    this.running = running;
-    this.neighbours = {
-      services: (asked) =>
-        [...(context.wire.swarm(context.hostname, asked)?.all('service') ?? [])].map(({ ID, Spec }) => ({
-          name: Spec.Name,
-          runs: () =>
-            [...context.wire.swarm(context.hostname, asked)!.tasksOfService(ID).values()].some(
-              ({ Status }) => Status.State === 'running',
-            ),
-          labels: Spec.Labels ?? {},
-        })),
-      swarm: (asked) => context.wire.swarm(context.hostname, asked),
-      containers: () =>
-        running().map(({ name, config, health }) => ({
-          name,
-          isUnwell: health !== undefined && health.status !== 'healthy',
-          labels: config.Labels ?? {},
-          port: Number.parseInt(Object.keys(config.ExposedPorts ?? {}).sort()[0] ?? '', 10),
-        })),
-      settings: () =>
-        running().map(({ name, config, sandbox }) => ({
-          name,
-          labels: config.Labels ?? {},
-          env: config.Env ?? [],
-          ports: Object.keys(config.ExposedPorts ?? {}).map((port) => Number.parseInt(port, 10)),
-          endpoints: sandbox?.endpoints ?? [],
-        })),
-      usage: (at) => running().flatMap((one) => (one.startedAt <= at ? usageOf(one, at, context) : [])),
-      addressesOf: (name) =>
-        running()
-          .filter((one) => one.name === name)
-          .flatMap(({ sandbox }) => sandbox?.endpoints.map(({ address }) => hostOf(address)).filter(Boolean) ?? []),
-    };
+    this.running = () => containers().filter(({ status }) => status === 'running');
+    this.neighbours = neighboursOf(context, this.running);
   }
 
   get #around(): Around {
-    return { now: this.context.sim.now, wire: this.context.wire, neighbours: this.neighbours };
+    return { now: this.context.sim.now, wire: this.context.wire };
   }
 
   /** What a container gets that asks `host:port` by HTTP. */
@@ -484,8 +449,8 @@ export class Traffic {
       secure,
     });
     // Metrics that a user has described take the place of an exporter's own.
-    const isDescribed = site instanceof Exporter && behaviour.http?.['/metrics'] !== undefined;
-    if ((site && !isDescribed) || behaviour.server) {
+    const isDescribed = site?.yieldsTo !== undefined && behaviour.http?.[site.yieldsTo] !== undefined;
+    if ((site && !isDescribed) || guestNamed(behaviour.server)) {
       const asked =
         request.check && request.check.container !== container.id ? { ...request, check: undefined } : request;
       const [served = refused, took, behind] = timed(() =>
@@ -494,8 +459,7 @@ export class Traffic {
       if (server.site?.mayChange && !isOneOfMany(container)) container.health?.wake();
       const known = 'isUnknown' in served ? described() : served;
       if (took === 0 || known.kind !== 'answer') return known;
-      const waits = site instanceof WebApp || site instanceof Whoami;
-      const held = waits ? holderOf(container, hostname) : behind && { ...behind, isPassed: true };
+      const held = site?.waits ? holderOf(container, hostname) : behind && { ...behind, isPassed: true };
       if (held) holdAnswer(held);
       return { ...known, took, held };
     }
@@ -539,7 +503,7 @@ export class Traffic {
   }
 
   #serve(
-    server: Pick<HttpServer, 'answer'> | undefined,
+    server: Server | undefined,
     port: number,
     request: HttpRequest,
     way: readonly string[],
@@ -548,7 +512,11 @@ export class Traffic {
     if (!server || this.#depth >= deepest) return undefined;
     this.#depth++;
     try {
-      const { headers = {}, hops = [], ...reply } = server.answer(port, request);
+      const {
+        headers = {},
+        hops = [],
+        ...reply
+      } = (request.protocol && server.query?.(port, request)) ?? server.answer(port, request);
       return { kind: 'answer', ...reply, headers, hops: [...way, ...hops], secure };
     } finally {
       this.#depth--;

@@ -3,7 +3,7 @@ import { isAtOrBelow } from '../../formats/paths';
 import type { FileSystem } from '../../unix/files/file-system';
 import type { ImageDefinition } from '../images/definition';
 import { systemFiles } from '../images/system-files';
-import { hasUnlistedFiles } from './missing-parts';
+import { hasUnlistedFiles } from './unknown-files';
 import { hasEntry } from './users';
 
 /** Places of the kernel, of root and of the system's packages. */

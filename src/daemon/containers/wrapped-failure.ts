@@ -1,16 +1,8 @@
 import type { Program } from '../../unix';
 import { toolName } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
+import { execLines } from '../images/catalogue/programs';
 import type { Container } from './container';
-
-/** The line at which the entry script of an image runs its arguments, and whether bash reads that script. */
-const execLines: Readonly<Record<string, readonly [line: number, isBash?: true]>> = {
-  mariadb: [720, true],
-  mongo: [420, true],
-  mysql: [413, true],
-  nginx: [47],
-  postgres: [377, true],
-};
 
 /** The line in which a container's entry script or init says that it doesn't find a program. */
 export function notFoundLine({ argv: [script = ''], definition, hostConfig }: Container, name: string): string {

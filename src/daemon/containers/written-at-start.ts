@@ -1,23 +1,15 @@
 import type { Profile } from '../../api';
-import { mountAround } from '../../formats/paths';
 import type { FileSystem } from '../../unix/files/file-system';
 import { keptSizes } from '../images/layers';
+import { askGuests } from '../installed-guests';
 import type { Container } from './container';
 import { mainOf } from './main-process';
-import { installedMark, installsItself } from './nextcloud';
 
 /** Files that the image's own server writes when it starts, as they are in a container that was started. */
 export function writtenAtStart(container: Container): readonly (readonly [path: string, content: string])[] {
   const { writes } = container.definition.behaviour;
   if (!writes || container.startedAt === 0) return [];
-  if (mainOf(container).kind !== 'server') return [];
-  const has = (name: string) => container.config.Env?.some((pair) => pair.startsWith(`${name}=`)) ?? false;
-  // A user's real folder gets no mark of an installation that didn't happen.
-  if (
-    installedMark in writes &&
-    (!installsItself(has) || mountAround(container.mounts, installedMark)?.type === 'bind')
-  )
-    return [];
+  if (mainOf(container).kind !== 'server' || askGuests((guest) => guest.skipsWrites?.(container))) return [];
   return Object.entries(writes).map(([path, text]) => [path, text.replaceAll('{{hostname}}', container.hostname)]);
 }
 

@@ -1,25 +1,15 @@
+import { withGuest } from '../installed-guests';
 import { assumedImage, namesDebian, plain, ubuntuIn } from './assumed-image';
-import applications from './catalogue/applications.json';
-import databases from './catalogue/databases.json';
 import demos from './catalogue/demos.json';
-import development from './catalogue/development.json';
-import monitoring from './catalogue/monitoring.json';
-import systems from './catalogue/systems.json';
-import web from './catalogue/web.json';
+import { entries } from './catalogue/entries';
+import { adapted, hasWord, meantTag, withBuildTools, withRuntime } from './catalogue/tags';
 import type { ImageDefinition } from './definition';
 import type { Description } from './description';
 import { readDescription } from './description';
 import { withOwnSettings } from './own-settings';
 import { isBefore, releaseOf, versionIn } from './releases';
-import { oracleRelease, releaseFiles } from './system-files';
+import { releaseFiles } from './system-files';
 
-/** The entries that come with the product, as they stand in the files. They are read when somebody asks for them. */
-const entries: ReadonlyMap<string, { readonly name: string }> = new Map(
-  [...systems, ...web, ...demos, ...databases, ...monitoring, ...development, ...applications].map((entry) => [
-    entry.name,
-    entry,
-  ]),
-);
 const read = new Map<string, Description>();
 
 /** The makers of these images keep them at several registries. */
@@ -48,48 +38,6 @@ const forWindows = /^(?:mcr\.microsoft\.com\/(?:windows|dotnet\/framework)\b|mic
 export const withPlatforms = (image: ImageDefinition, name: string): ImageDefinition =>
   forWindows.test(name) ? { ...image, platforms: [] } : image;
 
-const general = new Set(['bash', 'curl', 'git', 'gpg', 'perl', 'wget']);
-
-/** Images whose own scripts need some of them, so that they have those with Alpine, too. */
-const needed: Readonly<Record<string, RegExp>> = {
-  bash: /^(?:ghost|maven|postgis\/postgis|postgres|rabbitmq|timescale\/timescaledb|wordpress)$/,
-  curl: /^(?:nextcloud|php|wordpress)$/,
-};
-
-/** Images of one name share their own programs; what else is there depends on the system below, which the tag names. */
-function adapted(image: ImageDefinition, name: string, tag: string): ImageDefinition {
-  if (image.base === 'alpine' && namesDebian(tag)) return { ...image, base: 'debian' };
-  if (image.base !== 'debian') return image;
-  const isAlpine = hasWord(tag, 'alpine');
-  if (!isAlpine && !hasWord(tag, 'slim')) return image;
-  const tools = image.tools?.filter(
-    (tool) => !general.has(tool) || (!isAlpine && tool === 'bash') || needed[tool]?.test(name),
-  );
-  // Compilers and their like are most of a large image, and these tags leave them out.
-  const size = Math.round(image.size * (image.size > 400_000_000 ? 0.14 : 0.3));
-  return { ...image, size, base: isAlpine ? 'alpine' : 'debian', ...(tools && { tools }) };
-}
-
-const compilers = 'ar as c++ cc cpp g++ gcc ld make nm objcopy objdump pkg-config ranlib readelf strip';
-const ofScm = 'free gpg hg openssl pgrep pkill ps python3 scp ssh ssh-add ssh-agent ssh-keygen ssh-keyscan svn top';
-const ofBuildpack = `${compilers} ${ofScm} autoconf automake autoreconf bzip2 convert file patch pg_config unzip xz`;
-
-/** Programs that the full images of languages have for builds. Most come from `buildpack-deps`. */
-const buildTools = new Map([
-  ['golang', `${compilers} ${ofScm}`],
-  ['php', `${compilers} autoconf file openssl xz`],
-  ...['node', 'python', 'ruby'].map((name) => [name, ofBuildpack] as const),
-]);
-
-function withBuildTools(image: ImageDefinition, tag: string): ImageDefinition {
-  const more = image.base === 'debian' && !hasWord(tag, 'slim') && buildTools.get(image.name);
-  return more ? { ...image, tools: [...new Set([...(image.tools ?? []), ...more.split(' ')])] } : image;
-}
-
-/** `16-alpine3.21` has the word `alpine`. */
-const hasWord = (tag: string, word: string) =>
-  [...tag.split(/[-_]/), ...tag.split(/\.(?=[a-z])/)].some((part) => part.startsWith(word));
-
 /** Variables and answers that name the program's version say what the tag says: `nginx:1.25` has `NGINX_VERSION=1.25`. */
 function ofVersion(image: ImageDefinition, tag: string): ImageDefinition {
   const given = versionIn(tag);
@@ -115,32 +63,6 @@ function ofVersion(image: ImageDefinition, tag: string): ImageDefinition {
     ...(firstLogs && { firstLogs: firstLogs.replace(/(?<=page checksums are )\w+/, checksums) }),
   };
   return { ...image, ...(env && { env }), ...(image.outputs && { outputs: allSaid(image.outputs) }), behaviour };
-}
-
-/** An application's tag names its PHP apart from its own version: `wordpress:6.1-php7.4`. `described` has the usual PHP. */
-function withPhp(image: ImageDefinition, described: ImageDefinition, tag: string): ImageDefinition {
-  const isOfPhp = (pair: string) => pair.startsWith('PHP_VERSION=');
-  const usual = described.env?.find(isOfPhp)?.split('=')[1];
-  if (!usual || described.releases) return image;
-  const series = /(?<![a-z])php(\d\.\d)/.exec(tag)?.[1];
-  const version = builtIn('php')?.fields.releases?.find((one) => one.startsWith(`${series}.`)) ?? usual;
-  const env = image.env!.map((pair) => (isOfPhp(pair) ? `PHP_VERSION=${version}` : pair));
-  const { headers, logs } = image.behaviour;
-  const said = (text: string): string => text.replace(`PHP/${usual}`, `PHP/${version}`);
-  const behaviour = {
-    ...image.behaviour,
-    ...(headers && { headers: Object.fromEntries(Object.entries(headers).map(([name, text]) => [name, said(text)])) }),
-    ...(logs !== undefined && { logs: said(logs) }),
-  };
-  return { ...image, env, behaviour };
-}
-
-/** MySQL's images have Oracle Linux from 8.0.29 on. Others that are like them keep their own systems. */
-export function withOwnSystem(image: ImageDefinition, tag = 'latest'): ImageDefinition {
-  if (image.name !== 'mysql' || image.base !== 'debian' || namesDebian(tag) || isBefore(tag, '8.0.29')) return image;
-  const isOlder = tag.includes('oraclelinux8') || isBefore(tag, '8.0.37') || /^8\.[1-3]\b/.test(tag);
-  const files = { ...oracleRelease(isOlder ? '8.9' : '9.5'), ...image.files };
-  return { ...image, files, tools: [...(image.tools ?? []), 'microdnf'] };
 }
 
 const variantsOf = ({ variants }: Description, tag: string): readonly Description[] =>
@@ -200,20 +122,6 @@ function extended(image: ImageDefinition, { fields, behaviour }: Description): I
   return facts ? { ...result, facts } : result;
 }
 
-/** Tags without a number that their makers no longer move, with the version that they stayed at. */
-const lastVersions = new Map<string, string>([
-  ['mongo:bionic', '4.4'],
-  ['mongo:xenial', '4.0'],
-  ['portainer/portainer:latest', '2.16.2'],
-  ['traefik:alpine', '1.7-alpine'],
-  ...[
-    'reblochon camembert morbier raclette roquefort cancoillotte tetedemoine maroilles',
-    'montdor cantal chevrotin picodon livarot brie rocamadour epoisses vacherin banon saintmarcelin mimolette',
-  ].flatMap((names, major) =>
-    names.split(' ').map((name, minor) => [`traefik:${name}`, `${major + 1}.${minor}`] as const),
-  ),
-]);
-
 /** Images of the catalogue without their own settings. An image that is like one of them begins from that. */
 const shared = new WeakMap<ImageDefinition, ImageDefinition>();
 
@@ -252,7 +160,7 @@ export class Catalogue {
   get(repository: string, tag?: string): ImageDefinition {
     const found = this.find(repository, tag);
     if (found) return found;
-    const assumed = assumedImage(repository, tag);
+    const assumed = withGuest(assumedImage(repository, tag));
     if (!assumed.unknown || tag === undefined || !namesDebian(tag)) return assumed;
     const image: ImageDefinition = { ...assumed, base: 'debian' };
     const ubuntu = ubuntuIn(tag);
@@ -300,18 +208,16 @@ export class Catalogue {
     // Some authors keep several programs under one name. An entry with variants alone describes only their tags.
     const isBare = !description.like && Object.keys({ ...description.fields, ...description.behaviour }).length === 0;
     if (isBare && variantsOf(description, given).length === 0) return undefined;
-    // Images of PostgreSQL's extensions name the server's version as in `0.8.0-pg15`.
-    const server = description.like?.startsWith('postgres:') && /(?<![a-z])pg(\d+(?:\.\d+)?)/i.exec(given)?.[1];
-    const tag = server ? `${server}-${given}` : (lastVersions.get(`${repository}:${given}`) ?? given);
+    const tag = meantTag(repository, given, description.like);
     const described = withBuildTools(this.describe(description, repository, tag), tag);
     // Tags such as `v2` count the image's own versions, and not those of the server that it is made from.
     const image =
       description.like?.includes(':') && /^v\d/.test(tag)
         ? described
-        : withPhp(ofVersion(described, tag), described, tag);
+        : withRuntime(ofVersion(described, tag), described, tag);
     const release = releaseFiles(image, tag);
     const whole = release ? { ...image, files: { ...release, ...image.files } } : image;
-    const own = withOwnSettings(whole, tag, extended);
+    const own = withGuest(withOwnSettings(whole, tag, extended));
     shared.set(own, whole);
     return own;
   }

@@ -47,57 +47,10 @@ export interface Behaviour {
   /** Headers of these answers, in their order. */
   readonly headers?: Readonly<Record<string, string>>;
   /** Its web server, which is made with the first request, so containers that nobody asks cost nothing. */
-  readonly site?: SiteName;
+  readonly site?: string;
   /** Its own HTTP server, where fixed texts do not do (TALK-17). */
-  readonly server?: ServerName;
+  readonly server?: string;
 }
-
-/** The web servers that answer from a container's files and settings. */
-export type SiteName =
-  | 'caddy'
-  | 'cadvisor'
-  | 'node-exporter'
-  | 'postgres-exporter'
-  | 'redis-exporter'
-  | 'elasticsearch'
-  | 'etcd'
-  | 'minio'
-  | 'nginx'
-  | 'nginx-proxy'
-  | 'dockercloud-haproxy'
-  | 'haproxy'
-  | 'httpd'
-  | 'http-echo'
-  | 'mongodb'
-  | 'mosquitto'
-  | 'nats'
-  | 'mysql'
-  | 'postgres'
-  | 'vote'
-  | 'vote-worker'
-  | 'alertmanager'
-  | 'docker-flow-swarm-listener'
-  | 'fluentd'
-  | 'grafana'
-  | 'influxdb'
-  | 'logstash'
-  | 'loki'
-  | 'php-fpm'
-  | 'prometheus'
-  | 'jenkins'
-  | 'mongo-express'
-  | 'portainer'
-  | 'pushgateway'
-  | 'rabbitmq'
-  | 'redis'
-  | 'swarm-cronjob'
-  | 'tomcat'
-  | 'traefik'
-  | 'whoami'
-  | 'wordpress';
-
-/** The servers that are more than fixed texts. */
-export type ServerName = 'docker-flow-proxy' | 'consul' | 'registry';
 
 /** Variables without which an image ends right after its start. */
 export interface Requirement {

@@ -4,7 +4,8 @@ import { durationOf } from '../../formats/duration';
 import { parseSize } from '../../formats/size';
 import type { Micros } from '../../sim';
 import { fromNanoseconds, second } from '../../sim';
-import type { Behaviour, ImageDefinition, Refusal, Requirement, ServerName, SiteName } from './definition';
+import { serverNames } from './catalogue/entries';
+import type { Behaviour, ImageDefinition, Refusal, Requirement } from './definition';
 
 /** A description that cannot be read: names the image and the field that is wrong. */
 export class CatalogueError extends Error {}
@@ -23,50 +24,6 @@ export interface Description {
 type Fields = Readonly<Record<string, unknown>>;
 
 const bases = ['alpine', 'busybox', 'debian', 'scratch'];
-const sites: readonly string[] = [
-  'nginx',
-  'nginx-proxy',
-  'dockercloud-haproxy',
-  'haproxy',
-  'httpd',
-  'http-echo',
-  'swarm-cronjob',
-  'tomcat',
-  'mysql',
-  'postgres',
-  'elasticsearch',
-  'etcd',
-  'minio',
-  'mongodb',
-  'mosquitto',
-  'nats',
-  'alertmanager',
-  'caddy',
-  'cadvisor',
-  'node-exporter',
-  'postgres-exporter',
-  'redis-exporter',
-  'docker-flow-swarm-listener',
-  'fluentd',
-  'grafana',
-  'influxdb',
-  'logstash',
-  'loki',
-  'php-fpm',
-  'prometheus',
-  'jenkins',
-  'mongo-express',
-  'portainer',
-  'pushgateway',
-  'rabbitmq',
-  'redis',
-  'traefik',
-  'vote',
-  'vote-worker',
-  'whoami',
-  'wordpress',
-] satisfies readonly SiteName[];
-const servers: readonly string[] = ['docker-flow-proxy', 'consul', 'registry'] satisfies readonly ServerName[];
 const known = [
   'name',
   'like',
@@ -358,8 +315,8 @@ function behaviourOf(fields: Fields, place: string): Partial<Behaviour> {
     ...read.given('anyPort', read.flag, 'anyPort'),
     ...read.given('memory', read.bytes, 'memory'),
     ...read.given('http', read.map, 'http'),
-    ...read.given('site', (name) => read.oneOf(name, sites) as SiteName, 'site'),
-    ...read.given('server', (name) => read.oneOf(name, servers) as ServerName, 'server'),
+    ...read.given('site', (name) => read.oneOf(name, serverNames.site), 'site'),
+    ...read.given('server', (name) => read.oneOf(name, serverNames.server), 'server'),
   };
 }
 

@@ -1,44 +1,15 @@
 import type { Content } from '../../formats/far-bytes';
-import { millisecond, second } from '../../sim';
+import { second } from '../../sim';
 import type { StoredFiles } from '../../unix/files/file-system';
 import { toolName } from '../../unix/table';
-import { Catalogue } from './catalogue';
+import { installedServers } from './catalogue/packages';
+import { secondNames } from './catalogue/programs';
 import { contentsOf, isBaseTool } from './contents';
-import type { Behaviour, ImageDefinition, SiteName } from './definition';
+import type { Behaviour, ImageDefinition } from './definition';
 import { programFile, systemFiles } from './system-files';
 
 /** What an image has and the simulation does not know: it runs until it is stopped, as most first processes do. */
 export const assumedServer: Behaviour = { onTerm: 'ignored', readyAfter: second / 2, anyPort: true };
-
-const webServer = (site: SiteName): Behaviour => ({
-  site,
-  onTerm: 0,
-  termDelay: 100 * millisecond,
-  readyAfter: 100 * millisecond,
-});
-
-let redis: Behaviour | undefined;
-
-/** Alpine's package has the release 7.2. The catalogue is read when the first container has that package. */
-function packagedRedis(): Behaviour {
-  if (redis) return redis;
-  const { behaviour } = new Catalogue().get('redis');
-  redis = { ...behaviour, logs: behaviour.logs!.replace('{{env REDIS_VERSION}}', '7.2.7') };
-  return redis;
-}
-
-const [nginx, apache] = [webServer('nginx'), webServer('httpd')];
-
-/** Servers that packages bring, by their programs. */
-const installable = new Map<string, () => Behaviour>([
-  ['nginx', () => nginx],
-  ...['apache2', 'apachectl', 'apache2ctl', 'httpd'].map((name) => [name, () => apache] as const),
-  ['redis-server', packagedRedis],
-]);
-
-/** The server of a program that was installed in a running container. */
-export const installedServer = (program: string, tools: ReadonlySet<string> | undefined): Behaviour | undefined =>
-  tools?.has(program === 'httpd' ? 'apachectl' : program) ? installable.get(program)?.() : undefined;
 
 /** An image with what was written and installed in a container of it. */
 export function withWritten(
@@ -66,11 +37,7 @@ export function withWritten(
     size += content.length;
   }
   const anyTool = tools.delete('*') || image.anyTool;
-  // BusyBox has a small server called httpd as well.
-  const hasApache = tools.has('apachectl') || (anyTool === true && image.base === 'debian');
-  const added = [...installable]
-    .filter(([name]) => (name === 'httpd' ? hasApache : tools.has(name)))
-    .map(([name, server]) => [name, server()] as const);
+  const added = installedServers(tools, anyTool === true && image.base === 'debian');
   return {
     ...image,
     ...(image.servers && added.length > 0 && { servers: { ...Object.fromEntries(added), ...image.servers } }),
@@ -102,7 +69,7 @@ export function asBase(image: ImageDefinition, name = ''): ImageDefinition {
   // Shells and interpreters end without a terminal, and not when they have something to do.
   const words = behaviour.runsFor === undefined ? [entrypoint[0], runsCommand ? command[0] : undefined] : [];
   const names = words.filter((name) => name !== undefined).map(toolName);
-  if (names.includes('redis-server')) names.push('redis-sentinel');
+  names.push(...names.flatMap((one) => secondNames.get(one) ?? []));
   const tag = image.madeFrom === undefined ? /^[^@]*:([\w.-]+)(?:@|$)/.exec(name)?.[1] : undefined;
   return {
     ...rest,

@@ -3,7 +3,8 @@ import type { Reference } from '../../formats/reference';
 import { familiarName, parseReference } from '../../formats/reference';
 import { closest } from '../../formats/spelling';
 import { Random } from '../../sim';
-import { Catalogue, isDemo, withOwnSystem, withPlatforms } from './catalogue';
+import { Catalogue, isDemo, withPlatforms } from './catalogue';
+import { isElastic, named, noVersion, tagWords, withOwnSystem } from './catalogue/tags';
 import type { ImageDefinition } from './definition';
 import type { Description } from './description';
 
@@ -36,26 +37,6 @@ const identities = new Random(0x1d5);
 export function identity(kind: string, name: string): string {
   return `sha256:${identities.stream(`${kind} ${name}`).hexId()}`;
 }
-
-/** Words in the tags of official images; all other tags name a version. */
-const tagWords = new Set(
-  (
-    'alpha alpine apache beta bionic bookworm builder bullseye buster centos cli cross current debian dev devel dind edge enterprise ' +
-    'experimental fastcgi focal fpm git glibc innovation jammy jdk jessie jre latest linux lts main mainline management master musl nanoserver ' +
-    'nightly noble oci onbuild oracle otel perl php production rc rolling rootless scratch sid slim stable stack standalone stretch testing tip ' +
-    'trixie ubi ubuntu uclibc unprivileged unstable wheezy windowsservercore xenial'
-  ).split(' '),
-);
-
-/** Official images whose versions have names, and new ones come with new names. */
-const named = new Set(['debian', 'node', 'traefik', 'ubuntu']);
-
-/** Elastic's images are there by their version alone. */
-const isElastic = /^(?:elasticsearch|kibana|logstash|docker\.elastic\.co\/.*)$/;
-
-/** Versions that images don't have whose first number has stood for many years, and those that have lost their points. */
-const noVersion =
-  /^(?:(?:nginx|busybox):(?!1\.)|httpd:(?!2\.)|alpine:(?![23]\.))\d+\.\d|^(?:httpd|mariadb|mongo|mysql|nginx|node|php|postgres|python|redis):\d{3}/;
 
 /** Whether an image may have a tag: `nginx:broken`, `nginx:9.9` and `redis:nosuch` are there to fail. Only tags of official images are known. */
 function mayBeTag(repository: string, tag: string): boolean {

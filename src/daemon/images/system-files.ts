@@ -1,3 +1,4 @@
+import { homes } from './catalogue/programs';
 import type { ImageDefinition } from './definition';
 
 /** Lines of /etc/passwd: name, number, home, and shell if any. */
@@ -161,18 +162,6 @@ const baseFiles: Readonly<Record<ImageDefinition['base'], Readonly<Record<string
 
 /** Files that each image of a system has, without its programs. A path that ends in a slash is a folder. */
 export const systemFiles = (base: ImageDefinition['base']): Readonly<Record<string, string>> => baseFiles[base];
-
-/** Programs that their makers' images have outside the system's folders. A variable of the image says that it is such an image. */
-const homes: readonly (readonly [variable: string, folder: string, programs: RegExp])[] = [
-  ['GOLANG_VERSION', '/usr/local/go/bin', /^go(?:fmt)?$/],
-  ['HTTPD_VERSION', '/usr/local/apache2/bin', /^(?:apachectl|htpasswd|httpd)$/],
-  ['NGINX_VERSION', '/usr/sbin', /^nginx$/],
-  ['NODE_VERSION', '/usr/local/bin', /^(?:corepack|node|npm|npx|yarn)$/],
-  ['PHP_VERSION', '/usr/local/bin', /^(?:docker-php-.*|pecl|php)$/],
-  ['PYTHON_VERSION', '/usr/local/bin', /^(?:pip|python)3?$/],
-  ['REDIS_VERSION', '/usr/local/bin', /^redis-/],
-  ['RUBY_VERSION', '/usr/local/bin', /^(?:bundle|gem|irb|rake|ruby)$/],
-];
 
 /** The same for Java, whose folder differs among its makers and versions. */
 const javaHome = /^JAVA_HOME=(?:\/opt\/java\/openjdk|\/(?:opt|usr\/java|usr\/local)\/openjdk-\d+)$/;

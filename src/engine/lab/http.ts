@@ -1,4 +1,5 @@
 import type { LabHttpRequest, LabHttpResponse } from '../../api';
+import { databaseProtocols } from '../../api/lab-http';
 import type { Container, HttpOutcome, HttpRequest, Target } from '../../daemon';
 import { isAddress, parseUrl } from '../../daemon';
 import type { RouteContext } from '../http';
@@ -33,7 +34,7 @@ function readUrl(url: unknown): Target {
 }
 
 function readRequest(
-  { method, headers, body, raw, isProbe, isSequel, isPlain, tls, client }: LabHttpRequest,
+  { method, headers, body, raw, protocol: named, isProbe, isSequel, isPlain, tls, client }: LabHttpRequest,
   { authority, path }: Target,
 ): HttpRequest {
   if (method !== undefined && (typeof method !== 'string' || !/^[A-Za-z]{1,20}$/.test(method)))
@@ -42,6 +43,10 @@ function readRequest(
   if (raw !== undefined && typeof raw !== 'string') throw new EngineError(400, 'raw must be a text');
   if (headers !== undefined && (typeof headers !== 'object' || headers === null))
     throw new EngineError(400, 'headers must be an object of texts');
+  // Earlier releases named the protocol as the method, and their journals still do.
+  const protocol = databaseProtocols.find((one) => one === (named ?? method?.toLowerCase()));
+  if (named !== undefined && !protocol)
+    throw new EngineError(400, `protocol must be one of ${databaseProtocols.join(', ')}`);
   const given = Object.entries(headers ?? {}).map(([name, value]) => [name.toLowerCase(), String(value)] as const);
   return {
     method: (method ?? 'GET').toUpperCase(),
@@ -49,6 +54,7 @@ function readRequest(
     headers: { host: authority, ...Object.fromEntries(given) },
     body: body ?? '',
     ...(raw !== undefined && { raw }),
+    ...(protocol && { protocol }),
     ...(isProbe === true && { isProbe, isSurvey: true }),
     ...(isSequel === true && { isSequel }),
     ...(isPlain === true && { isPlain }),

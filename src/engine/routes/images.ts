@@ -1,6 +1,7 @@
 import { allArchitectures, listFilters, manifestPlatform } from '../../api';
 import type { Daemon, LocalImage } from '../../daemon';
 import { DaemonError, indexSize, parseReference, sharedSizes, withTag } from '../../daemon';
+import descriptions from '../../daemon/images/catalogue/hub-descriptions.json';
 import { parseTimestamp } from '../../sim';
 import { unreadable } from '../../template/literals';
 import type { EngineResponse, Route } from '../http';
@@ -11,7 +12,6 @@ import { acceptOnly, flagOf, isTrue, matchLabels, parseFilters } from '../router
 import { momentOf, untilFilter } from '../router/times';
 import type { ContainerContext, ContainerEngine } from './containers-context';
 import { atLeast, jsonAnswer } from './containers-context';
-import descriptions from './hub-descriptions.json';
 import { pull } from './image-pull';
 import { checkVariant } from './image-variant';
 import { imageMakingRoutes, ownFault } from './images-make';

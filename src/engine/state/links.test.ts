@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { minute } from '../../sim';
 import { httpRequest } from '../../unix';
+import { databaseQuery } from '../../unix/programs/http';
 import type { Cluster } from '../cluster';
 import { MemoryBlobs } from '../journal/blobs';
 import { Lab } from '../testing/lab';
@@ -71,14 +72,20 @@ it('servers keep the data in their memory, also when they are stored twice', asy
     await lab.askFor(10, 'POST', `/containers/s${port}/start`);
   }
   const ask = ({ engines: [one] }: Cluster, port: number, path: string, method = 'GET', body = '') =>
-    JSON.stringify(one!.daemon.containers.httpToNode(one!.address, port, httpRequest(path, { method, body })));
-  ask(lab.live.cluster, 6379, '/', 'REDIS', '["config","set","requirepass","word"]');
+    JSON.stringify(
+      one!.daemon.containers.httpToNode(
+        one!.address,
+        port,
+        method === 'redis' ? databaseQuery(method, { body }) : httpRequest(path, { method, body }),
+      ),
+    );
+  ask(lab.live.cluster, 6379, '/', 'redis', '["config","set","requirepass","word"]');
   ask(lab.live.cluster, 9091, '/metrics/job/j', 'POST', 'm NaN\n');
   const streams = [{ stream: { job: 'j' }, values: [['1767225600000000000', 'a line']] }];
   ask(lab.live.cluster, 3100, '/loki/api/v1/push', 'POST', JSON.stringify({ streams }));
   const cluster = await stored(await stored(lab.live.cluster));
   expect(ask(cluster, 3100, '/loki/api/v1/query_range?query={job="j"}&start=1767225000')).toContain('a line');
   expect(ask(cluster, 9091, '/metrics')).toBe(ask(lab.live.cluster, 9091, '/metrics'));
-  expect(ask(cluster, 6379, '/', 'REDIS', '["ping"]')).toContain('NOAUTH');
+  expect(ask(cluster, 6379, '/', 'redis', '["ping"]')).toContain('NOAUTH');
   expect(ask(cluster, 9091, '/metrics')).toContain('} NaN');
 });

@@ -1,3 +1,4 @@
+import '../../guests/install';
 import { gunzipSync } from 'fflate';
 import * as vscode from 'vscode';
 import { browser } from '../../client/background/browser';

@@ -1,3 +1,4 @@
+import '../../guests/install';
 import { parentPort, workerData } from 'node:worker_threads';
 // The editor's one program for threads: with options it has a simulation, without them it tries things.
 import '../../client/background/simulation-worker';

@@ -1,5 +1,5 @@
+import type { HttpReply } from '../../daemon/guest';
 import type { HttpRequest, Process } from '../../unix';
-import type { HttpReply } from './http';
 
 /** A server behind a proxy: its name in the settings, and where it is. */
 interface Place {

@@ -1,37 +1,11 @@
 import type { TlsAnswer } from '../../api';
-import type { HttpRequest, Wait } from '../../unix';
-
-/** What a server answers; `hops` tell where it sent the request on to, and what came back. */
-export interface HttpReply {
-  readonly status: number;
-  readonly headers?: Readonly<Record<string, string>>;
-  readonly body: string;
-  /** As `HttpAnswer` has them. */
-  readonly spellings?: readonly string[] | undefined;
-  readonly raw?: string;
-  readonly tls?: TlsAnswer | undefined;
-  readonly hops?: readonly string[];
-  /** The real server's answer isn't known. */
-  readonly isUnknown?: boolean;
-}
-
-/** A server that runs in a container. It lives as long as the container's first process. */
-export interface HttpServer {
-  /** What it knows, as plain JSON: it is given back to it when the simulation was stored meanwhile. */
-  readonly state: unknown;
-  answer(port: number, request: HttpRequest): HttpReply;
-  /** Its own work after its start. */
-  work?(): Generator<Wait, void, void>;
-}
+import type { HttpReply } from '../../daemon/guest';
 
 /** The image's description answers in place of the server. */
 export const unknownReply: HttpReply = { status: 200, body: '', isUnknown: true };
 
 /** A server has no certificate for the name that its client asks for. */
 export const withoutHandshake = (tls: TlsAnswer): HttpReply => ({ status: 200, body: '', raw: '', tls });
-
-/** The answer of servers in Go to a client that speaks no TLS. */
-export const wantsTls = 'Client sent an HTTP request to an HTTPS server.\n';
 
 /** An answer in JSON. */
 export function json(status: number, value: unknown): HttpReply {
@@ -77,7 +51,3 @@ function decoded(text: string): string {
     return text;
   }
 }
-
-/** The certificates in a file's text, which may hold the key, too. */
-export const certificatesIn = (text = ''): string =>
-  (text.match(/-+BEGIN CERTIFICATE-+[^-]*-+END CERTIFICATE-+/g) ?? []).join('\n');

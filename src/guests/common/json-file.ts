@@ -1,13 +1,12 @@
 // Helps servers that keep JSON from requests in a file.
+
+import type { HttpReply } from '../../daemon/guest';
 import { hashText } from '../../sim/hash';
 import type { Process } from '../../unix';
-import type { HttpReply } from './http';
 import { json } from './http';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-export const textOf = (value: unknown): string => (/^(?:string|number)$/.test(typeof value) ? String(value) : '');
-export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 export const fieldsOf = (value: unknown): Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
 

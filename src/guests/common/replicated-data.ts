@@ -1,7 +1,7 @@
+import type { HttpReply } from '../../daemon/guest';
 import { hashText } from '../../sim/hash';
 import type { Process } from '../../unix';
 import { hostAddresses, httpRequest, parseUrl } from '../../unix';
-import type { HttpReply } from './http';
 import { Kept } from './json-file';
 
 /** The servers of a cluster share their data. Each keeps a copy on its volume, and the newest copy counts. */

@@ -1,4 +1,7 @@
 // nginx and HAProxy as packages of a machine. A shell starts them, and the machine's disk says that they run.
+
+import type { Guest, Server } from '../../daemon/guest';
+import { hasTls } from '../../daemon/guest';
 import type { MachineServer, StartedServer } from '../../formats/machine-servers';
 import { readStarted, serverAt, serverMark, serverVersions } from '../../formats/machine-servers';
 import type { Simulation } from '../../sim';
@@ -7,10 +10,7 @@ import { httpRequest } from '../../unix';
 import { timed } from '../../unix/answer-time';
 import type { Files } from '../../unix/files';
 import { addToLog } from '../../unix/log-file';
-import { tlsHello } from '../../unix/programs/http';
-import { certificatesIn } from '../common/http';
-import type { Site } from '../common/site';
-import { hasTls } from '../common/site';
+import { certificatesIn, tlsHello } from '../../unix/programs/http';
 import { Haproxy } from './haproxy/haproxy';
 import { Nginx } from './nginx/nginx';
 
@@ -49,7 +49,7 @@ export function serverProcess(name: MachineServer, { file, hosts }: StartedServe
 
 /** The servers of one machine. Each reads its configuration with the first request after a start or a reload. */
 export class MachineServers {
-  readonly #opened = new Map<MachineServer, { readonly mark: string | undefined; readonly site: Site | undefined }>();
+  readonly #opened = new Map<MachineServer, { readonly mark: string | undefined; readonly site: Server | undefined }>();
   /** How many of its requests are waiting for an answer. */
   #depth = 0;
 
@@ -97,7 +97,7 @@ export class MachineServers {
     }
   }
 
-  #open(name: MachineServer, mark: string | undefined): Site | undefined {
+  #open(name: MachineServer, mark: string | undefined): Server | undefined {
     const { fs, sim, hostname, http } = this;
     const log = (file: string) => (text: string) => {
       const path = name === 'nginx' ? `/var/log/nginx/${file}.log` : '/var/log/haproxy.log';
@@ -119,3 +119,5 @@ export class MachineServers {
     }
   }
 }
+
+export const onMachine: Guest = { onMachine: (...machine) => new MachineServers(...machine) };

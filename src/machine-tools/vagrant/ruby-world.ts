@@ -3,12 +3,12 @@ import { parse } from 'yaml';
 import type { Hash, RubyObject, RubyWorld, Value } from '../../guests/languages/ruby/values';
 import { fromPlain, listOf, objectOf, textOf } from '../../guests/languages/ruby/values';
 import { compiledOnce } from '../../guests/languages/runtime/interpreter';
+import { interpreterLibrary } from '../../guests/languages/runtime/library';
 import type { Address } from '../../network/ipam/prefix';
 import { formatAddress, parseAddress } from '../../network/ipam/prefix';
 import type { Process } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
 import { Expression } from '../../unix/library/expression';
-import { interpreterLibrary } from '../../unix/library/library';
 
 /** A Vagrantfile needs a command's result. Ruby can't wait here, so the file starts again when the shell has run the command. */
 export class NeedsCommand {

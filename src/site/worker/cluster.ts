@@ -1,3 +1,4 @@
+import '../../guests/install';
 import { newestProfile } from '../../api';
 import { makeSimulation } from '../../client/make-simulation';
 import { openFormer } from '../../engine/listeners/former/open-former.web';

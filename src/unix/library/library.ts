@@ -1,11 +1,6 @@
-import type { Parser } from '@lezer/common';
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { Bash, ScriptNode } from 'just-bash';
-import type { JavaScriptLibrary } from '../../guests/languages/node/quickjs';
-import type { PythonLibrary } from '../../guests/languages/python/micropython';
-import type { RubyWorld } from '../../guests/languages/ruby/values';
-import { ProgramError } from '../../guests/languages/runtime/interpreter';
 import type { Micros } from '../../sim';
 import { OwnPromise } from './own-promise';
 
@@ -46,25 +41,6 @@ export type LibraryFactory = ((...world: World) => Library) & {
   readonly interpreters?: () => string;
 };
 
-/** Interpreters of other languages, which come in the same file. */
-interface Interpreters {
-  /** The text in JavaScript of a package in Go, from the texts of its files. */
-  translateGo(sources: readonly string[], values?: Readonly<Record<string, string>>): string;
-  /** The text in JavaScript of a file in Java. */
-  translateJava(source: string): string;
-  /** The text in JavaScript of a page in PHP. */
-  translatePhp(source: string): string;
-  /** Takes the types out of TypeScript. */
-  readonly sucrase: { transform(source: string, options: object): { readonly code: string } };
-  /** Reads all of today's Python, and runs none. */
-  readonly pythonParser: Parser;
-  /** `program`: the WebAssembly of Ruby's parser, in base64, which `run` takes compiled. */
-  readonly ruby: { readonly program: string; run(program: object, file: string, text: string, world: RubyWorld): void };
-  readonly python: PythonLibrary;
-  readonly javaScript: JavaScriptLibrary;
-}
-
-let interpreters: Interpreters | undefined;
 let load: (() => LibraryFactory) | undefined;
 let library: Library | undefined;
 let parser: Bash | undefined;
@@ -151,17 +127,8 @@ function ownWorld(): World {
   return [OwnPromise, setTimer, clearTimer, date, math, performance, globals];
 }
 
-/** Throws a `ProgramError` when nobody provided them, or a browser doesn't allow them. */
-export function interpreterLibrary(): Interpreters {
-  const read = interpreters ? undefined : load?.().interpreters;
-  if (!interpreters && !read) throw new ProgramError('there is no interpreter');
-  try {
-    interpreters ??= new Function(read!())() as Interpreters;
-  } catch (error) {
-    throw new ProgramError((error as Error).message);
-  }
-  return interpreters;
-}
+/** Reads the interpreters of other languages, which come with the library. */
+export const interpretersSource = (): LibraryFactory['interpreters'] => load?.().interpreters;
 
 /** Throws when nobody provided it. */
 export function shellLibrary(): Library {

@@ -1,6 +1,4 @@
 import type { Unreached } from '../../api';
-import type { Headers } from '../../guests/servers/redis/reply';
-import { commandsOf, headersAfter, redisRequest, replyOf, wireReply } from '../../guests/servers/redis/reply';
 import type { Micros } from '../../sim';
 import { second } from '../../sim';
 import { isGnu } from '../gnu';
@@ -111,12 +109,7 @@ function* replyTo(
 }
 
 /** How many characters of a text a whole request takes; undefined while more of it is to come. */
-function requestEnd(text: string, port: number): number | undefined {
-  if (port === 6_379) {
-    const count = Number(/^\*(\d+)\r?\n/.exec(text)?.[1] ?? 0);
-    const lines = text.split('\n', 2 * count + 2);
-    return lines.length > 2 * count + 1 ? lines.slice(0, -1).join('\n').length + 1 : undefined;
-  }
+function requestEnd(text: string): number | undefined {
   const first = /^[^\n]*\n/.exec(text)?.[0];
   if (first === undefined) return undefined;
   // What is no request is answered at its first line.
@@ -128,30 +121,26 @@ function requestEnd(text: string, port: number): number | undefined {
   return text.length >= head + body ? head + body : undefined;
 }
 
-/** Makes a function that gives Redis's reply to each command of one connection. */
-function redisConnection(): typeof replyTo {
-  let headers: Headers = { user: 'default' };
-  return function* (process, address, port, text) {
-    const [words] = commandsOf(text);
-    if (!words) return { text: '', closes: false };
-    if (/^quit$/i.test(words[0]!)) return { text: '+OK\r\n', closes: true };
-    const request = { ...redisRequest(words, headers), isSequel: true };
-    const reply = replyOf(yield* askHttp(process, address, port, request), words);
-    if (reply === undefined) return { text: '', closes: true };
-    headers = headersAfter(headers, words, reply);
-    return { text: wireReply(reply), closes: false };
-  };
+/** A protocol other than HTTP that `nc` and `telnet` speak on a port. */
+export interface TextProtocol {
+  readonly port: number;
+  readonly requestEnd: typeof requestEnd;
+  /** Makes a function that gives the reply to each request of one connection. */
+  connect(): typeof replyTo;
 }
+
+export const textProtocols = new Map<number, TextProtocol>();
 
 /** Passes input to a server and its answers to the output, until one of both closes. True: the server did. */
 export function* talk(process: Process, address: string, port: number): Run<boolean> {
-  const ask = port === 6_379 ? redisConnection() : replyTo;
+  const protocol = textProtocols.get(port);
+  const ask = protocol?.connect() ?? replyTo;
   let pending = '';
   // The command in front of a pipe writes meanwhile.
   yield sleep(process.sim, 1);
   for (let isFirst = true; ; isFirst = false) {
     pending += process.stdin.take();
-    const end = requestEnd(pending, port);
+    const end = (protocol?.requestEnd ?? requestEnd)(pending);
     if (end !== undefined) {
       const { text, closes } = yield* ask(process, address, port, pending.slice(0, end));
       pending = pending.slice(end);

@@ -1,5 +1,6 @@
 import type { LabHolder, SocketProxy, TlsAnswer, TlsOffer, Unreached } from '../../api';
 import { assumedText } from '../../api';
+import type { DatabaseProtocol } from '../../api/lab-http';
 import type { Micros } from '../../sim';
 import type { Process } from '../process';
 import type { Run } from '../run-command';
@@ -41,7 +42,15 @@ export interface HttpRequest {
   readonly isUdp?: boolean;
   /** What a client wrote that isn't HTTP. */
   readonly raw?: string;
+  /** It isn't HTTP but a `DatabaseQuery`, which takes the same way through networks and TCP proxies. */
+  readonly protocol?: DatabaseProtocol;
 }
+
+/** A message to a database. `headers` has the login and the state of the connection; `path` names an action other than a statement. */
+export type DatabaseQuery = Pick<HttpRequest, 'body' | 'client' | 'headers' | 'path' | 'protocol'>;
+
+export const databaseQuery = (protocol: DatabaseProtocol, given: Partial<HttpRequest>): HttpRequest =>
+  httpRequest(given.path ?? '/', { method: 'BAD', protocol, ...given });
 
 /** A client's options for certificates, and its limits in seconds. */
 export interface ClientTerms {
@@ -140,3 +149,10 @@ export function showPage(process: Process, text: string): void {
   if (text.endsWith(`${assumedText}\n`)) process.stderr("# The simulation doesn't know the pages of this site\n");
   process.stdout(text);
 }
+
+/** The answer of servers in Go to a client that speaks no TLS. */
+export const wantsTls = 'Client sent an HTTP request to an HTTPS server.\n';
+
+/** The certificates in a file's text, which may hold the key, too. */
+export const certificatesIn = (text = ''): string =>
+  (text.match(/-+BEGIN CERTIFICATE-+[^-]*-+END CERTIFICATE-+/g) ?? []).join('\n');

@@ -1,14 +1,4 @@
 import { kernelName } from '../../api';
-import { mc } from '../../guests/servers/minio/mc';
-import { mongosh } from '../../guests/servers/mongodb/mongosh';
-import { mongodump, mongoexport, mongoimport, mongorestore } from '../../guests/servers/mongodb/mongosh/dump';
-import { mysql, mysqladmin, mysqldump } from '../../guests/servers/mysql/clients';
-import { pgIsReady, podcli } from '../../guests/servers/podinfo/podcli';
-import { pgBasebackup } from '../../guests/servers/postgres/pg-basebackup';
-import { pgDump, pgDumpall, pgRestore } from '../../guests/servers/postgres/pg-dump';
-import { psql } from '../../guests/servers/postgres/psql';
-import { createdb, createuser, dropdb, dropuser } from '../../guests/servers/postgres/tools';
-import { redisCli } from '../../guests/servers/redis/cli';
 import { awk } from '../awk';
 import { jq } from '../jq';
 import { libraryProgram as library } from '../library/command';
@@ -188,8 +178,6 @@ export const programs: Readonly<Record<string, Installed>> = {
   cmp: everywhere(cmp),
   column: added(column),
   comm: everywhere(comm),
-  createdb: added(createdb),
-  createuser: added(createuser),
   cp: everywhere(cp, '/bin'),
   cron: added(cron),
   crond: busybox(cron, '/usr/sbin'),
@@ -211,8 +199,6 @@ export const programs: Readonly<Record<string, Installed>> = {
   dpkg: debian(dpkg),
   'dpkg-query': debian(dpkgQuery),
   drill: added(drill),
-  dropdb: added(dropdb),
-  dropuser: added(dropuser),
   du: everywhere(du),
   echo: everywhere(echo, '/bin'),
   egrep: everywhere(grep, '/bin'),
@@ -258,7 +244,6 @@ export const programs: Readonly<Record<string, Installed>> = {
   ipvsadm: added(without('balancer')),
   join: everywhere(join),
   jq: added(jq),
-  'keydb-cli': added(redisCli),
   kill: busybox(kill, '/bin'),
   killall: busybox(killall),
   ldconfig: debian(() => 0),
@@ -266,28 +251,15 @@ export const programs: Readonly<Record<string, Installed>> = {
   logger: everywhere(() => 0),
   ln: everywhere(ln, '/bin'),
   ls: everywhere(ls, '/bin'),
-  mariadb: added(mysql),
-  'mariadb-admin': added(mysqladmin),
-  'mariadb-dump': added(mysqldump),
   mawk: debian(awk),
-  mc: added(mc),
   md5sum: everywhere(digests.md5sum),
   mkdir: everywhere(makeFolder, '/bin'),
   mkfifo: everywhere(makePipe),
   mktemp: everywhere(mktemp, '/bin'),
-  mongo: added(mongosh),
-  mongodump: added(mongodump),
-  mongoexport: added(mongoexport),
-  mongoimport: added(mongoimport),
-  mongorestore: added(mongorestore),
-  mongosh: added(mongosh),
   more: everywhere(pager, '/bin'),
   mount: everywhere(mount, '/bin'),
   mountpoint: everywhere(mountpoint),
   mv: everywhere(mv, '/bin'),
-  mysql: added(mysql),
-  mysqladmin: added(mysqladmin),
-  mysqldump: added(mysqldump),
   nawk: debian(awk),
   nc: busybox(nc),
   'nc.openbsd': added(nc),
@@ -309,22 +281,15 @@ export const programs: Readonly<Record<string, Installed>> = {
   paste: everywhere(paste),
   patch: busybox(patch),
   perl: debian(),
-  pg_basebackup: added(pgBasebackup),
-  pg_dump: added(pgDump),
-  pg_dumpall: added(pgDumpall),
-  pg_isready: added(pgIsReady),
-  pg_restore: added(pgRestore),
   pgrep: busybox(pgrep),
   pidof: everywhere(pidof, '/bin'),
   ping: busybox(ping, '/bin'),
   ping4: added(ping, '/bin'),
   ping6: busybox(ping, '/bin'),
   pkill: busybox(pkill),
-  podcli: added(podcli),
   printenv: everywhere(printenv, '/bin'),
   printf: everywhere(printf),
   ps: busybox(ps, '/bin'),
-  psql: added(psql),
   pv: added(pv),
   pwd: everywhere(
     says(({ cwd }) => `${cwd}\n`),
@@ -333,7 +298,6 @@ export const programs: Readonly<Record<string, Installed>> = {
   pwgen: added(pwgen),
   readlink: everywhere(readlink),
   realpath: everywhere(realpath),
-  'redis-cli': added(redisCli),
   reset: everywhere(says(() => '\x1bc\x1b[m\x1b[J\x1b[?25h')),
   resize: busybox(resize),
   rev: everywhere(library, '/bin'),
@@ -402,7 +366,6 @@ export const programs: Readonly<Record<string, Installed>> = {
   usermod: debian(changeUser),
   usleep: busybox(usleep, '/bin'),
   uuidgen: added(gnuTools.uuidgen),
-  'valkey-cli': added(redisCli),
   watch: busybox(watch, '/bin'),
   wc: everywhere(wc),
   wget: busybox(wget),

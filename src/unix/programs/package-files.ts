@@ -1,4 +1,3 @@
-import { sampleSettings } from '../../guests/servers/supervisor/settings';
 import type { Files } from '../files';
 import { normalizePath } from '../files/file-system';
 import type { Process } from '../process';
@@ -22,6 +21,10 @@ const nginxFiles = (user: string, ...servers: readonly string[]): Brought => ({
 
 const apacheServer = (root: string): string =>
   `<VirtualHost *:80>\n\tServerAdmin webmaster@localhost\n\tDocumentRoot ${root}\n</VirtualHost>\n`;
+
+/** A main file as Supervisor's packages have it, with the line that Dockerfiles change. */
+export const sampleSettings = (log: string): string =>
+  `[unix_http_server]\nfile=/var/run/supervisor.sock\n\n[supervisord]\nlogfile=${log}\n;nodaemon=false\n\n[rpcinterface:supervisor]\nsupervisor.rpcinterface_factory = supervisor.rpcinterface:make_main_rpcinterface\n\n[supervisorctl]\nserverurl=unix:///var/run/supervisor.sock\n\n`;
 
 /** Supervisor's main file, with its log and the files of programs that a system has. */
 const supervisorSettings = (log: string, programs: string): string =>

@@ -1,5 +1,7 @@
 // What the editor needs of the command line: a bundle of its own, which is loaded with the first terminal or shell script.
 
+import '../../../guests/install';
+
 export { complete, completeAt } from '../../../cli/completion';
 export { commandAt } from '../../../cli/completion/command-line';
 export { dockerPlace } from '../../../cli/completion/docker';

@@ -1,5 +1,5 @@
 import { messageOf } from '../../../api/errors';
-import { ofUnknownWork, oldLibraries } from '../../../daemon/containers/libraries';
+import type { HttpReply, Server } from '../../../daemon/guest';
 import type { Micros, Timer } from '../../../sim';
 import { millisecond, second } from '../../../sim';
 import type { HttpRequest, Process, Wait } from '../../../unix';
@@ -7,11 +7,8 @@ import { toolName } from '../../../unix';
 import { timed } from '../../../unix/answer-time';
 import { standsIn } from '../../../unix/built-program';
 import { normalizePath } from '../../../unix/files/file-system';
-import { interpreterLibrary } from '../../../unix/library/library';
 import { pythonAccess } from '../../../unix/log-time';
-import type { HttpReply } from '../../common/http';
 import { unknownReply } from '../../common/http';
-import type { Site } from '../../common/site';
 import { goProgramOf, ownWords } from '../go/build';
 import { javaProgramOf } from '../java/build';
 import { JavaScript } from '../node/quickjs';
@@ -23,7 +20,9 @@ import { failing, givenAnswer, noAnswer, programPath, pythonCommand, surrounding
 import { PythonWork } from '../python/work';
 import type { Interpreter } from '../runtime/interpreter';
 import { ProgramError } from '../runtime/interpreter';
+import { interpreterLibrary } from '../runtime/library';
 import { ProgramHost } from '../runtime/program-host';
+import { ofUnknownWork, oldLibraries } from './libraries';
 import type { Application } from './web-command';
 import { applicationOf, endBySignal } from './web-command';
 
@@ -45,10 +44,11 @@ const withoutPages = new RegExp(
 );
 
 /**
- * A web application that a container runs, in Python or JavaScript. What it needs besides the modules in `src/unix/python` and
- * `src/unix/node` isn't simulated: it gets stand-ins for those, and answers that depend on one are unknown.
+ * A web application that a container runs, in Python or JavaScript. What it needs besides the modules in `python/modules` and
+ * `node/modules` isn't simulated: it gets stand-ins for those, and answers that depend on one are unknown.
  */
-export class WebApp implements Site {
+export class WebApp implements Server {
+  readonly waits = true;
   readonly #application: Application;
   readonly #host: ProgramHost;
   readonly #interpreter: Interpreter;
@@ -178,7 +178,7 @@ export class WebApp implements Site {
     return Math.max(0, this.#busyUntil - this.#host.process.sim.now);
   }
 
-  reloaded(): Site | undefined {
+  reloaded(): Server | undefined {
     const { process } = this.#host;
     const isDue =
       (this.#awaitsChange && this.#application.watcher?.restarts) ||
@@ -488,7 +488,7 @@ const serving =
   /\b(?:aiohttp|bind|bottle|cherrypy|dash|django|fastapi|flask|grpc|HTTPServer|listen|runserver|sanic|serve\w*|socketserver|streamlit|tornado|uvicorn)\b/i;
 
 /** A program that can't be run, and says why. With the packages that its image installed it would run, so it's taken as running. */
-const failed = (process: Process, why: string): Site => ({
+const failed = (process: Process, why: string): Server => ({
   answer: () => unknownReply,
   listens: () => false,
   *work() {
@@ -512,7 +512,7 @@ export function openWebApp(
   cwd: string,
   isQuiet: boolean,
   ends: (code: number) => void,
-): Site | undefined {
+): Server | undefined {
   if (unknown.has(process)) return undefined;
   if (toolName(argv[0] ?? '') === 'php') return openPhp(process, argv, cwd, isQuiet, ends);
   try {

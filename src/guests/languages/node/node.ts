@@ -1,7 +1,6 @@
 import { millisecond } from '../../../sim';
 import { normalizePath } from '../../../unix/files/file-system';
 import { readAll } from '../../../unix/input';
-import { interpreterLibrary } from '../../../unix/library/library';
 import { hostnameOf } from '../../../unix/machine';
 import type { Process, Program, Wait } from '../../../unix/process';
 import { either, forever, sleep } from '../../../unix/process';
@@ -9,6 +8,7 @@ import type { HttpAnswer, HttpRequest } from '../../../unix/programs/http';
 import type { Run } from '../../../unix/run-command';
 import { finish } from '../../../unix/run-command';
 import { ProgramError } from '../runtime/interpreter';
+import { interpreterLibrary } from '../runtime/library';
 import { forgiven } from '../runtime/missing-package';
 import { ProgramHost } from '../runtime/program-host';
 import type { NodeCommand } from './command';

@@ -1,4 +1,4 @@
-import { interpreterLibrary } from '../../../unix/library/library';
+import { interpreterLibrary } from '../runtime/library';
 
 /** Sucrase leaves decorators as they are, and drops namespaces with their code. */
 const untranslated = /^[ \t]*@[\w.]+(?:\(|\s*$)|^(?:export )?(?:namespace|module) [\w.]+\s*\{/m;

@@ -1,20 +1,19 @@
+import type { HttpReply, Server } from '../../../daemon/guest';
 import type { HttpRequest, Process } from '../../../unix';
 import { sleep, toolName } from '../../../unix';
 import { timed } from '../../../unix/answer-time';
 import { looksStandIn } from '../../../unix/built-program';
 import { clientPort } from '../../../unix/capture';
 import { normalizePath } from '../../../unix/files/file-system';
-import { interpreterLibrary } from '../../../unix/library/library';
 import { optionValue } from '../../../unix/option-value';
 import { formattedTime } from '../../../unix/programs/date';
 import type { Run } from '../../../unix/run-command';
-import type { HttpReply } from '../../common/http';
-import type { Site } from '../../common/site';
 import { askedPath, below, typeOf } from '../../common/site';
 import { JavaScript } from '../node/quickjs';
 import { givenAnswer } from '../python/python';
 import type { Interpreter } from '../runtime/interpreter';
 import { ProgramError } from '../runtime/interpreter';
+import { interpreterLibrary } from '../runtime/library';
 import { ProgramHost } from '../runtime/program-host';
 
 /** The server that PHP is in, by the name that `php_sapi_name()` gives. */
@@ -134,7 +133,7 @@ export function* phpProgram(process: Process, words: readonly string[]): Run<num
 export const fastcgi = { file: 'fastcgi-script-filename', client: 'fastcgi-remote-addr' } as const;
 
 /** PHP-FPM, which other servers ask for pages. */
-export class PhpFpm implements Site {
+export class PhpFpm implements Server {
   readonly #php: Php;
 
   constructor(private readonly process: Process) {
@@ -158,7 +157,7 @@ export function fpmLog(usual: string, { user }: Process): string {
 }
 
 /** `php -S ADDRESS -t FOLDER`: the files of a folder, and its pages. `isQuiet`: it has logged its start before. */
-export class PhpServer implements Site {
+export class PhpServer implements Server {
   readonly #php: Php;
   readonly #root: string;
   readonly #address: string;

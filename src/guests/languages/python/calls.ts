@@ -29,7 +29,7 @@ interface Call {
   isInner: boolean;
 }
 
-/** Functions that wait, in the modules of `src/unix/python`. */
+/** Functions that wait, in the folder `modules`. */
 const waiting =
   'sleep blpop brpop system popen getoutput getstatusoutput check_output check_call communicate run_until_complete serve_forever urlopen';
 /** Names that mean waiting where a program uses a module of theirs. */

@@ -2,7 +2,6 @@ import { assumedText } from '../../../api';
 import { standsIn } from '../../../unix/built-program';
 import { normalizePath } from '../../../unix/files/file-system';
 import { readAll } from '../../../unix/input';
-import { interpreterLibrary } from '../../../unix/library/library';
 import { pythonAccess } from '../../../unix/log-time';
 import { hostnameOf } from '../../../unix/machine';
 import type { HttpAnswer, Process, Program } from '../../../unix/process';
@@ -11,6 +10,7 @@ import { isPythonServer, pythonServer } from '../../../unix/programs/file-server
 import type { HttpRequest } from '../../../unix/programs/http';
 import type { Run } from '../../../unix/run-command';
 import { ProgramError } from '../runtime/interpreter';
+import { interpreterLibrary } from '../runtime/library';
 import { forgiven } from '../runtime/missing-package';
 import { ProgramHost } from '../runtime/program-host';
 import { programFiles } from './files';

@@ -1,11 +1,11 @@
 import { millisecond, second } from '../../../sim';
-import { interpreterLibrary } from '../../../unix/library/library';
 import type { Wait } from '../../../unix/process';
 import { either, sleep } from '../../../unix/process';
 import { connect } from '../../../unix/programs/connection';
 import { signalled } from '../../../unix/programs/kill';
 import type { Run } from '../../../unix/run-command';
 import type { Interpreter } from '../runtime/interpreter';
+import { interpreterLibrary } from '../runtime/library';
 import type { Command } from '../runtime/program-commands';
 import { Commands, ran } from '../runtime/program-commands';
 import type { ProgramHost } from '../runtime/program-host';

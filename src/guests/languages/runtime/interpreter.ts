@@ -27,7 +27,7 @@ export interface ProgramWorld {
   readonly entropy: (() => number) | undefined;
   /** The interpreter's memory grows no further. */
   readonly mostBytes: number;
-  /** Answers a question of the modules in `src/unix/python` and `src/unix/node`, both as JSON. */
+  /** Answers a question of a language's `modules`, both as JSON. */
   ask(kind: string, value: string): string;
 }
 

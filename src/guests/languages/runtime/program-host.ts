@@ -6,6 +6,7 @@ import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import type { DocumentOptions, ParseOptions, SchemaOptions, ToStringOptions } from 'yaml';
 import { parseAllDocuments, stringify } from 'yaml';
 import { messageOf } from '../../../api/errors';
+import { databaseProtocols } from '../../../api/lab-http';
 import { hostOf } from '../../../network/address';
 import { Template, TemplateError } from '../../../template';
 import { comesInTime, delayAnswer } from '../../../unix/answer-time';
@@ -15,12 +16,13 @@ import { hostnameOf, usualMachine } from '../../../unix/machine';
 import { limitOf } from '../../../unix/memory';
 import type { Process } from '../../../unix/process';
 import { addressesOf, hostAddresses } from '../../../unix/programs/dns-client';
-import { httpRequest } from '../../../unix/programs/http';
+import { databaseQuery, httpRequest } from '../../../unix/programs/http';
 import { parseUrl } from '../../../unix/programs/http-client';
 import { interfacesOf, routeFor, subnetOf } from '../../../unix/programs/interfaces';
 import { KeptConnections } from '../../../unix/programs/kept-connections';
 import { bcryptOf } from '../../../unix/programs/passwords';
 import type { Run } from '../../../unix/run-command';
+import { Sqlite } from '../../servers/sql/sqlite';
 import { matchesOf } from '../python/regexp';
 import type { ProgramWorld } from './interpreter';
 import { ProgramError } from './interpreter';
@@ -68,7 +70,7 @@ function filled(text: string, data: unknown): string | undefined {
 }
 
 /**
- * Answers what the modules in `src/unix/python` and `src/unix/node` ask, from a process of the simulation. A program may ask by
+ * Answers what the `modules` of the languages ask, from a process of the simulation. A program may ask by
  * itself, so nothing is taken for granted.
  */
 export class ProgramHost implements ProgramWorld {
@@ -228,7 +230,7 @@ export class ProgramHost implements ProgramWorld {
         return told;
       }
       case 'sqlite':
-        this.#sqlite ??= this.process.sqlite?.(this.process);
+        this.#sqlite ??= this.process.outside ? undefined : new Sqlite(this.process).ask;
         return this.#sqlite?.(given) ?? { isUnknown: true };
       case 'messages':
         return this.subscribers.messages(Number(value));
@@ -269,12 +271,14 @@ export class ProgramHost implements ProgramWorld {
     }
   }
 
-  /** A server that isn't a web server: it answers in a language of its own. */
-  #server({ host, port, method, path, headers, body }: Given): object {
+  /** Sends a query to a database. Without its `kind`, the program only tries the port. */
+  #server({ host, port, kind, path, headers, body }: Given): object {
     const [address] = host === 'localhost' ? ['127.0.0.1'] : hostAddresses(this.process, String(host));
     if (address === undefined) return { failure: 'unknown' };
     const texts = Object.fromEntries(Object.entries(Object(headers)).map(([name, text]) => [name, String(text)]));
-    const request = httpRequest(String(path), { method: String(method), headers: texts, body: String(body) });
+    const protocol = databaseProtocols.find((one) => one === kind);
+    const given = { path: String(path), headers: texts, body: String(body) };
+    const request = protocol ? databaseQuery(protocol, given) : httpRequest('/');
     // A client keeps its connection, and so its task.
     const place = `${address}:${port}`;
     const outcome = this.process.http(address, Number(port), { ...request, isSequel: this.#connected.delete(place) });

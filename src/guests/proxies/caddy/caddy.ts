@@ -1,4 +1,6 @@
 import type { Container } from '../../../daemon/containers/container';
+import type { Neighbours } from '../../../daemon/containers/neighbours';
+import type { HttpReply, Server } from '../../../daemon/guest';
 import { millisecond } from '../../../sim';
 import { fromBase64 } from '../../../sim/base64';
 import { hashText } from '../../../sim/hash';
@@ -6,14 +8,12 @@ import type { HttpRequest, Process, Program } from '../../../unix';
 import { hostAddresses, httpRequest } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
 import { optionValue } from '../../../unix/option-value';
-import { ownCertificate } from '../../../unix/programs/http';
+import { ownCertificate, wantsTls } from '../../../unix/programs/http';
 import { statusText } from '../../../unix/programs/http-client';
 import { isLoggedIn } from '../../../unix/programs/passwords';
 import { passedHeaders, passOn } from '../../common/forward';
-import type { HttpReply } from '../../common/http';
-import { ofGo, parsePath, wantsTls, withoutHandshake } from '../../common/http';
+import { ofGo, parsePath, withoutHandshake } from '../../common/http';
 import { Turns } from '../../common/round-robin';
-import type { Neighbours, Site } from '../../common/site';
 import { askedHost, askedPath, below, headersOfFile, typeOf } from '../../common/site';
 import type { CaddySite, Directive } from './caddyfile';
 import { partsOf, readCaddyfiles, unknownDirective } from './caddyfile';
@@ -160,7 +160,7 @@ export const caddyTrouble = (process: Process): string | undefined =>
   unknownDirective(optionValue(process.argv, '--config') ?? usualFile, settingsOf(process) ?? '', process.env);
 
 /** Caddy with the Caddyfile that its container has, or with the labels around it. */
-export class Caddy implements Site {
+export class Caddy implements Server {
   readonly #turns = new Turns();
   /** The settings that it read last. */
   #text: string | undefined;

@@ -1,4 +1,4 @@
-import type { Labelled } from '../../common/site';
+import type { Labelled } from '../../../daemon/containers/neighbours';
 
 /** The Caddyfile that caddy-docker-proxy makes of labels: `caddy=HOST` and `caddy.reverse_proxy={{upstreams 80}}`. */
 export function caddyfileOf(all: readonly Labelled[]): string {

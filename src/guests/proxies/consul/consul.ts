@@ -1,12 +1,13 @@
+import type { HttpReply, Server } from '../../../daemon/guest';
+import { listOf, textOf } from '../../../formats/json';
 import { hostOf } from '../../../network/address';
 import { second, timestamp } from '../../../sim';
 import type { HttpRequest, Process, Wait } from '../../../unix';
 import { base64, hostAddresses, sleep } from '../../../unix';
 import { isAddress } from '../../../unix/programs/dns-client';
-import type { HttpReply, HttpServer } from '../../common/http';
 import { json, parsePath, unknownApi } from '../../common/http';
 import type { Fields } from '../../common/json-file';
-import { fieldsOf, listOf, objectIn, textOf } from '../../common/json-file';
+import { fieldsOf, objectIn } from '../../common/json-file';
 import type { ToolReply } from '../../common/tools';
 import { toolAnswer, toolRequest } from '../../common/tools';
 import type { Member } from './members';
@@ -34,7 +35,7 @@ const sharing = 'PEER';
 const raftAddress = ({ Address }: Member): string => `${Address}:8300`;
 
 /** What the HTTP interface of Consul gives of its key-value store, as far as proxies need it (TALK-17). */
-export class Consul implements HttpServer {
+export class Consul implements Server {
   readonly #pairs = new Map<string, Pair>();
   /** The time at which each key was last written or deleted. Agents take the newer one from each other. */
   readonly #changed = new Map<string, number>();
@@ -65,7 +66,7 @@ export class Consul implements HttpServer {
   }
 
   /** Joins the agents that its flags name. It tries for five minutes. */
-  *work(): Generator<Wait, void, void> {
+  *work(): Generator<Wait, undefined, void> {
     this.#logLeader();
     if (joinNames(this.process).length === 0) return;
     for (let turn = 0; turn < 150 && this.#share() === 0; turn++) yield sleep(this.process.sim, 2 * second);

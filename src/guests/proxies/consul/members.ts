@@ -1,9 +1,10 @@
+import { listOf, textOf } from '../../../formats/json';
 import { alignTabs } from '../../../formats/tabs';
 import { hostOf } from '../../../network/address';
 import { sha256 } from '../../../swarm/ca/sha256';
 import type { Process } from '../../../unix';
 import { hostAddresses, httpRequest } from '../../../unix';
-import { fieldsOf, listOf, objectIn, textOf } from '../../common/json-file';
+import { fieldsOf, objectIn } from '../../common/json-file';
 import { flags, isSet, joinNames } from './settings';
 
 /** An agent asks this many addresses at most. */

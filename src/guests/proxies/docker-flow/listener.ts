@@ -1,15 +1,15 @@
+import type { Neighbours } from '../../../daemon/containers/neighbours';
+import type { HttpReply, Server } from '../../../daemon/guest';
 import { second } from '../../../sim';
 import type { HttpRequest, Process, Wait } from '../../../unix';
 import { hostAddresses, httpRequest, sleep } from '../../../unix';
-import type { HttpReply } from '../../common/http';
 import { json } from '../../common/http';
-import type { Neighbours, Site } from '../../common/site';
 import { pauseOf } from '../../common/site';
 
 const api = '/v1/docker-flow-swarm-listener';
 
 /** Docker Flow: Swarm Listener. It tells others by HTTP which services have the label `com.df.notify`. */
-export class FlowListener implements Site {
+export class FlowListener implements Server {
   /** Parameters that were told last, by the names of services. */
   readonly #told = new Map<string, string>();
   /** Addresses that didn't answer. */

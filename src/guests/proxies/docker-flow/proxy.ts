@@ -1,10 +1,9 @@
-import { parsed } from '../../../formats/json';
+import type { HttpReply, Server } from '../../../daemon/guest';
+import { listOf, parsed } from '../../../formats/json';
 import { hostOf } from '../../../network/address';
 import type { HttpRequest, Process } from '../../../unix';
 import { hostAddresses, httpRequest } from '../../../unix';
-import type { HttpReply, HttpServer } from '../../common/http';
 import { json, parsePath } from '../../common/http';
-import { listOf } from '../../common/json-file';
 import { haproxyConfig, inOrder } from './haproxy-cfg';
 import type { ProxyService } from './proxy-service';
 import { ProxyRequestError, readService, serves } from './proxy-service';
@@ -26,7 +25,7 @@ const unavailable: HttpReply = {
  * Docker Flow: Proxy (TALK-17): an HAProxy that is reconfigured through an API on port 8080. With CONSUL_ADDRESS its
  * routes are kept in Consul: replicas read them when they start, and the one that is told something tells the others.
  */
-export class FlowProxy implements HttpServer {
+export class FlowProxy implements Server {
   readonly #services = new Map<string, ProxyService>();
 
   constructor(

@@ -1,3 +1,4 @@
+import type { HttpReply, Server } from '../../../daemon/guest';
 import { timestamp } from '../../../sim';
 import { hashText } from '../../../sim/hash';
 import type { HttpRequest, Process, Program } from '../../../unix';
@@ -7,9 +8,7 @@ import { normalizePath } from '../../../unix/files/file-system';
 import { logTime } from '../../../unix/log-time';
 import { base64, givenCookies } from '../../../unix/programs/http-client';
 import { passOn } from '../../common/forward';
-import type { HttpReply } from '../../common/http';
 import { Turns } from '../../common/round-robin';
-import type { Site } from '../../common/site';
 import { askedPath, checkRequest } from '../../common/site';
 import type { Line, Section } from './rules';
 import { cookiesOf, exported, isWithin, linesOf, Passage, page, unauthorized, withHeader, wordAfter } from './rules';
@@ -96,7 +95,7 @@ function withCookie(
 }
 
 /** HAProxy with the file that its container has: frontends by port, rules, and servers in turn. */
-export class Haproxy implements Site {
+export class Haproxy implements Server {
   #sections: readonly Section[] = [];
   #text: string | undefined;
   readonly #turns = new Turns();

@@ -1,7 +1,7 @@
+import type { HttpReply } from '../../../daemon/guest';
 import { overlaps } from '../../../network/ipam';
 import type { HttpRequest } from '../../../unix';
 import { isLoggedIn } from '../../../unix/programs/passwords';
-import type { HttpReply } from '../../common/http';
 import { parsePath } from '../../common/http';
 import { askedPath } from '../../common/site';
 

@@ -1,4 +1,4 @@
-import type { HttpReply } from '../../common/http';
+import type { HttpReply } from '../../../daemon/guest';
 
 /** A line of HAProxy's statistics: a server, or `FRONTEND` or `BACKEND` for its proxy. */
 export interface Row {

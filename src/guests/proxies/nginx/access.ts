@@ -1,11 +1,12 @@
 // The rules by which nginx refuses a request.
+
+import type { HttpReply } from '../../../daemon/guest';
 import { overlaps } from '../../../network/ipam';
 import type { Micros } from '../../../sim';
 import { second } from '../../../sim';
 import type { Process } from '../../../unix';
 import { delayAnswer } from '../../../unix/answer-time';
 import { isLoggedIn } from '../../../unix/programs/passwords';
-import type { HttpReply } from '../../common/http';
 import { all, valueIn } from './conf';
 import { logError } from './log';
 import type { Question, Scope } from './request';

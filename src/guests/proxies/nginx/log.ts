@@ -1,10 +1,11 @@
 // The lines that nginx writes about a request.
+
+import type { HttpReply } from '../../../daemon/guest';
 import type { HttpRequest, Process } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
 import { addToLog } from '../../../unix/log-file';
 import { formattedTime } from '../../../unix/programs/date';
 import { byteLength } from '../../../unix/programs/http-client';
-import type { HttpReply } from '../../common/http';
 import { all } from './conf';
 import type { Question } from './request';
 import { expanded, inherited, setting, variable } from './request';

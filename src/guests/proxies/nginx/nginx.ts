@@ -1,12 +1,11 @@
+import type { HttpReply, Server } from '../../../daemon/guest';
 import { decoded } from '../../../formats/percent';
 import { hashText } from '../../../sim/hash';
 import type { HttpRequest, Process } from '../../../unix';
 import { hostAddresses, httpRequest } from '../../../unix';
 import { passedHeaders } from '../../common/forward';
-import type { HttpReply } from '../../common/http';
 import { withoutHandshake } from '../../common/http';
 import { Turns } from '../../common/round-robin';
-import type { Site } from '../../common/site';
 import { askedHost, below, headersOfFile, isOfRootAlone, typeOf } from '../../common/site';
 import { fastcgi } from '../../languages/php/server';
 import { Access } from './access';
@@ -48,7 +47,7 @@ const ignored = /^(?:limit_(?:conn|rate)|proxy_cache|real_ip_header|mirror|\w+_b
 const usualPorts: Readonly<Record<string, number>> = { https: 443, fastcgi: 9000 };
 
 /** nginx as its configuration has it: servers, locations, files, proxies, answers and logs. */
-export class Nginx implements Site {
+export class Nginx implements Server {
   readonly #http: readonly Directive[];
   readonly #stream: readonly Directive[];
   readonly #pidFile: string | undefined;

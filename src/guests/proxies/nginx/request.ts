@@ -1,3 +1,4 @@
+import type { HttpReply } from '../../../daemon/guest';
 import { hostOf } from '../../../network/address';
 import { overlaps } from '../../../network/ipam';
 import { hashText } from '../../../sim/hash';
@@ -5,7 +6,6 @@ import type { HttpRequest, Process } from '../../../unix';
 import { clientPort } from '../../../unix/capture';
 import { logTime } from '../../../unix/log-time';
 import { chance } from '../../../unix/programs/chance';
-import type { HttpReply } from '../../common/http';
 import { askedHost } from '../../common/site';
 import type { Directive } from './conf';
 import { all } from './conf';

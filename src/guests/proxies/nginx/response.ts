@@ -1,7 +1,8 @@
 // nginx's own pages, and what it adds to any answer.
+
+import type { HttpReply } from '../../../daemon/guest';
 import type { Process } from '../../../unix';
 import { httpDate, statusText } from '../../../unix/programs/http-client';
-import type { HttpReply } from '../../common/http';
 import type { Question, Scope } from './request';
 import { expanded, inherited, setting } from './request';
 

@@ -1,5 +1,5 @@
+import type { HttpReply } from '../../../daemon/guest';
 import type { HttpRequest, Process } from '../../../unix';
-import type { HttpReply } from '../../common/http';
 
 /** The answer of the server behind a socket file. The simulation has no such files, so it asks the usual port of PHP-FPM or Gunicorn in nginx's own container. */
 export function throughSocket(process: Process, scheme: string, request: HttpRequest, hops: string[]): HttpReply {

@@ -1,4 +1,4 @@
-import type { HttpReply } from '../../common/http';
+import type { HttpReply } from '../../../daemon/guest';
 import { goError, json, parsePath } from '../../common/http';
 import { shownFields } from './fields';
 import type { Router, Routes, Service } from './routes';

@@ -1,9 +1,9 @@
+import type { HttpReply } from '../../../daemon/guest';
 import type { HttpRequest, Process } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
 import { addToLog } from '../../../unix/log-file';
 import { logTime } from '../../../unix/log-time';
 import { byteLength } from '../../../unix/programs/http-client';
-import type { HttpReply } from '../../common/http';
 import { askedHost } from '../../common/site';
 import { listOf } from './fields';
 import type { Complaint } from './routes';

@@ -1,3 +1,4 @@
+import type { HttpReply } from '../../../daemon/guest';
 import { formatDuration } from '../../../formats/duration';
 import { second } from '../../../sim';
 import type { HttpRequest, Process } from '../../../unix';
@@ -5,7 +6,6 @@ import { hostAddresses } from '../../../unix';
 import { byteLength, parseUrl, statusText } from '../../../unix/programs/http-client';
 import { basicAccount, isLoggedIn } from '../../../unix/programs/passwords';
 import { passedHeaders } from '../../common/forward';
-import type { HttpReply } from '../../common/http';
 import { ofGo } from '../../common/http';
 import { askedHost } from '../../common/site';
 import { listOf } from './fields';

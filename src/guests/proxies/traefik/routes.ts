@@ -1,10 +1,10 @@
 // Routers, middlewares and services of Traefik, from labels and files.
 import { proxyPasses } from '../../../api';
+import type { Labelled, Neighbours } from '../../../daemon/containers/neighbours';
 import { hostOf } from '../../../network/address';
 import type { Store } from '../../../swarm/store';
 import type { Process } from '../../../unix';
 import { hostAddresses } from '../../../unix';
-import type { Labelled, Neighbours } from '../../common/site';
 import { checkRequest } from '../../common/site';
 import { faultOfLabel, listOf } from './fields';
 import { routesInFiles } from './files';

@@ -1,15 +1,15 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import type { Neighbours } from '../../../daemon/containers/neighbours';
+import type { HttpReply, Server } from '../../../daemon/guest';
 import { timestamp } from '../../../sim';
 import type { HttpRequest, Process } from '../../../unix';
 import { hostAddresses } from '../../../unix';
 import { parseUrl } from '../../../unix/programs/http-client';
 import { passedHeaders } from '../../common/forward';
-import type { HttpReply } from '../../common/http';
 import { goError, json, ofGo, parsePath } from '../../common/http';
 import { Turns } from '../../common/round-robin';
-import type { Neighbours, Site } from '../../common/site';
 import { askedHost, checkRequest } from '../../common/site';
 import type { ToolReply } from '../../common/tools';
 import { toolAnswer, toolRequest } from '../../common/tools';
@@ -61,7 +61,7 @@ function inOrder(headers: Readonly<Record<string, string>>, last: readonly strin
 }
 
 /** Traefik: routes by the labels of services and containers, as it reads them through the engine's socket. */
-export class Traefik implements Site {
+export class Traefik implements Server {
   readonly #setup: Setup;
   readonly #options: Options;
   readonly #turns = new Map<string, number>();

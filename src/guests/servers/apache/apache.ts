@@ -1,13 +1,12 @@
+import type { HttpReply, Server } from '../../../daemon/guest';
 import type { HttpRequest, Process } from '../../../unix';
 import { hostAddresses } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
 import { logTime } from '../../../unix/log-time';
 import { byteLength } from '../../../unix/programs/http-client';
 import { passOn } from '../../common/forward';
-import type { HttpReply } from '../../common/http';
 import { parsePath, unknownReply } from '../../common/http';
 import { Turns } from '../../common/round-robin';
-import type { Site } from '../../common/site';
 import { askedPath, below, headersOfFile, isOfRootAlone, typeOf } from '../../common/site';
 import { Php } from '../../languages/php/server';
 import type { Block } from './conf';
@@ -23,7 +22,7 @@ export const packagedPhp = '8.2.28';
 export const ofDebian = 'Apache/2.4.62 (Debian)';
 
 /** Apache's `httpd`: the files of its folder, with a line in its log for each request. In images of PHP it also runs simple pages. */
-export class Apache implements Site {
+export class Apache implements Server {
   readonly #php: Php;
   readonly #turns = new Turns();
 

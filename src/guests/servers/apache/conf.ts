@@ -1,12 +1,12 @@
 // Reads Apache's files, and finds the mistakes with which the official image ends.
 
-import { ofUnknownWork } from '../../../daemon/containers/libraries';
 import type { Process } from '../../../unix';
 import { toolName } from '../../../unix';
 import { looksStandIn } from '../../../unix/built-program';
 import { normalizePath } from '../../../unix/files/file-system';
 import { optionValue } from '../../../unix/option-value';
 import { glob } from '../../../unix/shell/glob';
+import { ofUnknownWork } from '../../languages/apps/libraries';
 import patterns from './directives.json';
 
 /** Its name is in lower case, and that of a section begins with `<`. */

@@ -1,9 +1,10 @@
 // Finds the directives that apply to a request, and what they make of it.
+
+import type { HttpReply } from '../../../daemon/guest';
 import type { HttpRequest, Process } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
 import { statusText } from '../../../unix/programs/http-client';
 import { basicAccount, isLoggedIn } from '../../../unix/programs/passwords';
-import type { HttpReply } from '../../common/http';
 import { askedHost, below } from '../../common/site';
 import { isWithin } from '../../proxies/haproxy/rules';
 import type { ApacheConf, Block, Directive } from './conf';

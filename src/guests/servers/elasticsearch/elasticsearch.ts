@@ -1,13 +1,12 @@
 import { parseDocument } from 'yaml';
+import type { HttpReply, Server } from '../../../daemon/guest';
 import { isBefore } from '../../../daemon/images/releases';
 import { hostOf } from '../../../network/address';
 import { hashText } from '../../../sim/hash';
 import type { HttpRequest, Process } from '../../../unix';
 import { hostAddresses, httpRequest } from '../../../unix';
 import { basicAccount } from '../../../unix/programs/passwords';
-import type { HttpReply } from '../../common/http';
 import { parsePath } from '../../common/http';
-import type { Site } from '../../common/site';
 import type { Document, Index } from './search';
 import { idOf, isAmong, pretty, search } from './search';
 
@@ -42,7 +41,7 @@ type Query = ReadonlyMap<string, string>;
 type Row = Readonly<Record<string, string | number>>;
 
 /** Elasticsearch and OpenSearch: the nodes of a cluster, and indices with their documents. */
-export class Elasticsearch implements Site {
+export class Elasticsearch implements Server {
   readonly #version: string;
   readonly #isOpenSearch: boolean;
   /** The settings of its file. */

@@ -1,8 +1,10 @@
 // The calls of Grafana's API for data sources, folders and dashboards.
-import type { HttpReply } from '../../common/http';
+
+import type { HttpReply } from '../../../daemon/guest';
+import { listOf, textOf } from '../../../formats/json';
 import { unknownReply } from '../../common/http';
 import type { Fields } from '../../common/json-file';
-import { fieldsOf, listOf, objectIn, textOf } from '../../common/json-file';
+import { fieldsOf, objectIn } from '../../common/json-file';
 import type { Board, Data } from './data';
 import { putBoard, putSource } from './data';
 

@@ -1,10 +1,11 @@
 // Grafana's data sources, folders and dashboards, and the files that provision them.
 import { parse } from 'yaml';
+import { listOf, textOf } from '../../../formats/json';
 import { sha256 } from '../../../swarm/ca/sha256';
 import type { Process } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
 import type { Fields } from '../../common/json-file';
-import { fieldsOf, listOf, lowered, objectIn, textOf } from '../../common/json-file';
+import { fieldsOf, lowered, objectIn } from '../../common/json-file';
 
 export type Source = ReturnType<typeof sourceOf>;
 

@@ -1,12 +1,12 @@
+import type { HttpReply, Server } from '../../../daemon/guest';
+import { textOf } from '../../../formats/json';
 import { sha256 } from '../../../swarm/ca/sha256';
 import type { HttpRequest, Process, Program } from '../../../unix';
 import { httpRequest } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
 import { basicAccount } from '../../../unix/programs/passwords';
-import type { HttpReply } from '../../common/http';
 import { parsePath, unknownReply } from '../../common/http';
-import { isAssumed, Kept, lowered, objectIn, textOf } from '../../common/json-file';
-import type { Site } from '../../common/site';
+import { isAssumed, Kept, lowered, objectIn } from '../../common/json-file';
 import { askedPath } from '../../common/site';
 import type { Call } from './api';
 import { badRequest, dashboards, folders, reply, said, search, sources } from './api';
@@ -69,7 +69,7 @@ export const resetPassword: Program = (process) => {
 };
 
 /** Grafana's API as set-up scripts use it. The image's description has its pages and health checks. */
-export class Grafana implements Site {
+export class Grafana implements Server {
   readonly #kept: Kept<Data>;
   readonly #root: ReturnType<typeof rootOf>;
   #release: number | undefined;

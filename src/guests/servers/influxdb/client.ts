@@ -1,8 +1,10 @@
 // `influx -execute` of InfluxDB 1.
+
+import { listOf, textOf } from '../../../formats/json';
 import { millisecond } from '../../../sim';
 import type { Program } from '../../../unix';
 import { hostAddresses, httpRequest, sleep } from '../../../unix';
-import { fieldsOf, listOf, objectIn, textOf } from '../../common/json-file';
+import { fieldsOf, objectIn } from '../../common/json-file';
 import { statementsOf } from './influxql';
 
 const option = /^--?(database|execute|format|host|password|port|precision|username)(?:=(.*))?$/s;

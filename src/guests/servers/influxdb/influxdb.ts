@@ -1,10 +1,9 @@
+import type { HttpReply, Server } from '../../../daemon/guest';
 import { sha256 } from '../../../swarm/ca/sha256';
 import type { HttpRequest, Process } from '../../../unix';
 import { basicAccount } from '../../../unix/programs/passwords';
-import type { HttpReply } from '../../common/http';
 import { goError, json, parsePath, unknownReply } from '../../common/http';
 import { isAssumed, Kept } from '../../common/json-file';
-import type { Site } from '../../common/site';
 import { Influxdb2 } from './influxdb2';
 import type { Data, Statement } from './influxql';
 import { statementsOf } from './influxql';
@@ -16,7 +15,7 @@ const refusal = (status: number, error: string): HttpReply => json(status, { err
 type Query = ReadonlyMap<string, string>;
 
 /** InfluxDB 1 with databases, users and points. Version 2 has a class of its own, and the description answers for later ones. */
-export class Influxdb implements Site {
+export class Influxdb implements Server {
   readonly #kept: Kept<Data>;
   readonly #second: Influxdb2;
 

@@ -1,8 +1,9 @@
+import type { HttpReply } from '../../../daemon/guest';
+import { textOf } from '../../../formats/json';
 import { sha256 } from '../../../swarm/ca/sha256';
 import type { HttpRequest, Process } from '../../../unix';
-import type { HttpReply } from '../../common/http';
 import { json, unknownReply } from '../../common/http';
-import { isAssumed, Kept, lowered, objectIn, textOf } from '../../common/json-file';
+import { isAssumed, Kept, lowered, objectIn } from '../../common/json-file';
 import { lengthOf } from './influxql';
 
 interface Setup {

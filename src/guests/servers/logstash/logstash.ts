@@ -1,11 +1,10 @@
+import type { HttpReply, Server } from '../../../daemon/guest';
 import { second } from '../../../sim';
 import type { HttpRequest, Process, Wait } from '../../../unix';
 import { forever, sleep } from '../../../unix';
-import type { HttpReply } from '../../common/http';
 import { json } from '../../common/http';
 import type { LogEvent } from '../../common/log-events';
 import { dated, index, momentOf, sentLine } from '../../common/log-events';
-import type { Site } from '../../common/site';
 import { pauseOf } from '../../common/site';
 import type { Plugin } from './conf';
 import { pluginsOf } from './conf';
@@ -16,7 +15,7 @@ const folders = ['/usr/share/logstash/pipeline', '/config-dir', '/etc/logstash/c
 const usualPorts: Readonly<Record<string, number>> = { beats: 5_044, gelf: 12_201, http: 8_080, syslog: 514 };
 
 /** Logstash: lines that Docker's drivers send go to the outputs of its pipeline. Filters but `json` leave them as they are. */
-export class Logstash implements Site {
+export class Logstash implements Server {
   readonly #plugins: readonly Plugin[];
 
   constructor(private readonly process: Process) {

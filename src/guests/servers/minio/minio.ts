@@ -1,16 +1,16 @@
 // MinIO answers the simulated `mc`, which sends its commands as JSON, and plain requests for objects.
 import { assumedText } from '../../../api';
+import type { HttpReply, Server } from '../../../daemon/guest';
+import { listOf, textOf } from '../../../formats/json';
 import { timestamp } from '../../../sim';
 import type { Process } from '../../../unix';
 import { byteLength } from '../../../unix/files/file-facts';
 import { normalizePath } from '../../../unix/files/file-system';
 import { optionValue } from '../../../unix/option-value';
-import type { HttpReply } from '../../common/http';
 import { json, parsePath, unknownReply } from '../../common/http';
 import type { Fields } from '../../common/json-file';
-import { fieldsOf, listOf, objectIn, textOf } from '../../common/json-file';
+import { fieldsOf, objectIn } from '../../common/json-file';
 import { shared } from '../../common/replicated-data';
-import type { Site } from '../../common/site';
 import { typeOf } from '../../common/site';
 import type { McAnswer } from './mc';
 
@@ -138,7 +138,7 @@ function page(data: Data, path: string): HttpReply {
   return { status: isOpen ? 404 : 403, headers: { 'content-type': 'application/xml' }, body };
 }
 
-export function minio(process: Process, argv = process.argv): Site {
+export function openMinio(process: Process, argv = process.argv): Server {
   const { env, fs, sim } = process;
   const listed = (name: string): string[] => env.get(`MINIO_${name}`)?.match(/[^\s,;]+/g) ?? [];
   const portOf = (flag: string, ...names: readonly string[]) =>

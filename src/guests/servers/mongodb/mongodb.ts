@@ -1,9 +1,9 @@
+import type { HttpReply, Server } from '../../../daemon/guest';
 import { second } from '../../../sim';
-import type { HttpRequest, Process } from '../../../unix';
+import type { Process } from '../../../unix';
 import { hostAddresses } from '../../../unix';
-import { givenTo } from '../../common/database-files';
-import type { HttpReply } from '../../common/http';
-import type { Site } from '../../common/site';
+import type { DatabaseQuery } from '../../../unix/programs/http';
+import { givenTo } from '../../common/start';
 import type { Document, Index } from './documents';
 import { checkUnique, fits, found, idIndex, Refusal, updated } from './documents';
 import { checkedRoles, mayBegin, mayRun, rolesOf } from './roles';
@@ -77,7 +77,7 @@ export function firstState(process: Process): State {
 }
 
 /** MongoDB: documents on its volume, users, and replica sets whose members have the same ones. */
-export class Mongodb implements Site {
+export class Mongodb implements Server {
   constructor(private readonly process: Process) {}
 
   /** The official image's script wants root's name and password together, and the server wants a safe key for its set. */
@@ -131,12 +131,15 @@ export class Mongodb implements Site {
     return port === ownPort(this.process) || undefined;
   }
 
-  answer(_port: number, { method, body, client = '127.0.0.1' }: HttpRequest): HttpReply {
-    if (method !== 'MONGO')
-      return {
-        status: 200,
-        body: 'It looks like you are trying to access MongoDB over HTTP on the native driver port.\n',
-      };
+  answer(): HttpReply {
+    return {
+      status: 200,
+      body: 'It looks like you are trying to access MongoDB over HTTP on the native driver port.\n',
+    };
+  }
+
+  query(_port: number, { protocol, body, client = '127.0.0.1' }: DatabaseQuery): HttpReply | undefined {
+    if (protocol !== 'mongo') return undefined;
     const { database, command, ...login } = JSON.parse(body) as Login & { database: string; command: Document };
     let reply: Document;
     try {

@@ -1,7 +1,8 @@
 import { hostOf } from '../../../network/address';
 import { second } from '../../../sim';
 import type { Process } from '../../../unix';
-import { hostAddresses, httpRequest } from '../../../unix';
+import { hostAddresses } from '../../../unix';
+import { databaseQuery } from '../../../unix/programs/http';
 import { Refusal } from './documents';
 
 export interface SetMember {
@@ -52,7 +53,7 @@ export function askMember<Answer>(process: Process, host: string, command: objec
   const address = /^[\d.]+$/.test(name) ? name : hostAddresses(process, name)[0];
   if (address === undefined) return undefined;
   const body = JSON.stringify({ database: 'local', command });
-  const outcome = process.http(address, Number(at), httpRequest('/', { method: 'MONGO', body }));
+  const outcome = process.http(address, Number(at), databaseQuery('mongo', { body }));
   return outcome.kind === 'answer' && outcome.headers['content-type'] === 'application/mongo'
     ? (JSON.parse(outcome.body) as Answer)
     : undefined;

@@ -1,13 +1,13 @@
 import { parse, parseDocument } from 'yaml';
+import type { Neighbours } from '../../../daemon/containers/neighbours';
+import type { HttpReply, Server } from '../../../daemon/guest';
 import type { Micros } from '../../../sim';
 import { second, timestamp } from '../../../sim';
 import type { HttpRequest, Process, Wait } from '../../../unix';
 import { hostAddresses, httpRequest, sleep } from '../../../unix';
-import type { HttpReply } from '../../common/http';
 import { json, parsePath } from '../../common/http';
-import type { Neighbours, Site } from '../../common/site';
 import { pauseOf } from '../../common/site';
-import { mayLack, momentHeader } from '../exporters/exporters';
+import { mayLack, momentHeader } from '../exporters';
 import type { Labels, Past, Sample, Value } from './promql';
 import { numberText, Query, QueryError, readNumber } from './promql';
 import type { Relabel } from './relabel';
@@ -63,7 +63,7 @@ interface Present {
 const refusal = (error: string): HttpReply => json(400, { status: 'error', errorType: 'bad_data', error });
 
 /** Prometheus with the targets of its file: whether they are up, and the values that they give now. */
-export class Prometheus implements Site {
+export class Prometheus implements Server {
   constructor(
     private readonly process: Process,
     private readonly neighbours: Neighbours,

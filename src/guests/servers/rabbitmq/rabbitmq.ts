@@ -1,11 +1,10 @@
+import type { HttpReply, Server } from '../../../daemon/guest';
 import type { HttpRequest, Process } from '../../../unix';
 import { hostAddresses, toolName } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
 import { optionValue } from '../../../unix/option-value';
-import type { HttpReply } from '../../common/http';
 import { json, parsePath, unknownApi } from '../../common/http';
 import { isAssumed, objectIn } from '../../common/json-file';
-import type { Site } from '../../common/site';
 import type { ToolReply } from '../../common/tools';
 import { toolAnswer, toolRequest } from '../../common/tools';
 import { unknownCommand } from './commands';
@@ -75,7 +74,7 @@ const erlangOf = (version: string): string =>
         : '24.3.4';
 
 /** RabbitMQ as its tools and its management pages show it: users, rights, policies and the nodes of a cluster. */
-export class Rabbitmq implements Site {
+export class Rabbitmq implements Server {
   constructor(private readonly process: Process) {}
 
   get #version(): string {

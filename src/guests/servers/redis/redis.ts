@@ -1,14 +1,14 @@
 import { assumedText } from '../../../api';
+import type { HttpReply, Memory, Server } from '../../../daemon/guest';
 import { parsed } from '../../../formats/json';
 import { hostOf } from '../../../network/address';
 import { second } from '../../../sim';
-import type { HttpRequest, Process, Wait } from '../../../unix';
+import type { Process, Wait } from '../../../unix';
 import { hostAddresses, sleep } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
-import { givenTo } from '../../common/database-files';
-import type { HttpReply } from '../../common/http';
+import type { DatabaseQuery } from '../../../unix/programs/http';
 import { pushed } from '../../common/pushes';
-import type { Memory, Site } from '../../common/site';
+import { givenTo } from '../../common/start';
 import { RedisAccounts } from './accounts';
 import { RedisChannels } from './channels';
 import { RedisCluster } from './cluster';
@@ -58,7 +58,7 @@ const denied = {
 } as const;
 
 /** Redis with the commands that people type to see whether data stays: it saves them on its volume. */
-export class Redis implements Site {
+export class Redis implements Server {
   readonly #keys = new RedisKeys();
   readonly #options = new Map<string, readonly string[]>();
   /** The settings that `CONFIG SET` has changed. */
@@ -343,9 +343,13 @@ export class Redis implements Site {
     return port === Number(this.#setting('port')) || port === this.#cluster?.busPort;
   }
 
-  answer(port: number, request: HttpRequest): HttpReply {
-    const words = request.method === 'REDIS' ? parsed(request.body) : undefined;
-    if (!Array.isArray(words)) return { status: 400, body: '' };
+  answer(): HttpReply {
+    return { status: 400, body: '' };
+  }
+
+  query(port: number, request: DatabaseQuery): HttpReply | undefined {
+    const words = request.protocol === 'redis' ? parsed(request.body) : undefined;
+    if (!Array.isArray(words)) return undefined;
     const value =
       port === this.#cluster?.busPort
         ? this.#cluster.hear(words.map(String), request.client ?? '127.0.0.1')
@@ -353,7 +357,7 @@ export class Redis implements Site {
     return { status: 200, headers: { 'content-type': 'application/redis' }, body: JSON.stringify(value) };
   }
 
-  #run([name = '', ...words]: readonly string[], { headers, client = '127.0.0.1' }: HttpRequest): Reply {
+  #run([name = '', ...words]: readonly string[], { headers, client = '127.0.0.1' }: DatabaseQuery): Reply {
     const command = name.toLowerCase();
     if (
       words.length <= least.findLastIndex((names) => names.test(command)) ||

@@ -1,7 +1,7 @@
 import { bytesOf } from '../../../formats/octets';
 import type { Process } from '../../../unix/process';
 import type { HttpOutcome, HttpRequest } from '../../../unix/programs/http';
-import { httpRequest } from '../../../unix/programs/http';
+import { databaseQuery } from '../../../unix/programs/http';
 
 /** An answer of Redis: a number, a text, nothing, several of them, a state such as OK, or an error. */
 export type Reply = number | string | null | readonly Reply[] | { readonly state?: string; readonly error?: string };
@@ -23,7 +23,7 @@ export function askRedis(
 }
 
 export const redisRequest = (words: Words, headers: Headers): HttpRequest =>
-  httpRequest('/', { method: 'REDIS', headers, body: JSON.stringify(words) });
+  databaseQuery('redis', { headers, body: JSON.stringify(words) });
 
 /** The reply in the answer to such a request. */
 export function replyOf(outcome: HttpOutcome, words: Words): Reply | undefined {

@@ -1,10 +1,10 @@
+import type { HttpReply, Server } from '../../../daemon/guest';
 import type { ImageDefinition } from '../../../daemon/images/definition';
 import { writeConfiguration } from '../../../daemon/images/image-configuration';
 import { identity } from '../../../daemon/images/registry';
 import type { HttpRequest, Process } from '../../../unix';
 import { logTime } from '../../../unix/log-time';
 import { engineLogin, isLoggedIn } from '../../../unix/programs/passwords';
-import type { HttpReply, HttpServer } from '../../common/http';
 import { goError, ofGo, parsePath } from '../../common/http';
 import { isDigest, objectIn, partsOf, RegistryStore } from './store';
 
@@ -20,7 +20,7 @@ const refusal = (status: number, code: string, message: string, detail?: unknown
   reply(status, { errors: [{ code, message, detail }] }, headers);
 
 /** The `registry` image: what was pushed is in its files, so it goes with the container unless a volume keeps it. */
-export class RegistryServer implements HttpServer {
+export class RegistryServer implements Server {
   readonly state = null;
 
   constructor(private readonly process: Process) {}

@@ -2,10 +2,7 @@
 import { overlaps } from '../../../network/ipam';
 import type { Reader } from './reader';
 import { SqlError } from './reader';
-import type { Data } from './tables';
-
-/** The passwords of each `user@host`: its own, and one that it has retained. */
-export type Logins = Record<string, readonly string[]>;
+import type { Data, Logins } from './tables';
 
 export const partsOf = (account: string): string[] => account.split(/@(?!.*@)/);
 const named = (logins: Logins, user: string) => Object.keys(logins).filter((one) => partsOf(one)[0] === user);

@@ -2,10 +2,10 @@ import type { SqlResult } from './client';
 import { constraintsOf } from './constraints';
 import { columnOf, takeConstraint, takeOption } from './definitions';
 import { addition } from './expression';
-import type { Session } from './places';
 import { defaultOf, missing, place } from './places';
 import type { Reader } from './reader';
 import { SqlError } from './reader';
+import type { Session } from './session';
 import type { Column, Table } from './tables';
 
 /** Changes one column of a table, which is there. */

@@ -2,10 +2,10 @@
 import type { SqlResult } from './client';
 import { expression } from './expression';
 import { textOf } from './functions';
-import type { Session } from './places';
 import { scopeOf } from './places';
 import type { Value } from './reader';
 import { Reader, SqlError } from './reader';
+import type { Session } from './session';
 import { begin, rollBack } from './transaction';
 
 /** Runs a part of a block; true after `RETURN`. `caught` is the message of the error that a handler has taken. */

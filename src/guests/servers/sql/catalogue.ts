@@ -1,7 +1,7 @@
 import type { SqlResult } from './client';
 import { memberOf } from './members';
-import type { Session } from './places';
 import { fitsName, isMeant, nameOf, schemaOf, schemasOf, shownName } from './schemas';
+import type { Session } from './session';
 import type { Column } from './tables';
 import { attributesOf, uniqueKeys } from './tables';
 

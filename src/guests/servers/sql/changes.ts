@@ -2,10 +2,11 @@
 import { namesIn } from './definitions';
 import type { Expression, Scope } from './expression';
 import { expression } from './expression';
-import type { Session, Source } from './places';
+import type { Source } from './places';
 import { defaultOf, isCalled, missing, scopeOf } from './places';
 import type { Reader, Value } from './reader';
 import { SqlError } from './reader';
+import type { Session } from './session';
 import type { Key, Table } from './tables';
 import { kept, keysOf } from './tables';
 

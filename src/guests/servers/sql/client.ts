@@ -3,7 +3,7 @@ import { askHttp } from '../../../unix/outside';
 import type { Process } from '../../../unix/process';
 import { connect, kernelTimeout } from '../../../unix/programs/connection';
 import { addressesOf } from '../../../unix/programs/dns-client';
-import { httpRequest } from '../../../unix/programs/http';
+import { databaseQuery } from '../../../unix/programs/http';
 import type { Run } from '../../../unix/run-command';
 
 export type SqlValue = string | number | boolean | null;
@@ -86,12 +86,7 @@ export function* askSql<Answer>(process: Process, place: SqlPlace, body: string,
   if (tried.kind !== 'open') throw new NoServer('Connection refused', tried.address);
   connected.add(process);
   const [address = host] = yield* addressesOf(process, host);
-  const outcome = yield* askHttp(
-    process,
-    address,
-    port,
-    httpRequest(path, { method: 'SQL', headers, body, isSequel: true }),
-  );
+  const outcome = yield* askHttp(process, address, port, databaseQuery('sql', { path, headers, body, isSequel: true }));
   if (outcome.kind === 'answer' && outcome.raw === '')
     throw new NoServer('server closed the connection unexpectedly', address);
   if (outcome.kind !== 'answer' || outcome.headers['content-type'] !== 'application/sql')

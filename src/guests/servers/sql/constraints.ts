@@ -1,10 +1,10 @@
 // `CHECK` and foreign keys.
 import { expression } from './expression';
-import type { Session } from './places';
 import { isCalled, scopeOf } from './places';
 import type { Dialect, Value } from './reader';
 import { Reader, SqlError } from './reader';
 import { nameOf } from './schemas';
+import type { Session } from './session';
 import type { Constraint, Table, Tables } from './tables';
 
 /** The constraints of a table with the names that the database gives them, and their definitions. */

@@ -2,10 +2,10 @@
 import type { Process } from '../../../unix';
 import type { SqlResult } from './client';
 import { namesIn } from './definitions';
-import type { Session } from './places';
 import { defaultOf, tableAt } from './places';
 import type { Reader, Value } from './reader';
 import { SqlError } from './reader';
+import type { Session } from './session';
 import { checkRow, kept } from './tables';
 
 /** A value in the lines below `COPY`. */

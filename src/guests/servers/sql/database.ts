@@ -1,14 +1,14 @@
+import type { HttpReply, Server } from '../../../daemon/guest';
 import { identity } from '../../../daemon/images/registry';
 import { hostOf } from '../../../network/address';
 import { second, timestamp } from '../../../sim';
 import { hashText } from '../../../sim/hash';
-import type { HttpRequest, Process, Program, Wait } from '../../../unix';
+import type { Process, Program, Wait } from '../../../unix';
 import { sleep } from '../../../unix';
 import { derive } from '../../../unix/derive';
+import type { DatabaseQuery } from '../../../unix/programs/http';
 import { interfacesOf } from '../../../unix/programs/interfaces';
-import { dataFolder, firstData, givenTo, trustsAll } from '../../common/database-files';
-import type { HttpReply } from '../../common/http';
-import type { Site } from '../../common/site';
+import { givenTo } from '../../common/start';
 import { accountFor, isTrusted } from './accounts';
 import { doBlock } from './blocks';
 import { listing } from './catalogue';
@@ -16,16 +16,17 @@ import type { DumpOptions, SqlAnswer, SqlResult } from './client';
 import { constrained } from './constraints';
 import { copy } from './copy';
 import { clusterDump, postgresDump, restored } from './dump';
+import { dataFolder, firstData, trustsAll } from './files';
 import { denial, isClosed, noteGrants, noteRefused } from './grants';
 import { noteMembers } from './members';
 import { mysqlDump } from './mysql-dump';
-import type { Session } from './places';
 import { rowsOf } from './query';
 import type { ServerDialect, Value } from './reader';
 import { Reader, SqlError } from './reader';
 import { binaryLog, follow, replicate } from './replication';
 import { changeSchema, searchPath } from './schemas';
 import { backendPid, positionOf } from './server-tables';
+import type { Session } from './session';
 import {
   firstPath,
   keepSetting,
@@ -59,7 +60,7 @@ export const pgPromote: Program = (process) => {
 type Held = Partial<Pick<Session, 'variables' | 'transaction' | 'data'>> & { readonly account?: string };
 
 /** PostgreSQL and MySQL with the statements that people type to see whether data stays: tables are kept on the volume. */
-export class Database implements Site {
+export class Database implements Server {
   readonly #globals: Record<string, Value> = {};
   readonly #standbys: Standbys;
   /** The reason why a standby couldn't keep its primary's tables. */
@@ -336,9 +337,13 @@ export class Database implements Site {
     return { results, ...(error && { error }), database: session.database };
   }
 
+  answer(): HttpReply {
+    return { status: 400, body: '' };
+  }
+
   /** The user, the database and the password come as headers; `/dump` and `\dt` ask what is there, `/source` what a replica needs. */
-  answer(port: number, { method, path, headers, body, client = '127.0.0.1' }: HttpRequest): HttpReply {
-    if (method !== 'SQL') return { status: 400, body: '' };
+  query(port: number, { protocol, path, headers, body, client = '127.0.0.1' }: DatabaseQuery): HttpReply | undefined {
+    if (protocol !== 'sql') return undefined;
     const { fs } = this.process;
     // Two standbys may name each other.
     if (path !== '/base') this.#follow();

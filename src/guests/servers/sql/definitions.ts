@@ -1,9 +1,9 @@
 // Columns and keys, as `CREATE TABLE` and `ALTER TABLE` define them.
 import { addition } from './expression';
-import type { Session } from './places';
 import { place } from './places';
 import type { Reader } from './reader';
 import { SqlError } from './reader';
+import type { Session } from './session';
 import type { Column, Constraint, Table } from './tables';
 import { typeName } from './tables';
 

@@ -2,10 +2,10 @@ import type { DumpOptions, SqlResult } from './client';
 import { constraintsOf } from './constraints';
 import { copied } from './copy';
 import { quotedName as q } from './functions';
-import type { Session } from './places';
 import type { Reader, Value } from './reader';
 import { SqlError } from './reader';
 import { fitsName, isMeant, nameOf, schemaOf, schemasOf, searchPath, tableKey } from './schemas';
+import type { Session } from './session';
 import type { Column, Table } from './tables';
 import { attributesOf, uniqueKeys } from './tables';
 

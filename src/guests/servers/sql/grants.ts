@@ -4,11 +4,9 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { partsOf } from './accounts';
 import type { SqlResult } from './client';
 import { like } from './expression';
-import type { Session } from './places';
 import { Reader, SqlError } from './reader';
-
-/** Rights by `user@host` and by their place, such as `*.*`. An account has `null` when the simulation can't follow its rights. */
-export type Grants = Record<string, Record<string, readonly string[]> | null>;
+import type { Session } from './session';
+import type { Grants } from './tables';
 
 /** MySQL's rights, in the order in which it shows them. */
 const rights =

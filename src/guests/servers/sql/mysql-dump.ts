@@ -1,9 +1,9 @@
 import { loginsOf, partsOf } from './accounts';
 import type { DumpOptions } from './client';
 import { constraintsOf } from './constraints';
-import type { Session } from './places';
 import type { Value } from './reader';
 import { Reader, SqlError } from './reader';
+import type { Session } from './session';
 import { runStatement } from './statements';
 import type { Table } from './tables';
 

@@ -3,11 +3,12 @@ import type { SqlResult } from './client';
 import { namesIn } from './definitions';
 import type { Expression, Scope } from './expression';
 import { compare, expression, floating, shownValue } from './expression';
-import type { Session, Source } from './places';
+import type { Source } from './places';
 import { scopeOf, tableAt } from './places';
 import type { Value } from './reader';
 import { Reader, SqlError } from './reader';
 import { serverTable } from './server-tables';
+import type { Session } from './session';
 import type { Table } from './tables';
 
 /** `WHERE`: tells whether a row is meant. */

@@ -1,28 +1,10 @@
-import type { HttpRequest, Process } from '../../../unix';
+import type { Process } from '../../../unix';
 import { hostAddresses } from '../../../unix';
+import { databaseQuery } from '../../../unix/programs/http';
 import type { SqlResult } from './client';
 import { settingOf } from './mysql-settings';
 import type { Reader, Value } from './reader';
-import type { Data } from './tables';
-
-/** Where a replica of MySQL or MariaDB takes its tables from. */
-export interface Replica {
-  readonly host: string;
-  readonly port: number;
-  readonly user: string;
-  readonly password: string;
-  readonly running: boolean;
-  /** The columns of its status that further options of `CHANGE MASTER` have set. */
-  readonly shown?: Readonly<Record<string, string>>;
-  /** Why the source refuses its replica, or can't be reached; absent while it answers. */
-  readonly error?: string;
-  readonly log?: BinaryLog;
-}
-
-export interface BinaryLog {
-  readonly file: string;
-  readonly position: number;
-}
+import type { BinaryLog, Data } from './tables';
 
 /** Data that a source gives its replicas. */
 interface Source extends Pick<Data, 'databases' | 'users'> {
@@ -44,12 +26,7 @@ export function follow(process: Process, data: Data): void {
   if (!replica?.running) return;
   const { host, port, user, password } = replica;
   const [address] = hostAddresses(process, host);
-  const request: HttpRequest = {
-    method: 'SQL',
-    path: '/source',
-    headers: { user, database: '', authorization: password },
-    body: '',
-  };
+  const request = databaseQuery('sql', { path: '/source', headers: { user, database: '', authorization: password } });
   const outcome = address === undefined ? undefined : process.http(address, port, request);
   const place = `error connecting to master '${user}@${host}:${port}' - retry-time: 60 retries: 1`;
   if (outcome?.kind !== 'answer' || outcome.headers['content-type'] !== 'application/sql') {

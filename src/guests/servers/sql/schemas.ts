@@ -2,9 +2,9 @@
 
 import { fitsPattern } from '../../../unix/shell/pattern';
 import type { SqlResult } from './client';
-import type { Session } from './places';
 import type { Reader } from './reader';
 import { SqlError } from './reader';
+import type { Session } from './session';
 
 /** A table's key in that record. No name has a zero byte, and tables of `public` go by their names alone. */
 export const tableKey = (schema: string, name: string): string => (schema === 'public' ? name : `${schema}\0${name}`);

@@ -2,9 +2,10 @@
 
 import { loginsOf, partsOf } from './accounts';
 import type { SqlResult } from './client';
-import type { Session, Source } from './places';
+import type { Source } from './places';
 import type { Reader, Value } from './reader';
 import { nameOf, schemaOf, schemasOf } from './schemas';
+import type { Session } from './session';
 import { receiverPid } from './standby';
 import type { Data } from './tables';
 import { attributesOf } from './tables';

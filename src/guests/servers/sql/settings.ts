@@ -1,13 +1,13 @@
 import type { Process } from '../../../unix';
 import { optionValue } from '../../../unix/option-value';
-import { dataFolder } from '../../common/database-files';
 import type { SqlResult } from './client';
 import { expression } from './expression';
+import { dataFolder } from './files';
 import { settingOf, variables } from './mysql-settings';
-import type { Session } from './places';
 import { missing, remember, scopeOf } from './places';
 import type { Dialect, Value } from './reader';
 import { Reader, SqlError } from './reader';
+import type { Session } from './session';
 import type { Data } from './tables';
 
 type Settings = Readonly<Record<string, string>>;

@@ -1,15 +1,15 @@
 // SQLite for programs in Python. A database's file has its tables as JSON.
 
-import { ofUnknownRows, ofUnknownWork } from '../../../daemon/containers/libraries';
 import { timestamp } from '../../../sim';
 import type { Process } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
+import { ofUnknownRows, ofUnknownWork } from '../../languages/apps/libraries';
 import { constrained, constraintsOf } from './constraints';
-import type { Session } from './places';
 import { isCalled, tableAt, tablesOf } from './places';
 import type { Found } from './query';
 import { asTable, rowsOf } from './query';
 import { Reader, SqlError } from './reader';
+import type { Session } from './session';
 import { runStatement } from './statements';
 import type { Table, Tables } from './tables';
 import { keysOf } from './tables';

@@ -1,7 +1,8 @@
 // Streaming replication of PostgreSQL. A standby takes its primary's tables before each request, and the primary tells it of each change.
 import { timestamp } from '../../../sim';
 import type { HttpRequest, Process } from '../../../unix';
-import { hostAddresses, httpRequest } from '../../../unix';
+import { hostAddresses } from '../../../unix';
+import { databaseQuery } from '../../../unix/programs/http';
 import { routeFor } from '../../../unix/programs/interfaces';
 import type { Reader } from './reader';
 import { SqlError } from './reader';
@@ -95,7 +96,7 @@ export function fromPrimary(process: Process, { host, port, user, slot = '' }: P
   const [address] = host === '' ? [] : hostAddresses(process, host);
   if (address === undefined) return undefined;
   const headers = { user, slot, standby: routeFor(process, address)?.source ?? '' };
-  const outcome = process.http(address, port, httpRequest('/base', { method: 'SQL', headers }));
+  const outcome = process.http(address, port, databaseQuery('sql', { path: '/base', headers }));
   return outcome.kind === 'answer' && outcome.headers['content-type'] === 'application/sql' ? outcome.body : undefined;
 }
 
@@ -113,7 +114,7 @@ export class Standbys {
   tell(): readonly Standby[] {
     const known = [...this.#users.keys()];
     this.#users.clear();
-    for (const address of known) this.process.http(address, 5_432, httpRequest('/follow', { method: 'SQL' }));
+    for (const address of known) this.process.http(address, 5_432, databaseQuery('sql', { path: '/follow' }));
     return [...this.#users.values()];
   }
 }

@@ -5,7 +5,6 @@ import type { SqlResult } from './client';
 import { columnOf, namesIn, takeConstraint, takeOption } from './definitions';
 import { expression, like } from './expression';
 import { isClosed, needOpen, showGrants } from './grants';
-import type { Session } from './places';
 import { defaultOf, isCalled, missing, place, remember, scopeOf, tableAt, tablesOf } from './places';
 import { asTable, filter, query, returned, seesQuery } from './query';
 import type { Reader, Value } from './reader';
@@ -13,6 +12,7 @@ import { SqlError, Reader as SqlReader } from './reader';
 import { createRoutine, dropRoutine } from './routines';
 import { schemaOf, schemasOf, searchPath } from './schemas';
 import { processList } from './server-tables';
+import type { Session } from './session';
 import type { Table, Tables } from './tables';
 import { attributesOf, checkRow, clashesOf, kept, keysOf, rivalOf, uniqueKeys } from './tables';
 

@@ -1,8 +1,5 @@
-import type { Logins } from './accounts';
-import type { Grants } from './grants';
 import type { Dialect, Value } from './reader';
 import { SqlError } from './reader';
-import type { Replica } from './replication';
 
 export interface Column {
   readonly name: string;
@@ -215,3 +212,28 @@ export const attributesOf = ({ roles, users }: Data, name: string): readonly str
     : name === Object.keys(users)[0]
       ? ['superuser', 'createrole', 'createdb', 'login', 'replication', 'bypassrls']
       : ['login'];
+
+/** The passwords of each `user@host`: its own, and one that it has retained. */
+export type Logins = Record<string, readonly string[]>;
+
+/** Rights by `user@host` and by their place, such as `*.*`. An account has `null` when the simulation can't follow its rights. */
+export type Grants = Record<string, Record<string, readonly string[]> | null>;
+
+/** Where a replica of MySQL or MariaDB takes its tables from. */
+export interface Replica {
+  readonly host: string;
+  readonly port: number;
+  readonly user: string;
+  readonly password: string;
+  readonly running: boolean;
+  /** The columns of its status that further options of `CHANGE MASTER` have set. */
+  readonly shown?: Readonly<Record<string, string>>;
+  /** Why the source refuses its replica, or can't be reached; absent while it answers. */
+  readonly error?: string;
+  readonly log?: BinaryLog;
+}
+
+export interface BinaryLog {
+  readonly file: string;
+  readonly position: number;
+}

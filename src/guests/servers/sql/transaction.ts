@@ -1,7 +1,7 @@
 import type { SqlResult } from './client';
-import type { Session, Transaction } from './places';
 import type { Reader } from './reader';
 import { SqlError } from './reader';
+import type { Session, Transaction } from './session';
 import type { Data } from './tables';
 
 export const begin = ({ data }: Session): Transaction => ({ base: JSON.stringify(data) });

@@ -1,9 +1,14 @@
+import { startedDaemon } from '../../../daemon/containers/commands';
+import type { Guest } from '../../../daemon/guest';
+import { derive } from '../../../unix/derive';
 import type { Process, Program } from '../../../unix/process';
+import { sampleSettings } from '../../../unix/programs/package-files';
 import { finish } from '../../../unix/run-command';
 import { toolName } from '../../../unix/table';
+import { hasSupervisor } from '../../languages/apps/libraries';
 import { supervisorctl } from './control';
 import { supervisord } from './daemon';
-import { findMainFile, SettingsError, sampleSettings } from './settings';
+import { findMainFile, SettingsError } from './settings';
 
 export const isSupervisord = (command: string): boolean => toolName(command) === 'supervisord';
 
@@ -35,3 +40,12 @@ export function supervisorProgram(asking: Process): Program | undefined {
     }
   };
 }
+
+export const supervisor: Guest = {
+  isProgram: ([name = ''], image) => isSupervisord(name) && hasSupervisor(image),
+  command({ container: { definition, extraTools }, process, argv: given }) {
+    const argv = startedDaemon(given) === 'supervisor' ? ['supervisord'] : given;
+    const program = hasSupervisor(definition, extraTools) && supervisorProgram(derive(process, { argv }));
+    return program ? (own) => program(derive(own, { argv })) : undefined;
+  },
+};

@@ -40,10 +40,6 @@ export interface Settings {
   readonly remarks: readonly string[];
 }
 
-/** A main file as Supervisor's packages have it, with the line that Dockerfiles change. */
-export const sampleSettings = (log: string): string =>
-  `[unix_http_server]\nfile=/var/run/supervisor.sock\n\n[supervisord]\nlogfile=${log}\n;nodaemon=false\n\n[rpcinterface:supervisor]\nsupervisor.rpcinterface_factory = supervisor.rpcinterface:make_main_rpcinterface\n\n[supervisorctl]\nserverurl=unix:///var/run/supervisor.sock\n\n`;
-
 export const isTrue = (word = ''): boolean => /^(?:true|yes|on|1)$/i.test(word);
 
 /** The sections of a file in the form of Python's ConfigParser. */

@@ -156,7 +156,7 @@ module.exports = (java, types) => {
       /^jdbc:(mariadb|mysql|postgresql):\/\/(?!localhost)([\w-]+)(?::(\d+))?\//.exec(
         property('spring.datasource.url'),
       ) ?? [];
-    return host !== undefined && 'failure' in ask('server', { host, port, method: 'GET', path: '/', body: '' });
+    return host !== undefined && 'failure' in ask('server', { host, port, path: '/', body: '' });
   }
 
   function answer(request, response) {

@@ -1,6 +1,6 @@
 /* Asks servers that aren't web servers. */
 module.exports = (kind, { host, port }, headers, body) => {
-  const told = ask('server', { host, port, method: kind.toUpperCase(), path: '/', headers, body });
+  const told = ask('server', { host, port, kind, path: '/', headers, body });
   if (told.failure) {
     const [address = host] = host === 'localhost' ? ['127.0.0.1'] : ask('addresses', host);
     const [code, text] =

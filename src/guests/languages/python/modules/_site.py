@@ -85,8 +85,7 @@ def ask(kind, value=None):
 
 def ask_server(kind, host, port, headers, body, path="/"):
     """Asks a server that isn't a web server. Gives why it can't be asked, or its answer."""
-    method = kind.upper()
-    told = ask("server", {"host": host, "port": port, "method": method, "path": path, "headers": headers, "body": body})
+    told = ask("server", {"host": host, "port": port, "kind": kind, "path": path, "headers": headers, "body": body})
     if told.get("failure"):
         return told["failure"], None
     if told["type"] != "application/" + kind:

@@ -6,7 +6,7 @@ import type { Process } from '../../../../unix/process';
 import { sleep } from '../../../../unix/process';
 import { connect } from '../../../../unix/programs/connection';
 import { addressesOf } from '../../../../unix/programs/dns-client';
-import { httpRequest } from '../../../../unix/programs/http';
+import { databaseQuery } from '../../../../unix/programs/http';
 import type { Run } from '../../../../unix/run-command';
 import { Thrown } from '../javascript/program';
 import type { Ask } from './shell';
@@ -126,12 +126,7 @@ export function* asking(process: Process, host: string, wanted: Wanted, isModern
   return function* (database, command) {
     const { user, password, source, isIn } = wanted;
     const body = JSON.stringify({ database, command, user, password, source, isIn });
-    const outcome = yield* askHttp(
-      process,
-      address,
-      Number(port),
-      httpRequest('/', { method: 'MONGO', body, isSequel: true }),
-    );
+    const outcome = yield* askHttp(process, address, Number(port), databaseQuery('mongo', { body, isSequel: true }));
     if (outcome.kind !== 'answer') throw new Thrown('MongoNetworkError: connection closed');
     // Others than MongoDB itself answer what shows that they are there.
     if (outcome.headers['content-type'] !== 'application/mongo') {

@@ -1,0 +1,146 @@
+// Finds the program for a command of a container that the userland doesn't have.
+
+import type { Process, Program } from '../../unix';
+import { isSimulated, toolName } from '../../unix';
+import { derive } from '../../unix/derive';
+import { normalizePath } from '../../unix/files/file-system';
+import { launcherOf } from '../../unix/programs/launchers';
+import { socatLine } from '../../unix/programs/socat';
+import { without } from '../../unix/programs/without';
+import { wrappers } from '../../unix/programs/wrappers';
+import { yum } from '../../unix/programs/yum';
+import type { Command } from '../guest';
+import { installedServer } from '../images/catalogue/packages';
+import { asksOwnServer, daemonizes, ofDatabases, serverHelper } from '../images/catalogue/programs';
+import { isBaseTool } from '../images/contents';
+import type { Behaviour } from '../images/definition';
+import { assumedServer } from '../images/made-image';
+import { applications, askGuests } from '../installed-guests';
+import { addServer, asChild } from './background-server';
+import { describedOutput, endsSoon, isJob } from './command-kinds';
+import type { Container } from './container';
+import { unwrapped } from './entry-scripts';
+import { environmentOf } from './environment';
+import { showServer } from './first-processes';
+import { endsIn, scriptOf } from './last-commands';
+import { serverOf } from './main-process';
+import { serverProgram } from './server-process';
+
+/** The server that `service NAME start` or `/etc/init.d/NAME start` brings into the background. */
+export function startedDaemon([name = '', ...words]: readonly string[]): string | undefined {
+  const [script, action] = toolName(name) === 'service' ? words : [/^\/etc\/init\.d\/(.+)/.exec(name)?.[1], words[0]];
+  return action === 'start' || action === 'restart' ? script : undefined;
+}
+
+function serviceCommand({ container, argv }: Command): Program | undefined {
+  const { builds, definition, extraTools } = container;
+  const daemon = startedDaemon(argv);
+  const behaviour = daemon && (definition.servers?.[daemon] ?? installedServer(daemon, extraTools));
+  if (!behaviour) return undefined;
+  return ({ cwd }) => {
+    if (!builds) addServer(container, { behaviour, exec: false, argv: [daemon], cwd, isBehind: true });
+    return 0;
+  };
+}
+
+/**
+ * A guest's program comes first. Any other asks the image's server in a health check. Below the first process it is the server, or
+ * does its work and ends; in an exec it is neither. `exec`: it takes its shell's place.
+ */
+export function commandProgram(command: Command, exec: boolean): Program | undefined {
+  const { container, argv, name, first, probe } = command;
+  const { builds, definition } = container;
+  const languages = applications();
+  const described = describedOutput(definition, argv);
+  if (described) return described;
+  // In front of an application's own files, `tini` stands for its server.
+  if (/^(?:tini|dumb-init)$/.test(name)) {
+    const next = argv.slice(1).find((word) => !word.startsWith('-')) ?? '';
+    const isKnown = isSimulated(next) || definition.behaviour.runsFor !== undefined;
+    if (isKnown || (next.startsWith('/') && container.files?.isWritten(next))) return wrappers.init;
+  }
+  if (endsSoon(argv) || languages?.isFileServer(argv)) return askGuests((guest) => guest.shortCommand?.(command));
+  const known = askGuests((guest) => guest.command?.(command)) ?? serviceCommand(command);
+  if (known) return known;
+  const before = launcherOf(argv);
+  const isCommand = before && first && unwrapped(definition, container.argv)[0] === argv[0];
+  if (before) return isCommand ? (process) => before(derive(process, { takesPlace: true })) : before;
+  if (probe) {
+    const guess: Program = (process) => asksServer(container, process, probe);
+    return languages?.healthCheck(container, guess) ?? guess;
+  }
+  const ofLanguage = languages?.command(command, exec);
+  if (ofLanguage || !first) return ofLanguage ?? inExec(command);
+  if (languages?.isInterpreted(argv) || socatLine(argv)) return undefined;
+  const own = builds ? undefined : (serverOf(definition, argv) ?? installedServer(name, container.extraTools));
+  if (!own && !builds && isBaseTool(name, definition)) return undefined;
+  const goesOn = languages?.startsServer(command) || exec || isLast(command);
+  const isServer = !builds && goesOn && !isJob(argv, definition) && !serverHelper.test(name);
+  return own || isServer ? startedByShell(command, own ?? assumedServer, exec) : languages?.job(command);
+}
+
+function inExec({ container, name }: Command): Program | undefined {
+  if (/^(?:yum|(?:micro)?dnf)$/.test(name)) return yum;
+  if (asksOwnServer.test(name) && container.home!.trouble(container) !== undefined) return without('server');
+  return ofDatabases.test(name) ? without('work') : undefined;
+}
+
+function startedByShell({ container, argv }: Command, behaviour: Behaviour, exec: boolean): Program {
+  return (process) => {
+    const own = environmentOf(container);
+    const isGiven = ([name, value]: readonly [string, string]) =>
+      own.get(name) !== value && !/^(?:HOME|OLDPWD|PATH|PWD|SHLVL|_)$/.test(name);
+    const env = [...process.env].filter(isGiven);
+    const isInBackground = process.backgroundSince !== undefined;
+    const isFirst = exec && !isInBackground;
+    const forks =
+      !isFirst && (daemonizes.test(argv.join(' ')) || askGuests((guest) => guest.daemonizes?.(argv, process)));
+    const server = {
+      ...{ behaviour, exec: isFirst, argv, cwd: process.cwd },
+      ...(env.length > 0 && { env }),
+      ...((isInBackground || forks) && { isBehind: true }),
+    };
+    addServer(container, server);
+    if (forks) return 0;
+    if (isFirst) showServer(container, process);
+    const program = serverProgram(container, behaviour, server);
+    // An application in front has handlers of its own for signals.
+    const isChild = isInBackground || (!isFirst && !behaviour.anyPort && process.processes.get(process.pid)?.end);
+    return isChild ? asChild(container, server, program)(process) : program(process);
+  };
+}
+
+/** Whether the script that the container runs ends in this command, or the one that its entrypoint goes on to. */
+function isLast({ container, process, argv }: Command): boolean {
+  const { argv: words, definition, config, workingDir } = container;
+  const read = (word: string) => {
+    const path = normalizePath(word, workingDir || '/');
+    return definition.servers || process.fs.isWritten(path) ? process.fs.read(path) : undefined;
+  };
+  const supervised = process.env.has('SUPERVISOR_ENABLED') ? process.processes.list().map((one) => one.argv) : [];
+  return [words, config.Cmd ?? [], ...supervised].some((line) => endsIn(scriptOf(line, read) ?? '', argv, read));
+}
+
+/** Passes a health check whose program isn't simulated if the container's server answers. */
+export function asksServer(
+  container: Container,
+  { argv, stdout, stderr }: Process,
+  notes: NonNullable<Command['probe']>,
+): number {
+  const [name = ''] = argv;
+  const operator = argv.find((word) => /^(?:\|\|?|&&?|;|>)$/.test(word));
+  if (operator !== undefined) {
+    notes.failed = true;
+    stderr(`${name}: unexpected argument "${operator}"\n`);
+    return 1;
+  }
+  notes.guessed = true;
+  const trouble = container.home!.trouble(container);
+  if (trouble === undefined) {
+    stdout(container.definition.outputs?.[toolName(name)] ?? '');
+    return 0;
+  }
+  notes.failed = true;
+  stderr(`${name}: ${trouble}\n`);
+  return 1;
+}

@@ -1,0 +1,28 @@
+import applications from './applications.json';
+import databases from './databases.json';
+import demos from './demos.json';
+import development from './development.json';
+import monitoring from './monitoring.json';
+import systems from './systems.json';
+import web from './web.json';
+
+/** The entries that come with the product, as they stand in the files. They are read when somebody asks for them. */
+export const entries: ReadonlyMap<string, { readonly name: string }> = new Map(
+  [...systems, ...web, ...demos, ...databases, ...monitoring, ...development, ...applications].map((entry) => [
+    entry.name,
+    entry,
+  ]),
+);
+
+type Named = { readonly site?: string; readonly server?: string };
+type Entry = { readonly behaviour?: Named; readonly variants?: Record<string, Entry> };
+
+const behavioursOf = ({ behaviour = {}, variants = {} }: Entry): Named[] => [
+  behaviour,
+  ...Object.values(variants).flatMap(behavioursOf),
+];
+const behaviours = ([...entries.values()] as Entry[]).flatMap(behavioursOf);
+const namesOf = (field: keyof Named) => [...new Set(behaviours.flatMap((one) => one[field] ?? []))];
+
+/** The servers that the catalogue names. A user's description may name them, too. */
+export const serverNames = { site: namesOf('site'), server: namesOf('server') };

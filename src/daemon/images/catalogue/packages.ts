@@ -1,0 +1,39 @@
+import { millisecond } from '../../../sim';
+import { Catalogue } from '../catalogue';
+import type { Behaviour } from '../definition';
+
+const webServer = (site: string): Behaviour => ({
+  site,
+  onTerm: 0,
+  termDelay: 100 * millisecond,
+  readyAfter: 100 * millisecond,
+});
+
+let redis: Behaviour | undefined;
+
+/** Alpine's package has the release 7.2. The catalogue is read when the first container has that package. */
+function packagedRedis(): Behaviour {
+  if (redis) return redis;
+  const { behaviour } = new Catalogue().get('redis');
+  redis = { ...behaviour, logs: behaviour.logs!.replace('{{env REDIS_VERSION}}', '7.2.7') };
+  return redis;
+}
+
+const [nginx, apache] = [webServer('nginx'), webServer('httpd')];
+
+/** Servers that packages bring, by their programs. */
+const installable = new Map<string, () => Behaviour>([
+  ['nginx', () => nginx],
+  ...['apache2', 'apachectl', 'apache2ctl', 'httpd'].map((name) => [name, () => apache] as const),
+  ['redis-server', packagedRedis],
+]);
+
+/** The server of a program that was installed in a running container. */
+export const installedServer = (program: string, tools: ReadonlySet<string> | undefined): Behaviour | undefined =>
+  tools?.has(program === 'httpd' ? 'apachectl' : program) ? installable.get(program)?.() : undefined;
+
+/** The servers among an image's programs. BusyBox has a small `httpd` as well, so Apache's needs another sign. */
+export const installedServers = (tools: ReadonlySet<string>, mayHaveApache: boolean) =>
+  [...installable]
+    .filter(([name]) => (name === 'httpd' ? mayHaveApache || tools.has('apachectl') : tools.has(name)))
+    .map(([name, server]) => [name, server()] as const);

@@ -1,0 +1,118 @@
+// The tags of single images, and the differences that they stand for.
+
+import { namesDebian } from '../assumed-image';
+import type { ImageDefinition } from '../definition';
+import { isBefore } from '../releases';
+import { oracleRelease } from '../system-files';
+import { entries } from './entries';
+
+const general = new Set(['bash', 'curl', 'git', 'gpg', 'perl', 'wget']);
+
+/** Images whose own scripts need some of them, so that they have those with Alpine, too. */
+const needed: Readonly<Record<string, RegExp>> = {
+  bash: /^(?:ghost|maven|postgis\/postgis|postgres|rabbitmq|timescale\/timescaledb|wordpress)$/,
+  curl: /^(?:nextcloud|php|wordpress)$/,
+};
+
+/** Images of one name share their own programs; what else is there depends on the system below, which the tag names. */
+export function adapted(image: ImageDefinition, name: string, tag: string): ImageDefinition {
+  if (image.base === 'alpine' && namesDebian(tag)) return { ...image, base: 'debian' };
+  if (image.base !== 'debian') return image;
+  const isAlpine = hasWord(tag, 'alpine');
+  if (!isAlpine && !hasWord(tag, 'slim')) return image;
+  const tools = image.tools?.filter(
+    (tool) => !general.has(tool) || (!isAlpine && tool === 'bash') || needed[tool]?.test(name),
+  );
+  // Compilers and their like are most of a large image, and these tags leave them out.
+  const size = Math.round(image.size * (image.size > 400_000_000 ? 0.14 : 0.3));
+  return { ...image, size, base: isAlpine ? 'alpine' : 'debian', ...(tools && { tools }) };
+}
+
+const compilers = 'ar as c++ cc cpp g++ gcc ld make nm objcopy objdump pkg-config ranlib readelf strip';
+
+const ofScm = 'free gpg hg openssl pgrep pkill ps python3 scp ssh ssh-add ssh-agent ssh-keygen ssh-keyscan svn top';
+
+const ofBuildpack = `${compilers} ${ofScm} autoconf automake autoreconf bzip2 convert file patch pg_config unzip xz`;
+
+/** Programs that the full images of languages have for builds. Most come from `buildpack-deps`. */
+const buildTools = new Map([
+  ['golang', `${compilers} ${ofScm}`],
+  ['php', `${compilers} autoconf file openssl xz`],
+  ...['node', 'python', 'ruby'].map((name) => [name, ofBuildpack] as const),
+]);
+
+export function withBuildTools(image: ImageDefinition, tag: string): ImageDefinition {
+  const more = image.base === 'debian' && !hasWord(tag, 'slim') && buildTools.get(image.name);
+  return more ? { ...image, tools: [...new Set([...(image.tools ?? []), ...more.split(' ')])] } : image;
+}
+
+/** `16-alpine3.21` has the word `alpine`. */
+export const hasWord = (tag: string, word: string) =>
+  [...tag.split(/[-_]/), ...tag.split(/\.(?=[a-z])/)].some((part) => part.startsWith(word));
+
+/** An application's tag names its PHP apart from its own version: `wordpress:6.1-php7.4`. `described` has the usual PHP. */
+export function withRuntime(image: ImageDefinition, described: ImageDefinition, tag: string): ImageDefinition {
+  const isOfPhp = (pair: string) => pair.startsWith('PHP_VERSION=');
+  const usual = described.env?.find(isOfPhp)?.split('=')[1];
+  if (!usual || described.releases) return image;
+  const series = /(?<![a-z])php(\d\.\d)/.exec(tag)?.[1];
+  const version =
+    (entries.get('php') as Partial<ImageDefinition>).releases?.find((one) => one.startsWith(`${series}.`)) ?? usual;
+  const env = image.env!.map((pair) => (isOfPhp(pair) ? `PHP_VERSION=${version}` : pair));
+  const { headers, logs } = image.behaviour;
+  const said = (text: string): string => text.replace(`PHP/${usual}`, `PHP/${version}`);
+  const behaviour = {
+    ...image.behaviour,
+    ...(headers && { headers: Object.fromEntries(Object.entries(headers).map(([name, text]) => [name, said(text)])) }),
+    ...(logs !== undefined && { logs: said(logs) }),
+  };
+  return { ...image, env, behaviour };
+}
+
+/** MySQL's images have Oracle Linux from 8.0.29 on. Others that are like them keep their own systems. */
+export function withOwnSystem(image: ImageDefinition, tag = 'latest'): ImageDefinition {
+  if (image.name !== 'mysql' || image.base !== 'debian' || namesDebian(tag) || isBefore(tag, '8.0.29')) return image;
+  const isOlder = tag.includes('oraclelinux8') || isBefore(tag, '8.0.37') || /^8\.[1-3]\b/.test(tag);
+  const files = { ...oracleRelease(isOlder ? '8.9' : '9.5'), ...image.files };
+  return { ...image, files, tools: [...(image.tools ?? []), 'microdnf'] };
+}
+
+/** Tags without a number that their makers no longer move, with the version that they stayed at. */
+const lastVersions = new Map<string, string>([
+  ['mongo:bionic', '4.4'],
+  ['mongo:xenial', '4.0'],
+  ['portainer/portainer:latest', '2.16.2'],
+  ['traefik:alpine', '1.7-alpine'],
+  ...[
+    'reblochon camembert morbier raclette roquefort cancoillotte tetedemoine maroilles',
+    'montdor cantal chevrotin picodon livarot brie rocamadour epoisses vacherin banon saintmarcelin mimolette',
+  ].flatMap((names, major) =>
+    names.split(' ').map((name, minor) => [`traefik:${name}`, `${major + 1}.${minor}`] as const),
+  ),
+]);
+
+/** A tag with the version that it stands for. Images of PostgreSQL's extensions name the server's as in `0.8.0-pg15`. */
+export function meantTag(repository: string, given: string, like: string | undefined): string {
+  const server = like?.startsWith('postgres:') && /(?<![a-z])pg(\d+(?:\.\d+)?)/i.exec(given)?.[1];
+  return server ? `${server}-${given}` : (lastVersions.get(`${repository}:${given}`) ?? given);
+}
+
+/** Words in the tags of official images; all other tags name a version. */
+export const tagWords = new Set(
+  (
+    'alpha alpine apache beta bionic bookworm builder bullseye buster centos cli cross current debian dev devel dind edge enterprise ' +
+    'experimental fastcgi focal fpm git glibc innovation jammy jdk jessie jre latest linux lts main mainline management master musl nanoserver ' +
+    'nightly noble oci onbuild oracle otel perl php production rc rolling rootless scratch sid slim stable stack standalone stretch testing tip ' +
+    'trixie ubi ubuntu uclibc unprivileged unstable wheezy windowsservercore xenial'
+  ).split(' '),
+);
+
+/** Official images whose versions have names, and new ones come with new names. */
+export const named = new Set(['debian', 'node', 'traefik', 'ubuntu']);
+
+/** Elastic's images are there by their version alone. */
+export const isElastic = /^(?:elasticsearch|kibana|logstash|docker\.elastic\.co\/.*)$/;
+
+/** Versions that images don't have whose first number has stood for many years, and those that have lost their points. */
+export const noVersion =
+  /^(?:(?:nginx|busybox):(?!1\.)|httpd:(?!2\.)|alpine:(?![23]\.))\d+\.\d|^(?:httpd|mariadb|mongo|mysql|nginx|node|php|postgres|python|redis):\d{3}/;
