@@ -6,6 +6,7 @@ const usage = `Usage: swarmscope COMMAND [OPTIONS]
 
   serve   Run a simulated swarm behind Docker's own API
   sh      Run a shell whose docker command uses a simulated swarm
+  restore Undo the changes that the shell made to your files
   lab     Control a running simulation: its time, faults and explanations
   check   Check stack files for a swarm
   plan    Show the effects of a deployment before you make it
@@ -30,6 +31,7 @@ type Command = (args: readonly string[]) => Promise<number>;
 const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
   ['serve', async () => (await import('./simulations')).serve],
   ['sh', async () => (await import('./sh')).sh],
+  ['restore', async () => (await import('./sh')).restore],
   ['lab', async () => (await import('./lab')).lab],
   ['check', async () => (await import('./check')).check],
   ['doctor', async () => (await import('./simulations')).doctor],

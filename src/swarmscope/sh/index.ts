@@ -6,6 +6,7 @@ import { engineAt } from '../../cli/shell/engines';
 import type { ShellMachine } from '../../cli/shell/machine';
 import { hostPrograms } from '../../cli/shell/programs';
 import { startShell } from '../../cli/shell/shell';
+import { Backup } from '../../client/node/backup/backup';
 import { shownPath } from '../../client/node/disk';
 import { userName } from '../../client/node/home';
 import { terminalFiles } from '../../client/node/terminal-files';
@@ -40,6 +41,7 @@ import { withVagrant } from './vagrant';
 import type { Place } from './world';
 import { connected, simulated, simulatedAside } from './world';
 
+export { restore } from '../restore';
 // It follows lessons in this shell.
 export { test } from '../test';
 
@@ -143,9 +145,10 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
   if (wanted.note) say(`# ${wanted.note}\n`);
   const own = prompts ? simulatedAside : simulated;
   const atHome = wanted.host === undefined && !wanted.writesFiles ? homeOfPage(page, place.cwd) : undefined;
+  const backup = new Backup(shownPath(place.cwd), wanted.argv[1] ?? 'prompt');
   const world =
     wanted.host === undefined
-      ? await own({ ...wanted, home: atHome?.path }, place.cwd, say)
+      ? await own({ ...wanted, home: atHome?.path, files: backup.files }, place.cwd, say)
       : await connected(wanted.host);
   const input = new StandardInput(world.clock.hold);
   const env = environment(world.simulated);
@@ -160,11 +163,12 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
   const hostname = await world.hostname();
   const { files: shown, sync } = terminalFiles({
     env,
+    guarded: backup.files,
     folders: [place.cwd, os.tmpdir()],
     ...(!prompts && world.simulated && { scriptFolder: place.cwd, keeps }),
     machine: wanted.host === undefined ? wanted.machine : hostname,
     writeBack: async () => world.writeBack,
-    bring: async (changes) => world.userFiles?.bring(changes),
+    bring: async (...changes) => world.userFiles?.bring(...changes),
     // Scripts push images with the accounts of their authors, who logged in before.
     ...(!prompts && { settings: settingsOf(userName()) }),
     simulation: () => (world.simulated ? world.engines.here.lab : undefined),
@@ -261,6 +265,9 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
     input.close();
     await sync().catch(() => {});
     await world.writeBack?.close();
+    const count = backup.end();
+    if (count > 0)
+      say(`# This run changed ${count} existing ${count === 1 ? 'file' : 'files'}. To undo that: swarmscope restore\n`);
     await world.close();
   }
 }
