@@ -42,6 +42,8 @@ export interface App {
   readonly readOnly: boolean;
   /** Switches the connection to the real cluster; `model.onDidChange` fires. */
   setReadOnly(readOnly: boolean): void;
+  /** Lends a connection to the real cluster on show that outlasts a switch, so that work which has begun can clean up. */
+  withOwnConnection<T>(act: (client: EngineClient) => Promise<T>): Promise<T>;
   /** Shows the simulation again. */
   disconnect(): Promise<void>;
   /** Follows the cluster on show anew. */

@@ -93,6 +93,7 @@ export function createApp(context: vscode.ExtensionContext): App {
       return shown.readOnly;
     },
     setReadOnly: (readOnly) => shown.setReadOnly(readOnly),
+    withOwnConnection: (act) => shown.withOwnConnection(act),
     disconnect: () => shown.disconnect(),
     reconnect: () => shown.reconnect(),
   };

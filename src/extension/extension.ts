@@ -5,6 +5,7 @@ import type { App, SwarmscopeApi } from './app';
 import { registerCommands } from './commands';
 import { createApp } from './create-app';
 import { registerDns } from './dns';
+import { registerDoctor } from './doctor';
 import { registerExamples } from './examples';
 import { openFirstLook } from './examples/first-look';
 import { registerFaults } from './faults';
@@ -38,6 +39,7 @@ export function activate(context: vscode.ExtensionContext): SwarmscopeApi {
   registerCommands(shared);
   registerStatusBar(shared);
   registerDns(context, shared);
+  registerDoctor(shared);
   registerTopology(shared);
   registerRollout(shared);
   registerFaults(shared);

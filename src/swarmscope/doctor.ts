@@ -1,4 +1,5 @@
 import { createInterface } from 'node:readline';
+import '../guests/install';
 import { profileFor } from '../api';
 import type { Observation } from '../diagnosis';
 import { read } from '../diagnosis';

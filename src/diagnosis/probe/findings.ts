@@ -34,13 +34,18 @@ export function probeFindings(plan: ProbePlan, cells: readonly (readonly Cell[])
       const isEverywhere = failed.length === ways.length;
       const own = isEverywhere ? failed : failed.filter(({ ends }) => ends.includes(node));
       const peers = someOf(own.flatMap(({ ends }) => ends.filter((one) => one !== node).map(hostnameOf)));
-      const where = isEverywhere ? say('between all nodes') : say('between {0} and {1}', hostnameOf(node), peers);
+      const isCutOff = own.length === 2 * (plan.nodes.length - 1);
+      const where = isEverywhere
+        ? say('between all probed nodes')
+        : isCutOff
+          ? say('between {0} and the other nodes', hostnameOf(node))
+          : say('between {0} and {1}', hostnameOf(node), peers);
       const seen = own.filter(({ isSeen }) => isSeen).map(({ ends }) => ends.map(hostnameOf).join(' → '));
       findings.push({
         ...adviceFor(step, plan, node, [where]),
         severity: 'error',
         subject: isEverywhere ? theSwarm : aboutNode(node),
-        evidence: [say('The probe failed on these ways: {0}', someOf(seen, 6))],
+        evidence: [say('The probe failed on these paths: {0}', someOf(seen, 6))],
       });
       failed = isEverywhere ? [] : failed.filter(({ ends }) => !ends.includes(node));
     }

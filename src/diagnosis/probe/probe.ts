@@ -122,7 +122,7 @@ export async function probe(client: EngineClient, plan: ProbePlan, options: Prob
       { Networks: [{ Target }], Placement: { Constraints: ['node.platform.os==linux'] } },
     );
     const members = await started(client, run, plan, service);
-    options.progress?.(say('Testing the ways between the nodes'));
+    options.progress?.(say('Testing the paths between the nodes'));
     await listen(client, run, members, options.signal);
     // A task that has ended meanwhile would look like a blocked port.
     const running = new Set((await client.tasks.list({ service: [service] })).filter(isRunning).map(({ ID }) => ID));

@@ -5,7 +5,8 @@ export const lifetime = 180;
  * The script of each task. It serves a small and a large file. In each round it looks for the other tasks, fetches the
  * files that it hasn't got yet, and prints all that has worked so far: `round 2 name-10.0.1.3 small-10.0.1.3`.
  *
- * One DNS answer has room for a dozen addresses, so it asks several times. `ping` would need root.
+ * One DNS answer has room for a dozen addresses, so it asks several times. `ping` would need root. The large file fills a few
+ * packets; a longer one would take a slow path for a broken one.
  */
 export const script = `
 end=$(($(date +%s) + ${lifetime}))
@@ -14,7 +15,7 @@ for tool in nslookup wget httpd timeout; do
 done
 mkdir /dev/shm/www /dev/shm/ok && cd /dev/shm/ok || exit 1
 echo ok > ../www/small
-printf '%65536s' x > ../www/large
+printf '%4096s' x > ../www/large
 httpd -p 8080 -h /dev/shm/www || exit 1
 fetch() {
   [ -e $1-$2 ] || { timeout 3 wget -q -O /dev/null http://$2:8080/$1 2>/dev/null && : > $1-$2; }

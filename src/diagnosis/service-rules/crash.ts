@@ -25,6 +25,6 @@ export const crash: ServiceRule = (view) => {
           fix: say('The program was killed, probably at its memory limit of {0}. Raise the limit.', formatSize(limit)),
           command: `docker service update --limit-memory ${formatSize(2 * limit)} ${view.name}`,
         }
-      : { fix: say('Correct the error that the log shows.'), command: `docker service logs --tail 50 ${last.ID}` }),
+      : { fix: say('Correct the error that the log shows.'), command: `docker service logs --tail 20 ${view.name}` }),
   };
 };

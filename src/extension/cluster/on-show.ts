@@ -1,5 +1,6 @@
 import type * as vscode from 'vscode';
 import type { SimulationEnded } from '../../client/background/simulation-ended';
+import { EngineClient } from '../../client/engine-client';
 import type { ClusterModel } from '../../views/model/cluster-model';
 import { t } from '../../views/model/l10n';
 import type { OpenCluster, Session } from '../../views/session';
@@ -23,6 +24,7 @@ export class OnShow {
   readonly #faces: Faces;
   #started: Promise<void> | undefined;
   #real: string | undefined;
+  #place: RealPlace | undefined;
   #file: string | undefined;
   #access = { readOnly: false };
 
@@ -118,7 +120,19 @@ export class OnShow {
       throw error;
     }
     this.#access = access;
+    this.#place = place;
     await this.#put(cluster, { real: place.label });
+  }
+
+  /** Lends a second connection to the real cluster, with the access that the first one has now. */
+  async withOwnConnection<T>(act: (client: EngineClient) => Promise<T>): Promise<T> {
+    if (this.#real === undefined || !this.#place) throw new Error(t('Connect to a real swarm first.'));
+    const cluster = await openReal(this.#place, { ...this.#access });
+    try {
+      return await act(new EngineClient(cluster.transportFor()));
+    } finally {
+      await cluster.close();
+    }
   }
 
   /** Shows the simulation again. */

@@ -62,7 +62,7 @@ export function lookCommands(inspect: InspectDocuments, why: ExplanationDocument
       async run(app, input) {
         const object = await target(app, 'task', input);
         if (!object) return undefined;
-        const explanation = await app.client.lab.explain(object.id);
+        const explanation = await why.explain(object.id);
         await why.show(object.id, object.name);
         return explanation;
       },

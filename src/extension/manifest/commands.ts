@@ -127,8 +127,8 @@ export const commands = {
   explainTask: {
     title: ['Why Here, Why Pending?', '为何在此，为何等待？'],
     icon: 'question',
-    enablement: simulated,
   },
+  diagnose: { title: ['Diagnose This Swarm', '诊断此集群'], icon: 'pulse' },
   copyName: { title: ['Copy Name', '复制名称'], icon: 'copy' },
   copyId: { title: ['Copy ID', '复制 ID'], icon: 'copy' },
   initSwarm: {

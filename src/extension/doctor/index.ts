@@ -1,0 +1,22 @@
+import { reportData } from '../../stack/doctor/formats';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import { registerAll } from '../commands/command';
+import { oneTab } from '../ui/one-tab';
+import { DoctorTab } from './tab';
+
+/** *Diagnose This Swarm*. A program that calls it gets the report as `swarmscope doctor --format json` prints it. */
+export function registerDoctor(app: App): void {
+  const tab = oneTab(app, 'swarmscope.doctor', t('Diagnosis'), (panel) => new DoctorTab(app, panel));
+  registerAll(app, [
+    {
+      id: 'diagnose',
+      // A swarm that is too sick to be listed needs the diagnosis most.
+      opens: false,
+      async run() {
+        const report = await tab.show().diagnose();
+        return report && reportData(report);
+      },
+    },
+  ]);
+}

@@ -1,0 +1,60 @@
+import type { Finding, Observation } from '../../diagnosis';
+import { aboutService } from '../../diagnosis/finding';
+import { byID } from '../../diagnosis/observation';
+import type { Message } from '../../formats/message';
+import { inWords } from '../../formats/message';
+import { oneLine } from '../../formats/one-line';
+import type { Report } from '../../stack/doctor/report';
+import { headlineOf, tablesOf } from '../../stack/doctor/sections';
+import { t } from '../../views/model/l10n';
+import type { Button, PageReport } from './protocol';
+
+/** A link runs one of the editor's commands, or copies a text. */
+export type Link = { readonly command: string; readonly argument: object } | { readonly copy: string };
+
+export const words = (message: Message): string => oneLine(inWords(message, t));
+
+/** A report as the page shows it. The links stay on this side, so the page can only choose among them. */
+export function pageOf(report: Report, swarm: Observation): { page: PageReport; links: ReadonlyMap<string, Link> } {
+  const links = new Map<string, Link>();
+  const button = (label: string, link: Link): Button => {
+    const id = `link-${links.size}`;
+    links.set(id, link);
+    return { id, label };
+  };
+  const linksOf = ({ subject, services = [], task, command }: Finding): Button[] => {
+    const affected = [...new Set(services)]
+      .filter((id) => id !== subject.id)
+      .flatMap((id) => byID(swarm.services, id) ?? []);
+    const rows = [subject, ...affected.slice(0, 4).map(aboutService)].filter(({ kind }) => kind !== 'swarm');
+    return [
+      ...rows.map(({ kind, id, name }) =>
+        button(t('Show {0}', name), { command: 'swarmscope.revealRow', argument: { type: kind, id } }),
+      ),
+      // A crash loop soon drops the task from its history, so the link names the service.
+      ...(task ? [button(t('Show Logs'), { command: 'swarmscope.showLogs', argument: { service: subject.id } })] : []),
+      ...(command ? [button(t('Copy Command'), { copy: oneLine(command) })] : []),
+    ];
+  };
+  const badges = { error: t('Error'), warning: t('Warning'), note: t('Note') };
+  const page: PageReport = {
+    headline: words(headlineOf(report)),
+    cards: report.findings.map((finding) => ({
+      severity: finding.severity,
+      badge: badges[finding.severity],
+      message: words(finding.message),
+      evidence: finding.evidence.map(words).filter((line) => line !== words(finding.message)),
+      fix: words(finding.fix),
+      command: finding.command && oneLine(finding.command),
+      links: linksOf(finding),
+    })),
+    tables: tablesOf(report).map(({ title, header, rows, legend }) => ({
+      title: words(title),
+      header: header.map(words),
+      rows: rows.map((row) => row.map(({ lines, isBad = false }) => ({ text: lines.map(words).join('\n'), isBad }))),
+      legend: words(legend),
+    })),
+    unchecked: { title: t('Not checked'), lines: report.unchecked.map(words) },
+  };
+  return { page, links };
+}

@@ -1,0 +1,44 @@
+import type { Severity } from '../../diagnosis/finding';
+
+/** The page sends the ID of a button when it is pressed, and `ready` when it has loaded. */
+export interface Button {
+  readonly id: string;
+  readonly label: string;
+  readonly hint?: string;
+  readonly isOff?: boolean;
+}
+
+export interface Card {
+  readonly severity: Severity;
+  /** The severity in the user's language. */
+  readonly badge: string;
+  readonly message: string;
+  readonly evidence: readonly string[];
+  readonly fix: string;
+  readonly command: string | undefined;
+  readonly links: readonly Button[];
+}
+
+export interface PageTable {
+  readonly title: string;
+  readonly header: readonly string[];
+  readonly rows: readonly (readonly { readonly text: string; readonly isBad: boolean }[])[];
+  readonly legend: string;
+}
+
+/** All that the page shows, in the user's language. */
+export interface Page {
+  readonly title: string;
+  readonly buttons: readonly Button[];
+  /** The step that is under way, or the error that ended it. */
+  readonly status: string;
+  readonly hasFailed: boolean;
+  readonly report?: PageReport | undefined;
+}
+
+export interface PageReport {
+  readonly headline: string;
+  readonly cards: readonly Card[];
+  readonly tables: readonly PageTable[];
+  readonly unchecked: { readonly title: string; readonly lines: readonly string[] };
+}

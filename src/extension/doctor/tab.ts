@@ -1,0 +1,214 @@
+import * as vscode from 'vscode';
+import type { Observation } from '../../diagnosis';
+import { read } from '../../diagnosis';
+import type { ProbeResult } from '../../diagnosis/probe/probe';
+import { announcementOf, planProbe, probe, probeableNetworks } from '../../diagnosis/probe/probe';
+import { LeftBehind } from '../../diagnosis/probe/temporary';
+import type { Message } from '../../formats/message';
+import { reportMarkdown } from '../../stack/doctor/formats';
+import type { Report } from '../../stack/doctor/report';
+import { withProbe, withWhatIf } from '../../stack/doctor/report';
+import type { WhatIf } from '../../stack/doctor/what-if';
+import { readCluster } from '../../stack/snapshot/read-swarm';
+import { t } from '../../views/model/l10n';
+import { pageHtml } from '../../views/page-html';
+import type { App } from '../app';
+import { profileOf } from '../cluster/profile';
+import { timers } from '../cluster/simulation';
+import { trials } from '../thread/trials';
+import { showError } from '../ui/errors';
+import type { Tab } from '../ui/one-tab';
+import { confirm } from '../ui/undo';
+import { showPage } from '../ui/webview-page';
+import { pageOf, words } from './page';
+import type { Page } from './protocol';
+
+interface Results {
+  readonly swarm: Observation;
+  readonly diagnosis: Report;
+  readonly whatIf?: WhatIf;
+  readonly probe?: ProbeResult;
+}
+
+const body =
+  '<main><h1 id="title"></h1><div id="buttons" class="buttons"></div><p id="status" role="status"></p><div id="report"></div></main>';
+
+/** The tab with the diagnosis of the swarm on show. It does one piece of work at a time. */
+export class DoctorTab implements Tab {
+  onDispose = () => {};
+  #results: Results | undefined;
+  #shown: ReturnType<typeof pageOf> | undefined;
+  #running: AbortController | undefined;
+  #status = { status: '', hasFailed: false };
+  #isClosed = false;
+
+  constructor(
+    private readonly app: App,
+    private readonly panel: vscode.WebviewPanel,
+  ) {
+    let connection = '';
+    const stopWatching = app.model.onDidChange(() => {
+      const now = `${app.real} ${app.readOnly}`;
+      if (now !== connection) this.#draw();
+      connection = now;
+    });
+    const switching = app.onWillSwitch(() => {
+      this.#running?.abort();
+      this.#keep(undefined);
+      this.#say(t('The editor shows another swarm now.'));
+    });
+    panel.onDidDispose(() => {
+      this.#isClosed = true;
+      this.#running?.abort();
+      stopWatching();
+      switching.dispose();
+      this.onDispose();
+    });
+    panel.webview.onDidReceiveMessage((id: unknown) => this.#press(id).catch((error) => showError(app.log, error)));
+    void showPage(panel.webview, app.context.extensionUri, 'doctor', (options) =>
+      pageHtml(t('Diagnosis'), body, options),
+    );
+  }
+
+  dispose(): void {
+    this.panel.dispose();
+  }
+
+  async diagnose(): Promise<Report | undefined> {
+    await this.#work(async (signal) => {
+      this.#keep(undefined);
+      const swarm = await read(this.app.client, { signal });
+      return { swarm, diagnosis: await trials.run('reportOf', swarm) };
+    });
+    return this.#report;
+  }
+
+  async #press(id: unknown): Promise<unknown> {
+    const results = this.#results;
+    switch (id) {
+      case 'ready':
+        this.#draw();
+        return results ?? this.diagnose();
+      case 'again':
+        return this.diagnose();
+      case 'cancel':
+        return this.#running?.abort();
+      case 'what-if':
+        return results && this.#work(async (signal) => ({ ...results, whatIf: await this.#whatIf(signal) }));
+      case 'probe':
+        return (
+          results && this.#work(async (signal) => ({ ...results, probe: (await this.#probe(signal)) ?? results.probe }))
+        );
+      case 'copy':
+        return results && this.#copy(reportMarkdown(this.#report!));
+    }
+    const link = typeof id === 'string' ? this.#shown?.links.get(id) : undefined;
+    return (
+      link && ('copy' in link ? this.#copy(link.copy) : vscode.commands.executeCommand(link.command, link.argument))
+    );
+  }
+
+  async #whatIf(signal: AbortSignal): Promise<WhatIf> {
+    const { client, real } = this.app;
+    const [cluster, profile, state] = await Promise.all([
+      readCluster(client),
+      profileOf(client),
+      real === undefined ? client.lab.state() : undefined,
+    ]);
+    return trials.run('whatIf', { cluster, profile, state, host: timers, signal, progress: this.#progress });
+  }
+
+  /** Undefined when the user declines. */
+  async #probe(signal: AbortSignal): Promise<ProbeResult | undefined> {
+    const { client, real } = this.app;
+    if (!this.#mayProbe) return undefined;
+    const swarm = await read(client, { counts: () => false, signal });
+    const networks = probeableNetworks(swarm).map(({ Name }) => ({ label: Name, network: Name }));
+    const picked = await vscode.window.showQuickPick(
+      [{ label: t('A temporary network'), network: undefined }, ...networks],
+      { placeHolder: t('Choose the network to probe') },
+    );
+    if (!picked) return undefined;
+    const plan = planProbe(swarm, picked);
+    const options = { signal, progress: this.#progress };
+    if (real === undefined)
+      return trials.run('probeCopy', { ...options, plan, state: await client.lab.state(), host: timers });
+    const agrees = await confirm(
+      t('Probe the real swarm {0}?', real),
+      t('Start the Probe'),
+      announcementOf(plan).map(words).join(' '),
+    );
+    return agrees && !signal.aborted ? this.app.withOwnConnection((own) => probe(own, plan, options)) : undefined;
+  }
+
+  /** A simulation is probed in a copy, so it may be read only. */
+  get #mayProbe(): boolean {
+    return this.app.real === undefined || !this.app.readOnly;
+  }
+
+  async #work(act: (signal: AbortSignal) => Promise<Results>): Promise<void> {
+    if (this.#running) return;
+    this.#running = new AbortController();
+    const { signal } = this.#running;
+    this.#say(t('Reading the swarm…'));
+    let failure = '';
+    try {
+      const results = await act(signal);
+      if (!signal.aborted) this.#keep(results);
+    } catch (error) {
+      // The tab may be closed by now.
+      if (error instanceof LeftBehind) void showError(this.app.log, error);
+      if (!signal.aborted) failure = t("That didn't work: {0}", (error as Error).message);
+    }
+    this.#running = undefined;
+    this.#say(failure || (signal.aborted ? t('Cancelled.') : ''), failure !== '');
+  }
+
+  get #report(): Report | undefined {
+    if (!this.#results) return undefined;
+    const { diagnosis, whatIf, probe } = this.#results;
+    const report = whatIf ? withWhatIf(diagnosis, whatIf) : diagnosis;
+    return probe ? withProbe(report, probe) : report;
+  }
+
+  #keep(results: Results | undefined): void {
+    this.#results = results;
+    this.#shown = results && pageOf(this.#report!, results.swarm);
+  }
+
+  async #copy(text: string): Promise<void> {
+    await vscode.env.clipboard.writeText(text);
+    vscode.window.setStatusBarMessage(t('Copied.'), 3_000);
+  }
+
+  readonly #progress = (step: Message): void => this.#say(`${words(step)}…`);
+
+  #say(status: string, hasFailed = false): void {
+    this.#status = { status, hasFailed };
+    this.#draw();
+  }
+
+  #draw(): void {
+    if (this.#isClosed) return;
+    const { real } = this.app;
+    const isOff = this.#running !== undefined || !this.#results;
+    const page: Page = {
+      title: real === undefined ? t('Diagnosis of the simulated swarm') : t('Diagnosis of {0}', real),
+      buttons: [
+        { id: 'again', label: t('Diagnose Again'), isOff: this.#running !== undefined },
+        { id: 'what-if', label: t('What If a Node Fails?'), isOff },
+        {
+          id: 'probe',
+          label: t('Probe the Network…'),
+          isOff: isOff || !this.#mayProbe,
+          hint: this.#mayProbe ? '' : t('The probe creates a service, and this connection is read only.'),
+        },
+        { id: 'copy', label: t('Copy as Markdown'), isOff },
+        ...(this.#running ? [{ id: 'cancel', label: t('Cancel') }] : []),
+      ],
+      ...this.#status,
+      report: this.#shown?.page,
+    };
+    void this.panel.webview.postMessage(page);
+  }
+}

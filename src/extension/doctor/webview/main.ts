@@ -1,0 +1,87 @@
+import { element, make } from '../../../views/webview/dom';
+import type { Button, Card, Page, PageReport, PageTable } from '../protocol';
+import '../../../views/webview/page.css';
+import './style.css';
+
+declare function acquireVsCodeApi(): { postMessage(id: string): void };
+
+const api = acquireVsCodeApi();
+
+function holding<T extends HTMLElement>(parent: T, children: readonly (Node | string)[]): T {
+  parent.append(...children);
+  return parent;
+}
+
+const list = (lines: readonly string[]) =>
+  holding(
+    make('ul'),
+    lines.map((line) => make('li', '', line)),
+  );
+
+function button({ id, label, hint = '', isOff = false }: Button): HTMLElement {
+  const made = Object.assign(make('button', '', label), { id, title: hint, disabled: isOff });
+  made.addEventListener('click', () => api.postMessage(id));
+  return made;
+}
+
+function card({ severity, badge, message, evidence, fix, command, links }: Card): HTMLElement {
+  return holding(Object.assign(make('details', severity), { open: severity !== 'note' }), [
+    holding(make('summary'), [make('strong', '', badge), ' ', message]),
+    ...(evidence.length > 0 ? [list(evidence)] : []),
+    make('p', '', fix),
+    ...(command ? [make('pre', '', command)] : []),
+    holding(make('div', 'links'), links.map(button)),
+  ]);
+}
+
+function table({ title, header, rows, legend }: PageTable): HTMLElement {
+  const grid = holding(make('table'), [
+    holding(
+      make('tr'),
+      header.map((text) => make('th', '', text)),
+    ),
+    ...rows.map((row) =>
+      holding(
+        make('tr'),
+        row.map(({ text, isBad }, index) => make(index === 0 ? 'th' : 'td', isBad ? 'bad' : '', text)),
+      ),
+    ),
+  ]);
+  return holding(make('section'), [make('h2', '', title), grid, make('p', 'legend', legend)]);
+}
+
+let shown: PageReport | undefined;
+const same = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other);
+
+/** Leaves an unchanged report alone, so that progress doesn't fold its notes or drop a selection. */
+function showReport(report: PageReport | undefined): void {
+  if (same(report, shown)) return;
+  const before = shown;
+  shown = report;
+  element('report').replaceChildren();
+  if (!report) return;
+  const { headline, cards, unchecked } = report;
+  const tables = report.tables.map(table);
+  element('report').append(
+    make('h2', '', headline),
+    ...cards.map(card),
+    ...tables,
+    make('h2', '', unchecked.title),
+    list(unchecked.lines),
+  );
+  tables[report.tables.findIndex((one) => !before?.tables.some((old) => same(old, one)))]?.scrollIntoView({
+    block: 'nearest',
+  });
+}
+
+let shownButtons: readonly Button[] = [];
+
+window.addEventListener('message', ({ data: page }: MessageEvent<Page>) => {
+  element('title').textContent = page.title;
+  if (!same(page.buttons, shownButtons)) element('buttons').replaceChildren(...page.buttons.map(button));
+  shownButtons = page.buttons;
+  element('status').textContent = page.status;
+  element('status').classList.toggle('bad', page.hasFailed);
+  showReport(page.report);
+});
+api.postMessage('ready');

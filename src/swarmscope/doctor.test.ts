@@ -1,0 +1,80 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { EngineClient } from '../client/engine-client';
+import { openSimulation } from '../client/simulation';
+import { nodeTimers } from '../engine/listeners/host-timers';
+import { listenHttp } from '../engine/listeners/http-listener';
+import { doctor } from './doctor';
+import { catchOutput } from './testing/testbed';
+
+describe('swarmscope doctor', () => {
+  let client: EngineClient;
+  let host: string;
+  let methods: Set<string>;
+  let answer: unknown;
+  let out: string;
+  let err: string;
+
+  beforeEach(async () => {
+    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'doctor-'));
+    const simulation = await openSimulation({ host: nodeTimers, paused: true });
+    client = new EngineClient(simulation.transportFor('swarm-1'));
+    [host, methods, answer, out, err] = [`unix://${folder}/s`, new Set(), undefined, '', ''];
+    const listener = await listenHttp({ kind: 'unix', path: `${folder}/s` }, async (request) => {
+      methods.add(request.method);
+      return answer
+        ? { status: 200, headers: { 'Content-Type': 'application/json' }, json: answer }
+        : simulation.live.request('swarm-1', request);
+    });
+    catchOutput(
+      (text) => {
+        out += text;
+      },
+      (text) => {
+        err += text;
+      },
+    );
+    return async () => {
+      await listener.close();
+      await simulation.close();
+      fs.rmSync(folder, { recursive: true });
+    };
+  });
+  afterEach(() => void vi.restoreAllMocks());
+
+  it('ends with 0 or 1, and only reads', async () => {
+    expect(await doctor(['--host', host, '--what-if'])).toBe(0);
+    expect(out).toMatch(/^No errors or warnings.*swarm-1 +is lost.*\nNot checked\n( {2}- [^\n]*\n)+$/s);
+    expect(err).toContain('(3 of 3)');
+    await client.lab.power('swarm-2', 'off');
+    await client.lab.step({ milliseconds: 30_000 });
+    out = '';
+    expect(await doctor(['--host', host, '--format', 'json'])).toBe(1);
+    expect(JSON.parse(out).findings[0]).toEqual({
+      code: 'node-down',
+      severity: 'error',
+      subject: 'swarm-2',
+      message: 'The node swarm-2 is down.',
+      evidence: [expect.stringContaining('heartbeat failure')],
+      fix: expect.stringMatching(/\nsudo systemctl start docker$/),
+    });
+    expect([...methods].filter((method) => method !== 'HEAD')).toEqual(['GET']);
+  });
+
+  it('ends with 2 when no engine answers', async () => {
+    expect(await doctor(['--host', `${host}-missing`])).toBe(2);
+    answer = [null];
+    expect(await doctor(['--host', host])).toBe(2);
+    expect([out, err]).toEqual(['', expect.stringMatching(/s-missing.*isn't that of a Docker engine/s)]);
+  });
+
+  it("doesn't probe without consent, and takes a probe that can't run for an error", async () => {
+    await expect(doctor(['--host', host, '--probe'])).rejects.toThrow('--yes');
+    expect(err).toContain('creates an overlay network and a global service');
+    expect(await doctor(['--host', host, '--probe', '--yes', '--network', 'none'])).toBe(1);
+    expect(out).toMatch(/probe-failed.*none isn't an overlay network.*show only in a probe/s);
+    expect(methods).not.toContain('POST');
+  });
+});

@@ -1,0 +1,95 @@
+// Diagnoses a sick swarm: first the simulation, then one behind a socket.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { repo } from '../host/host.mjs';
+import { connect, serve } from './real-engine.mjs';
+
+export const follows = 'terminal';
+
+const sickness = `
+docker service create -d --name payments alpine sh -c 'echo "FATAL: <b>DATABASE_URL</b> is not set"; exit 3'
+docker service create -d --name search --reserve-memory 64G nginx
+docker service create -d --name db --constraint node.hostname==swarm-2 --mount src=data,dst=/data nginx`;
+
+export default async function walk(workbench, step) {
+  let page;
+  const press = (name) => page.getByRole('button', { name }).first().click();
+  const shows = (text) => page.getByText(text).first().waitFor();
+
+  await step('diagnoses and probes the simulation', async () => {
+    await workbench.openContainer('Swarmscope');
+    await workbench.row('Nodes', 'swarm-1');
+    await workbench.runCommand('Swarmscope: Diagnose This Swarm');
+    page = await workbench.webview('#report');
+    await shows('No errors or warnings');
+    await press('Probe the Network');
+    await workbench.pick('Choose the network to probe', 'A temporary network');
+    await shows('From / to');
+    assert.equal(await page.getByRole('cell', { name: '✓✓✓' }).count(), 9);
+    await press('What If');
+    await shows('no task moves');
+    await workbench.shot('healthy');
+  });
+
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'doctor-'));
+  const socket = path.join(folder, 's');
+  const engine = await serve(socket);
+  const run = (script) =>
+    execFileSync(
+      process.execPath,
+      [path.join(repo, 'dist/swarmscope.js'), 'sh', '--host', `unix://${socket}`, '-c', script],
+      { encoding: 'utf8' },
+    );
+  try {
+    await step('shows the findings of a real swarm, and offers no probe while it is read only', async () => {
+      run(sickness);
+      await connect(workbench, socket, 'Read only');
+      await workbench.row('Services', /exits with 3/);
+      await press('Diagnose Again');
+      await shows('FATAL: <b>DATABASE_URL</b> is not set');
+      await shows('It needs 64GiB');
+      assert.ok(await page.getByRole('button', { name: 'Probe the Network' }).isDisabled());
+      await press('What If');
+      await shows('db: waits for swarm-2');
+      await press('Show search');
+      await workbench.until(
+        async () => (await (await workbench.row('Services', 'search')).getAttribute('aria-selected')) === 'true',
+        'the selected row',
+      );
+      assert.deepEqual(await workbench.accessibility('main', page), []);
+      await workbench.shot('sick');
+      await workbench.themeOfShots('light');
+      await workbench.shot('sick-light');
+    });
+
+    await step('probes it after one question, and cleans up even when the editor leaves', async () => {
+      await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
+      await connect(workbench, socket);
+      await press('Diagnose Again');
+      await press('Show Logs');
+      await press('Probe the Network');
+      await workbench.pick('Choose the network to probe', 'A temporary network');
+      await workbench.dialog('without root', 'Start the Probe');
+      await shows('Starting a task on each node');
+      await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
+      await shows(/Cancelled|another swarm/);
+      await workbench.until(() => !run('docker service ls; docker network ls').includes('probe'), 'the clean-up');
+    });
+
+    await step('explains a pending task there', async () => {
+      await connect(workbench, socket, 'Read only');
+      await workbench.row('Services', 'search');
+      await workbench.runCommand('Swarmscope: Why Here, Why Pending?', /search\.1/);
+      const why = await workbench.webview('#why-search1-is-pending');
+      await why.getByText('64GiB wanted').first().waitFor();
+      await workbench.shot('why');
+      await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
+    });
+  } finally {
+    engine.kill();
+    fs.rmSync(folder, { recursive: true, force: true });
+  }
+}
