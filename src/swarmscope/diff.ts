@@ -1,9 +1,11 @@
 import path from 'node:path';
+import { english } from '../formats/message';
 import { eachLine, oneLine, withoutCommands } from '../formats/one-line';
 import { beforeDeploy, readStack } from '../stack';
 import { compareStack } from '../stack/compare/compare-stack';
 import { diffText } from '../stack/compare/diff-text';
 import { guessStackName } from '../stack/language';
+import { shownRefusal, withFileValues } from '../stack/plan/credentials';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { readArguments } from './arguments';
 import { clusterOf, clusterOptions, withSwarm } from './real-swarm';
@@ -19,6 +21,7 @@ Options:
       --host ADDRESS    Address of a manager: unix://, tcp://, https:// or ssh://
       --cluster FILE    Snapshot or description of the swarm, instead of the running one
       --env-file FILE   Variables for the stack files
+      --show-values     Show values that may be credentials
       --stack NAME      Name of the stack (default: the name of the file)
 
 Lines with - show the running stack, lines with + the files. The swarm is only read. The exit status is 0 if nothing
@@ -28,6 +31,7 @@ differs, 1 if something does, and 2 if the files or the swarm can't be read.
 const options = {
   ...clusterOptions,
   'env-file': { type: 'string' },
+  'show-values': { type: 'boolean' },
   stack: { type: 'string' },
   help: { type: 'boolean', short: 'h' },
 } as const;
@@ -43,11 +47,13 @@ export async function diff(args: readonly string[]): Promise<number> {
   try {
     const loaded = await readStack(positionals, stackFiles.from(values['env-file']));
     const { refusal } = beforeDeploy(loaded);
-    if (refusal !== undefined) throw new Error(refusal);
+    if (refusal !== undefined) throw new Error(values['show-values'] ? refusal : shownRefusal(refusal));
     const cluster = (await clusterOf(values)) ?? (await withSwarm({}, readCluster));
     const name = values.stack ?? guessStackName(path.resolve(positionals[0]!));
-    const text = diffText(compareStack(cluster, loaded.config, name), loaded);
+    const text = diffText(compareStack(cluster, loaded.config, name, values['show-values']), loaded);
     process.stdout.write(withoutCommands(text.split('\n').map(oneLine).join('\n')));
+    for (const doubt of withFileValues(cluster, { loaded, stack: name }).doubts)
+      complain(`not checked: ${oneLine(english(doubt))}`);
     return text === '' ? 0 : 1;
   } catch (error) {
     if (isUsageError(error)) throw error;

@@ -14,15 +14,26 @@ interface Flag {
   /** Kind of its value; absent: it has none. */
   readonly value?: string;
   readonly text: string;
+  /** It changes only how `docker stack deploy` waits and prints. */
+  readonly isIgnored?: boolean;
 }
 
 /** In the order of their names, as Docker's commands print them. */
 const flags: readonly Flag[] = [
   { name: 'compose-file', short: 'c', value: 'strings', text: 'Path to a Compose file, or "-" to read from stdin' },
+  { name: 'detach', short: 'd', text: 'Accepted as by docker stack deploy; no effect', isIgnored: true },
   { name: 'detailed-exitcode', text: 'End with 2 if the deployment would change something' },
   { name: 'env-file', value: 'string', text: 'File with variables for the Compose files' },
   { name: 'format', value: 'string', text: 'Format of the output ("text"|"json"|"markdown") (default "text")' },
   { name: 'prune', text: 'Prune services that are no longer referenced' },
+  { name: 'quiet', short: 'q', text: 'Accepted as by docker stack deploy; no effect', isIgnored: true },
+  {
+    name: 'resolve-image',
+    value: 'string',
+    text: 'When the deployment asks for digests ("always"|"changed"|"never") (default "always")',
+  },
+  { name: 'show-values', text: 'Show values that may be credentials' },
+  { name: 'with-registry-auth', text: 'Plan a deployment that sends your registry login to the nodes' },
 ];
 
 /** Flags of the docker command itself that have a value. */
@@ -62,6 +73,8 @@ export async function dockerPlan(args: readonly string[]): Promise<number> {
   for (; at < args.length && args[at] !== 'plan'; at++) {
     const [, name = args[at]!, inline] = /^(--[^=]+)=(.*)$/s.exec(args[at]!) ?? [];
     const value = inline ?? (globals.has(name) ? args[++at] : undefined);
+    // The contexts and the logins are in this folder.
+    if (name === '--config' && value) process.env.DOCKER_CONFIG = value;
     if (name === '--context' || name === '-c') place = { context: value };
     if (name === '--host' || name === '-H') place = { host: value };
   }
@@ -74,7 +87,9 @@ export async function dockerPlan(args: readonly string[]): Promise<number> {
   return run(own, place);
 }
 
-async function run(args: readonly string[], place: SwarmPlace): Promise<number> {
+async function run(given: readonly string[], place: SwarmPlace): Promise<number> {
+  const args = [...given];
+  const switches = new Set<string>();
   const files: string[] = [];
   const passed: string[] = [];
   const stacks: string[] = [];
@@ -86,6 +101,10 @@ async function run(args: readonly string[], place: SwarmPlace): Promise<number> 
   };
   for (let at = 0; at < args.length; at++) {
     const word = args[at]!;
+    if (word === '--') {
+      stacks.push(...args.slice(at + 1));
+      break;
+    }
     if (!word.startsWith('-') || word === '-') {
       stacks.push(word);
       continue;
@@ -96,7 +115,13 @@ async function run(args: readonly string[], place: SwarmPlace): Promise<number> 
     if (!flag)
       return fail(short === undefined ? `unknown flag: --${name}` : `unknown shorthand flag: '${short}' in ${word}`);
     if (!flag.value) {
-      passed.push(`--${flag.name}`);
+      const rest = short === undefined ? '' : word.slice(2);
+      // Short flags may stand together: -qc FILE.
+      if (/^[^=]/.test(rest)) args.splice(at + 1, 0, `-${rest}`);
+      const state = inline ?? (rest.startsWith('=') ? rest.slice(1) : 'true');
+      if (!/^([01tf]|true|false)$/i.test(state)) return fail(`invalid argument "${state}" for "--${flag.name}" flag`);
+      if (/^[1t]/i.test(state) && !flag.isIgnored) switches.add(`--${flag.name}`);
+      else switches.delete(`--${flag.name}`);
       continue;
     }
     const value = inline ?? (short !== undefined && word.length > 2 ? word.slice(2).replace(/^=/, '') : args[++at]);
@@ -108,7 +133,7 @@ async function run(args: readonly string[], place: SwarmPlace): Promise<number> 
   if (stack === undefined || more.length > 0) return fail("'docker plan' requires 1 argument");
   if (files.length === 0) return fail('Specify a Compose file (with --compose-file)');
   const named = place.host === undefined ? ['--context', place.context ?? (await current())] : ['--host', place.host];
-  return plan([...named, '--stack', stack, ...passed, '--', ...files]);
+  return plan([...named, '--stack', stack, ...passed, ...switches, '--', ...files]);
 }
 
 async function current(): Promise<string> {
@@ -129,6 +154,7 @@ async function complete(words: readonly string[], place: SwarmPlace): Promise<nu
   const [noFiles, files] = [4, 0];
   if (/^(-c|--compose-file|--env-file)$/.test(before)) return answer([], files);
   if (before === '--format') return answer(['json', 'markdown', 'text'], noFiles);
+  if (before === '--resolve-image') return answer(['always', 'changed', 'never'], noFiles);
   if (last.startsWith('-'))
     return answer(
       flags.map(({ name, text }) => `--${name}\t${text}`),

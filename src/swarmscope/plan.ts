@@ -1,12 +1,22 @@
+import path from 'node:path';
 import { defaultProfile, profileNames } from '../api';
+import { userLogins } from '../client/node/user-logins';
+import type { Logins } from '../client/registry-login';
 import { eachLine, oneLineIn } from '../formats/one-line';
+import { textOf } from '../formats/text';
+import { checkStacks, readContents } from '../stack/checks';
+import { readDotEnv } from '../stack/compose/dotenv';
+import { lookupIn } from '../stack/compose/template';
 import { assumedHosts, flawsOf } from '../stack/plan/flaws';
 import { planMarkdown } from '../stack/plan/markdown';
 import type { Plan } from '../stack/plan/plan';
 import { planStack } from '../stack/plan/plan';
+import { askRegistries, imagesOf } from '../stack/plan/registry';
 import { planText } from '../stack/plan/text';
-import { hasChanges, isSound } from '../stack/plan/verdict';
-import { either, readArguments } from './arguments';
+import { hasChanges, isSound, planReport } from '../stack/plan/verdict';
+import { either, oneOf, readArguments } from './arguments';
+import { withSwarm } from './real-swarm';
+import { environment, stackFiles } from './stack-files';
 import { trialOptions, trialUsage, tryStack } from './try-stack';
 
 const usage = `Usage: swarmscope plan [OPTIONS] STACK.yml...
@@ -16,18 +26,29 @@ Show the effects of 'docker stack deploy' on a cluster without changing it
 Options:
 ${trialUsage}
       --prune               Remove services that the files no longer have, as docker does
+      --resolve-image WHEN  As for docker: always, changed or never (default always)
+      --with-registry-auth  As for docker: the nodes would get your registry login
+      --show-values         Show values that may be credentials
       --profile NAME        Engine of the cluster: ${either(profileNames)} (default: that of the running
                             swarm, else ${defaultProfile})
       --format FORMAT       text, json or markdown (default text)
       --detailed-exitcode   End with 2 if the deployment would work and change something, and with 1
                             if a file can't be read
 
-Without --cluster, --context and --host, the plan begins with its assumptions, as commands that make the same on a real swarm.
-Several files make one stack, and later files override earlier ones. The exit status is 1 if the engine would refuse the
-deployment or some tasks would never run, and 2 if a file can't be read.
+The plan begins with its verdict, the services that go down, and the things that it couldn't check. With --context or
+--host, the swarm's engine asks the registries about each image, with your login. Several files make one stack, and later
+files override earlier ones. The exit status is 1 if the engine would refuse the deployment, an update would get stuck,
+pause or roll back, or tasks wouldn't run. It is 2 if a file can't be read.
 `;
 
-const options = { ...trialOptions, prune: { type: 'boolean' }, 'detailed-exitcode': { type: 'boolean' } } as const;
+const options = {
+  ...trialOptions,
+  prune: { type: 'boolean' },
+  'resolve-image': { type: 'string' },
+  'with-registry-auth': { type: 'boolean' },
+  'show-values': { type: 'boolean' },
+  'detailed-exitcode': { type: 'boolean' },
+} as const;
 
 /** `swarmscope plan`: gives the exit status. */
 export async function plan(args: readonly string[]): Promise<number> {
@@ -36,32 +57,61 @@ export async function plan(args: readonly string[]): Promise<number> {
     process.stdout.write(usage);
     return 0;
   }
-  const { 'detailed-exitcode': isDetailed, prune, ...trialValues } = values;
+  const {
+    'detailed-exitcode': isDetailed,
+    prune,
+    'with-registry-auth': withRegistryAuth,
+    'show-values': showValues,
+    ...trialValues
+  } = values;
+  const resolveImage = oneOf(values['resolve-image'] ?? 'always', '--resolve-image', ['always', 'changed', 'never']);
   return tryStack(
     'plan',
     trialValues,
     positionals,
     async ({ name, withExamples, written, ...trial }) => {
-      const options = { ...trial, stack: name, prune };
+      const { cluster, loaded, profile: engine } = trial;
+      const logins = userLogins();
+      const isLive = cluster && values.cluster === undefined;
+      const options = {
+        ...{ ...trial, stack: name, prune, resolveImage, withRegistryAuth, showValues },
+        registry: isLive
+          ? await withSwarm(values, (client) => askRegistries(client, loaded.config, cluster, logins))
+          : undefined,
+        logins: await registriesWithLogin(imagesOf(loaded.config), logins),
+      };
       const first = await planStack(options);
-      // With a named cluster, the question is what changes there.
-      const files = trial.cluster ? undefined : await written();
+      const stack = await written();
+      const beside = await stackFiles.read(path.join(stack.folder, '.env')).then(textOf, () => undefined);
+      const dotEnv = beside === undefined || !cluster ? undefined : readDotEnv(beside, lookupIn(environment()));
+      const contents = await readContents(stack, trial.read);
       const found: Plan = {
         ...first,
         ...(first.missing && { withExamples: await planStack({ ...options, ...(await withExamples()) }) }),
-        ...(files && {
-          flaws: flawsOf(files, first),
-          assumed: [...(first.assumed ?? []), ...assumedHosts(files, first)],
-        }),
+        flaws: flawsOf(
+          stack,
+          checkStacks([{ stack, name, dotEnv }], { cluster, contents, ...(values.profile && { engine }) }),
+        ),
+        ...(!cluster && { assumed: [...(first.assumed ?? []), ...assumedHosts(stack, first)] }),
       };
       const shown = { ...oneLineIn(found), refusal: found.refusal && eachLine(found.refusal) };
       return {
-        report: found,
+        report: planReport(found),
         text: planText(shown),
-        markdown: planMarkdown(shown),
+        markdown: values.format === 'markdown' ? planMarkdown(shown) : undefined,
         status: !isSound(found) ? 1 : isDetailed && hasChanges(found) ? 2 : 0,
       };
     },
     { formats: ['text', 'json', 'markdown'], unreadable: isDetailed ? 1 : 2 },
   );
+}
+
+/** By image. Docker's official images are public, so they are left out. */
+async function registriesWithLogin(images: readonly string[], logins: Logins): Promise<Map<string, string>> {
+  const found = new Map<string, string>();
+  for (const image of images.filter((one) => one.includes('/'))) {
+    const login = await logins(image).catch(() => undefined);
+    if (login) found.set(image, login.registry);
+  }
+  return found;
 }

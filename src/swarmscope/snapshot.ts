@@ -12,7 +12,8 @@ Options:
       --context NAME   Docker context of a manager (default: the one that docker uses)
       --host ADDRESS   Address of a manager: unix://, tcp://, https:// or ssh://
   -o, --output FILE    File for the description (default: the standard output)
-      --with-env       Keep the values of environment variables that look like credentials
+      --show-values    Keep values that may be credentials: in variables, commands, labels and options
+      --with-env       The same as --show-values
 
 The swarm is only read. The file has nodes, services, networks, tasks, volumes, and the names and labels of secrets and
 configs. The exit status is 2 if the swarm can't be read; then no file is written.
@@ -21,6 +22,7 @@ configs. The exit status is 2 if the swarm can't be read; then no file is writte
 const options = {
   ...swarmOptions,
   output: { type: 'string', short: 'o' },
+  'show-values': { type: 'boolean' },
   'with-env': { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
 } as const;
@@ -34,7 +36,9 @@ export async function snapshot(args: readonly string[]): Promise<number> {
   }
   const { output, 'with-env': withEnv, context, host } = values;
   try {
-    const found = await withSwarm({ context, host }, (client) => readSnapshot(client, withEnv));
+    const found = await withSwarm({ context, host }, (client) =>
+      readSnapshot(client, withEnv || values['show-values']),
+    );
     const text = `${JSON.stringify(found, null, 1)}\n`;
     if (output === undefined || output === '-') process.stdout.write(text);
     else await writeWhole(output, text, 0o600);

@@ -9,6 +9,9 @@ import { ReadOnlyTransport } from '../../client/read-only-transport';
 import { textOf } from '../../formats/text';
 import type { ClusterView } from '../../stack/checks';
 import { readCluster as readDescription } from '../../stack/checks';
+import type { ComposeConfig } from '../../stack/compose/types';
+import type { RegistryAnswers } from '../../stack/plan/registry';
+import { askRegistries } from '../../stack/plan/registry';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
@@ -26,6 +29,8 @@ export interface PlanCluster {
   readonly profile?: ProfileName;
   /** The whole state, which a simulation has. */
   readonly state?: readonly string[];
+  /** A running real swarm can ask the registries. It gets no login for that. */
+  readonly ask?: (config: ComposeConfig) => Promise<RegistryAnswers>;
 }
 
 const key = 'swarmscope.planCluster';
@@ -80,21 +85,22 @@ export async function planCluster(app: App, asks: boolean): Promise<PlanCluster 
   const context = (await listDockerContexts()).find((one) => one.name === name);
   if (!context)
     throw new Error(t('The Docker context {0} doesn’t exist any more. Choose another cluster for plans.', name));
-  const open = await openReal({ label: name, endpoint: context.endpoint });
-  try {
-    const client = new EngineClient(new ReadOnlyTransport(open.transportFor()));
-    return { name, cluster: await readCluster(client), profile: await profileOf(client) };
-  } finally {
-    await open.close();
-  }
+  const reading = async <T>(act: (client: EngineClient) => Promise<T>): Promise<T> => {
+    const open = await openReal({ label: name, endpoint: context.endpoint });
+    try {
+      return await act(new EngineClient(new ReadOnlyTransport(open.transportFor())));
+    } finally {
+      await open.close();
+    }
+  };
+  const [cluster, profile] = await reading((client) => Promise.all([readCluster(client), profileOf(client)]));
+  return { name, cluster, profile, ask: (config) => reading((client) => askRegistries(client, config, cluster)) };
 }
 
 async function shown({ client, real }: App): Promise<PlanCluster> {
-  return {
-    cluster: await readCluster(client),
-    profile: await profileOf(client),
-    ...(real === undefined && { state: await client.lab.state() }),
-  };
+  const [cluster, profile] = [await readCluster(client), await profileOf(client)];
+  if (real === undefined) return { cluster, profile, state: await client.lab.state() };
+  return { cluster, profile, ask: (config) => askRegistries(client, config, cluster) };
 }
 
 function readChoice(app: App): Choice | undefined {

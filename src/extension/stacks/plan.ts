@@ -1,8 +1,12 @@
 import * as vscode from 'vscode';
+import { checkingStacks, inWords, readContents } from '../../stack/checks';
+import { flawsOf } from '../../stack/plan/flaws';
 import type { Plan } from '../../stack/plan/plan';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import { setting } from '../cluster/settings';
 import { timers } from '../cluster/simulation';
+import { inSlices } from '../slices';
 import type { StackDocuments } from '../stack-files/documents';
 import { trials } from '../thread/trials';
 import { setTabIcon } from '../ui/older-editors';
@@ -52,9 +56,14 @@ export class StackPlans implements vscode.Disposable {
   ): Promise<Plan> {
     // Values that were typed for the simulation say nothing about a real cluster.
     const { variables } = target.state ? await readAnswers(this.app.context) : {};
-    return trials.run('planStack', {
+    const loaded = await loadFile(file, variables);
+    const plan = await trials.run('planStack', {
       stack,
-      loaded: await loadFile(file, variables),
+      loaded,
+      registry: await target.ask?.(loaded.config),
+      // A deployment from the editor offers to send the login.
+      withRegistryAuth: true,
+      translations: vscode.l10n.bundle,
       cluster: target.cluster,
       ...(target.state && { state: target.state }),
       ...(target.profile && { profile: target.profile }),
@@ -63,6 +72,10 @@ export class StackPlans implements vscode.Disposable {
       signal,
       ...(prune === undefined ? {} : { prune }),
     });
+    const contents = await readContents(loaded, readerFor(file));
+    const surroundings = { cluster: target.cluster, contents, ignore: setting('stackFiles.ignore', file) };
+    const found = await inSlices(checkingStacks([{ stack: loaded, name: stack }], surroundings), () => !signal.aborted);
+    return { ...plan, flaws: flawsOf(loaded, found ?? [], (message) => inWords(message, t)) };
   }
 
   #show(file: vscode.Uri, plan: Plan, cluster: string | undefined): void {
@@ -91,7 +104,7 @@ export class StackPlans implements vscode.Disposable {
         this.app.real ??
         (this.app.file ? t('the cluster of {0}', this.app.file) : t('the simulated cluster')),
       nonce: crypto.randomUUID(),
-      deploys: cluster === undefined,
+      deploys: cluster === undefined && !this.app.readOnly,
       link: (command) => `command:swarmscope.${command}?${argument}`,
     });
     panel.reveal(panel.viewColumn, true);

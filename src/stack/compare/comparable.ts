@@ -1,10 +1,11 @@
 import type { ServiceSpec } from '../../api';
 import { descriptionLabel } from '../../api';
+import { hiddenValue } from '../../formats/credentials';
 import { interpolateService } from '../../swarm/controlapi/service-defaults';
 import { sameSpec } from '../../swarm/orchestrator/spec-equality';
 import { imageLabel, stackLabel } from '../convert/namespace';
 import { taggedImage } from '../deploy/image';
-import { hiddenValue } from '../snapshot/credentials';
+import { withWantedValues } from './hidden-values';
 import type { NamesByID } from './predefined';
 import { networkOf } from './predefined';
 
@@ -93,13 +94,12 @@ export function adapted(stored: ServiceSpec, wanted: ServiceSpec): ServiceSpec {
   const TaskTemplate = { ...stored.TaskTemplate };
   const ContainerSpec = { ...container };
   if (!asked.Image?.includes('@')) ContainerSpec.Image = container.Image?.replace(/@.*/, '');
-  if (container.Env?.some((one) => one.endsWith(`=${hiddenValue}`))) {
-    const values = new Map((asked.Env ?? []).map((one) => [one.split('=', 1)[0], one]));
-    ContainerSpec.Env = container.Env.map((one) => {
-      const name = one.split('=', 1)[0]!;
-      return one === `${name}=${hiddenValue}` ? (values.get(name) ?? one) : one;
-    });
-  }
+  // "Run It Here" asks for missing folders, which no file can do.
+  ContainerSpec.Mounts = container.Mounts?.map((mount, at) =>
+    mount.BindOptions?.CreateMountpoint && !asked.Mounts?.[at]?.BindOptions?.CreateMountpoint
+      ? { ...mount, BindOptions: { ...mount.BindOptions, CreateMountpoint: false } }
+      : mount,
+  );
   if (hasDefaults(stored)) {
     const defaults = interpolateService(wanted).TaskTemplate;
     if (sameSpec(TaskTemplate.RestartPolicy, defaults.RestartPolicy)) {
@@ -109,7 +109,8 @@ export function adapted(stored: ServiceSpec, wanted: ServiceSpec): ServiceSpec {
       ContainerSpec.StopGracePeriod = asked.StopGracePeriod;
     }
   }
-  return { ...stored, TaskTemplate: { ...TaskTemplate, ContainerSpec } };
+  const spec = { ...stored, TaskTemplate: { ...TaskTemplate, ContainerSpec } };
+  return JSON.stringify(spec).includes(hiddenValue) ? withWantedValues(spec, wanted) : spec;
 }
 
 /** Whether a spec has all that `docker service inspect` fills in: then nobody knows what of it was set. */

@@ -1,4 +1,5 @@
 import type { Service, ServiceSpec } from '../../api';
+import { hiddenValue, withoutCredentials } from '../../formats/credentials';
 import type { ClusterView } from '../checks';
 import type { ComposeConfig } from '../compose/types';
 import { scopedName, shortName, stackLabel } from '../convert/namespace';
@@ -37,9 +38,14 @@ export function namesByID({ networks = [], configs = [] }: ClusterView): NamesBy
 
 /**
  * What a stack's services are and what its files say, service by service; those that are alike are left out. Throws an Error
- * with the docker command's text for a service that can't be deployed.
+ * with the docker command's text for a service that can't be deployed. Credentials are compared, and shown only with `showValues`.
  */
-export function compareStack(view: ClusterView, config: ComposeConfig, stack: string): ServiceChange[] {
+export function compareStack(
+  view: ClusterView,
+  config: ComposeConfig,
+  stack: string,
+  showValues = false,
+): ServiceChange[] {
   const ids = namesByID(view);
   const running = new Map(
     (view.services ?? []).filter((one) => isOf(one, stack)).map(({ Spec }) => [shortName(stack, Spec.Name), Spec]),
@@ -49,7 +55,7 @@ export function compareStack(view: ClusterView, config: ComposeConfig, stack: st
     const stored = running.get(service);
     if (!stored) changes.push({ service, change: 'create', fields: [] });
     else {
-      const fields = changedFields(stored, wantedSpec(service, config, stack), config, stack, ids);
+      const fields = changedFields(stored, wantedSpec(service, config, stack), config, stack, ids, showValues);
       if (fields.length > 0) changes.push({ service, change: 'update', fields });
     }
   }
@@ -69,13 +75,27 @@ function changedFields(
   config: ComposeConfig,
   stack: string,
   ids: NamesByID,
+  showValues: boolean,
 ): FieldChange[] {
   const after = comparable(wanted, ids);
   const before = adapted(comparable(stored, ids), after);
   const members = differingMembers(before, after);
   if (members.length === 0) return [];
   const names = fileNames(config, stack, ids);
-  const fields = fieldChanges(fileService(before, names), fileService(after, names));
+  // Each credential gets a number while the two sides are compared.
+  const numbers = new Map<string, number>();
+  const numbered = (value: string) =>
+    `${hiddenValue}\uE000${numbers.get(value) ?? numbers.set(value, numbers.size).get(value)}\uE000`;
+  const [old, now] = [before, after].map((real) => {
+    const spec = showValues ? real : withoutCredentials(real, numbered);
+    const { Image = '', Mounts = [] } = spec.TaskTemplate.ContainerSpec ?? {};
+    const options = Mounts.flatMap((mount) => {
+      const { Name: driver, Options: driver_opts } = mount.VolumeOptions?.DriverConfig ?? {};
+      return driver || driver_opts ? [[names.volume(mount), { driver, driver_opts: driver_opts ?? undefined }]] : [];
+    });
+    return { ...fileService(spec, names), image: Image, volume: Object.fromEntries(options) };
+  });
+  const fields: FieldChange[] = JSON.parse(JSON.stringify(fieldChanges(old, now)).replace(/\uE000\d+\uE000/g, ''));
   // Some things can be set by commands alone.
   return fields.length > 0 ? fields : members.map((member) => ({ path: [member] }));
 }

@@ -1,7 +1,7 @@
 import type { LoadedStack } from '../compose/load';
-import { printedValue } from '../yaml/flow';
-import type { Path } from '../yaml/values';
+import type { Path, YamlValue } from '../yaml/values';
 import type { ServiceChange } from './compare-stack';
+import { writtenValue } from './written';
 
 /**
  * What runs (`-`) and what the files say (`+`), field by field with the line that says it. Nothing when all is alike.
@@ -27,11 +27,12 @@ export function diffText(changes: readonly ServiceChange[], { sources }: LoadedS
       lines.push(`${place(path)}: ${path.join('.')}`, '- the service, which the file doesn’t have');
     for (const [at, values] of byPath(fields)) {
       const full = [...path, ...values[0]!.path];
+      const written = (value: YamlValue) => writtenValue(values[0]!.path, value) || full.at(-1);
       lines.push(`${place(full)}: ${at === '' ? path.join('.') : `${path.join('.')}.${at}`}`);
-      for (const { old } of values) if (old !== undefined) lines.push(`- ${printedValue(old)}`);
-      for (const { new: now } of values) if (now !== undefined) lines.push(`+ ${printedValue(now)}`);
+      for (const { old } of values) if (old !== undefined) lines.push(`- ${written(old)}`);
+      for (const { new: now } of values) if (now !== undefined) lines.push(`+ ${written(now)}`);
       if (values.every((one) => one.old === undefined && one.new === undefined)) {
-        lines.push('- a value that no stack file can say');
+        lines.push('- another order, or a value that no stack file can set');
       }
     }
   }

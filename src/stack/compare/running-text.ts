@@ -1,3 +1,4 @@
+import { withoutCredentials } from '../../formats/credentials';
 import type { ClusterView } from '../checks';
 import type { TextEdit } from '../checks/diagnostic';
 import { declaration, entryBefore, removal } from '../checks/edits';
@@ -28,11 +29,13 @@ export function runningText(view: ClusterView, { config, sources }: LoadedStack,
       continue;
     }
     if (change === 'remove') {
-      const whole = exportStack(view, stack).config.services[service]!;
+      const whole = exportStack({ ...view, services: withoutCredentials(view.services) }, stack).config.services[
+        service
+      ]!;
       edits.push(...declaration(document, 'services', `${service}: ${flowYaml(escaped(plainService(whole)))}`));
       continue;
     }
-    const runs = escaped(fileService(specs.get(scopedName(stack, service))!, names));
+    const runs = escaped(fileService(withoutCredentials(specs.get(scopedName(stack, service))!), names));
     const changed = new Map(fields.map((field) => [field.path.join('\n'), field.path]));
     for (const at of changed.values()) edits.push(...written(document, path, at, valueAt(runs, at)));
   }

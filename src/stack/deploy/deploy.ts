@@ -31,15 +31,18 @@ export interface DeployOptions {
   readonly stack: string;
   /** Removes services of the stack that the file does not have. */
   readonly prune?: boolean;
-  /** Folders that services mount are created on the nodes where they are missing; the docker command has no such option. */
+  /**
+   * Folders that services mount are created on the nodes where they are missing; the docker command has no such option.
+   * With `false`, services that were deployed so keep that, and their tasks stay.
+   */
   readonly createsFolders?: boolean;
   /** When the registry is asked for an image's digest. */
   readonly resolveImage?: ResolveImage;
   /**
-   * Gives what a service is to be with what it is already in place of parts that mean the same, or `stored` itself when the service
-   * stays as it is. Copies of a swarm need it: their registry doesn't know the digests of the original's.
+   * Gives the spec to send, in place of asking the registry; undefined leaves `service` as it is. Copies of a swarm need it:
+   * their registry doesn't know the digests of the original's.
    */
-  readonly keeps?: (stored: ServiceSpec, wanted: ServiceSpec) => ServiceSpec;
+  readonly finish?: (wanted: ServiceSpec, service?: Service) => Promise<ServiceSpec | undefined>;
   /** The registry's credentials for an image, encoded as in `X-Registry-Auth`. */
   readonly registryAuth?: (image: string) => string | undefined;
 }
@@ -90,13 +93,14 @@ class Deployment {
     const descriptions = await descriptionsFor(this.client, this.config, stack);
     for (const name of Object.keys(this.config.services)) {
       const full = scopedName(stack, name);
-      specs.push([full, this.#withFolders(withDescription(await this.#spec(name), descriptions.get(full)))]);
+      specs.push([full, withDescription(await this.#spec(name), descriptions.get(full))]);
     }
     const existing = new Map((await this.#services()).map((service) => [service.Spec.Name, service]));
     const deployed: DeployedService[] = [];
-    for (const [name, spec] of specs) {
+    for (const [name, given] of specs) {
       this.#checkCancelled();
       const service = existing.get(name);
+      const spec = this.#withFolders(given, service);
       const id = service ? await this.#update(service, spec) : await this.#create(spec);
       deployed.push({ id, name });
     }
@@ -181,9 +185,11 @@ class Deployment {
     }
   }
 
-  #withFolders(spec: ServiceSpec): ServiceSpec {
+  #withFolders(spec: ServiceSpec, service: Service | undefined): ServiceSpec {
     const container = spec.TaskTemplate.ContainerSpec;
-    if (!this.options.createsFolders || !container?.Mounts) return spec;
+    const { createsFolders } = this.options;
+    const did = service?.Spec.TaskTemplate.ContainerSpec?.Mounts?.some((one) => one.BindOptions?.CreateMountpoint);
+    if (!(createsFolders || (createsFolders === false && did)) || !container?.Mounts) return spec;
     const Mounts = container.Mounts.map((mount) =>
       mount.Type === 'bind' ? { ...mount, BindOptions: { ...mount.BindOptions, CreateMountpoint: true } } : mount,
     );
@@ -219,14 +225,16 @@ class Deployment {
     this.host.out(`Creating service ${given.Name}\n`);
     const auth = registryAuth?.(given.TaskTemplate.ContainerSpec?.Image ?? '');
     // Warnings of new services are not told, neither here nor by the docker command.
-    const spec = resolveImage === 'never' ? withTag(given) : (await pinImage(this.client, given, auth)).spec;
+    const spec =
+      (await this.options.finish?.(given)) ??
+      (resolveImage === 'never' ? withTag(given) : (await pinImage(this.client, given, auth)).spec);
     const { ID } = await step(`failed to create service ${given.Name}`, () => this.client.services.create(spec, auth));
     return ID;
   }
 
   /** An image that did not change keeps the digest that it got, so that nothing restarts (API-102). */
   async #update(service: Service, given: ServiceSpec): Promise<string> {
-    const { resolveImage = 'always', registryAuth, keeps } = this.options;
+    const { resolveImage = 'always', registryAuth, finish } = this.options;
     const name = given.Name;
     this.host.out(`Updating service ${name} (id: ${service.ID})\n`);
     const image = given.TaskTemplate.ContainerSpec?.Image ?? '';
@@ -239,14 +247,13 @@ class Deployment {
       ...(!asks && isSame ? { Image: stored.ContainerSpec?.Image } : {}),
     };
     const TaskTemplate = { ...given.TaskTemplate, ContainerSpec, ForceUpdate: stored.ForceUpdate ?? 0 };
-    const wanted = keeps?.(service.Spec, { ...given, TaskTemplate }) ?? { ...given, TaskTemplate };
-    if (wanted === service.Spec) return service.ID;
-    const isKept = keeps !== undefined && wanted.TaskTemplate.ContainerSpec?.Image === stored.ContainerSpec?.Image;
-    const { spec, warning } = isKept
-      ? { spec: wanted, warning: undefined }
+    const wanted = { ...given, TaskTemplate };
+    const { spec, warning } = finish
+      ? { spec: await finish(wanted, service), warning: undefined }
       : asks
         ? await pinImage(this.client, wanted, auth)
         : { spec: withTag(wanted) };
+    if (!spec) return service.ID;
     const { Warnings } = await step(`failed to update service ${name}`, () =>
       this.client.services.update(service.ID, service.Version.Index, spec, {}, auth),
     );

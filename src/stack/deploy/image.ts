@@ -1,5 +1,5 @@
 import type { ServiceSpec, TaskSpec } from '../../api';
-import type { EngineClient } from '../../client/engine-client';
+import type { DistributionInspect, EngineClient } from '../../client/engine-client';
 import { familiarName, parseReference } from '../../formats/reference';
 
 /** The image's name with its tag, `latest` if there is none; what cannot be read stays as it is. */
@@ -35,23 +35,25 @@ export async function pinImage(client: EngineClient, given: ServiceSpec, registr
   const spec = withTag(given);
   const image = spec.TaskTemplate.ContainerSpec!.Image!;
   try {
-    const { Descriptor, Platforms } = await client.images.distribution(image, registryAuth);
-    const platforms = (Platforms ?? []).map(({ architecture = '', os = '' }) => {
-      // Nodes name the variant as well (armv7l), so this architecture would match none.
-      const Architecture = architecture.toLowerCase() === 'arm' ? '' : architecture;
-      return { ...(Architecture ? { Architecture } : {}), ...(os ? { OS: os } : {}) };
-    });
-    const pinned = image.includes('@') ? image : `${image}@${Descriptor.digest}`;
-    const { Placement } = spec.TaskTemplate;
-    return {
-      spec: withTask(spec, {
-        ContainerSpec: { ...spec.TaskTemplate.ContainerSpec, Image: pinned },
-        ...(platforms.length > 0 ? { Placement: { ...Placement, Platforms: platforms } } : {}),
-      }),
-    };
+    return { spec: pinned(spec, await client.images.distribution(image, registryAuth)) };
   } catch {
     return { spec, warning: digestWarning(image) };
   }
+}
+
+/** The spec with the digest and the platforms of a registry's answer. */
+export function pinned(spec: ServiceSpec, { Descriptor, Platforms }: DistributionInspect): ServiceSpec {
+  const platforms = (Platforms ?? []).map(({ architecture = '', os = '' }) => {
+    // Nodes name the variant as well (armv7l), so this architecture would match none.
+    const Architecture = architecture.toLowerCase() === 'arm' ? '' : architecture;
+    return { ...(Architecture ? { Architecture } : {}), ...(os ? { OS: os } : {}) };
+  });
+  const { ContainerSpec, Placement } = spec.TaskTemplate;
+  const image = ContainerSpec!.Image!;
+  return withTask(spec, {
+    ContainerSpec: { ...ContainerSpec, Image: image.includes('@') ? image : `${image}@${Descriptor.digest}` },
+    ...(platforms.length > 0 ? { Placement: { ...Placement, Platforms: platforms } } : {}),
+  });
 }
 
 /** The spec with a tag in its image's name. */

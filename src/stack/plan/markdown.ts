@@ -1,59 +1,116 @@
 import type { Plan } from './plan';
-import { alike, changeWords, fieldText, planText, seconds } from './text';
-import { hasChanges, isSound } from './verdict';
+import { alike, changeText, fieldText, notChecked, outageText, planText, verdictText } from './text';
+import { outagesOf } from './verdict';
 
-/** A plan for a comment on a proposed change: the verdict and a table of services; the rest unfolds. */
+/** GitHub refuses a comment of more than 65,536 characters. This leaves room for a few lines around the plan. */
+const mostCharacters = 62_000;
+
+interface Detail {
+  readonly whole: boolean;
+  readonly values: boolean;
+  /** The most entries of each list below "Not checked", and of each list up to it. */
+  readonly later: number;
+  readonly first: number;
+}
+
+/** A plan for a comment on a proposed change. One that is too long loses its details first. */
 export function planMarkdown(plan: Plan): string {
-  const { stack, refusal, services = [], objects, rollouts, pending, doubts, flaws = [] } = plan;
-  const down = new Map(rollouts.map((rollout) => [rollout.service, rollout.down ?? 0]));
+  let detail: Detail = { whole: true, values: true, later: 4_096, first: 4_096 };
+  for (;;) {
+    const text = markdown(plan, detail);
+    if (text.length <= mostCharacters || detail.first === 1) return text;
+    if (detail.whole) detail = { ...detail, whole: false };
+    else if (detail.values) detail = { ...detail, values: false };
+    else if (detail.later > 4) detail = { ...detail, later: detail.later / 2 };
+    else detail = { ...detail, first: detail.first / 2 };
+  }
+}
+
+function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
+  const { stack, refusal, services = [], objects, pending, lostNames } = plan;
+  const { flaws = [], failures = [], warnings = [], assumed = [] } = plan;
+  const cut = (text: string) => (values || text.length <= 400 ? text : `${text.slice(0, 400)}…`);
+  const code = (text: string) => span(cut(text));
+  const prose = (text: string) => escaped(cut(text));
+  const some = (head: readonly string[], lines: readonly string[], most: number): string[] =>
+    lines.length === 0
+      ? []
+      : [...head, ...lines.slice(0, most), '', ...(lines.length > most ? [`and ${lines.length - most} more`, ''] : [])];
+  const list = (title: string, items: readonly string[], most: number) =>
+    some(
+      title ? [`**${title}**`, ''] : [],
+      items.map((item) => `- ${item}`),
+      most,
+    );
   const rows = services
     .filter(({ change }) => change !== 'none')
-    .map(({ service, change, fields }) => {
-      const gap = down.get(service) ?? 0;
-      const cells = [code(service), changeWords[change] + (gap > 0 ? `, not available for ${seconds(gap)}` : '')];
-      const row = [...cells, fields.map((field) => code(fieldText(field))).join('<br>')];
+    .map((one) => {
+      const cells = [
+        code(one.service),
+        prose(changeText(one)),
+        values ? one.fields.map((field) => code(fieldText(field))).join('<br>') : '…',
+      ];
       // Even in code, a bar would end the cell.
-      return `| ${row.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
+      return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
     });
-  const same = services.filter(({ change }) => change === 'none').length;
-  const others = objects.filter(({ kind }) => kind !== 'service');
-  const lines = [
-    `### ${verdict(plan)}`,
+  const same = services.length - rows.length;
+  const waiting = alike(pending).map(({ tasks: [task, ...others], more }) => {
+    const rest = others.length + more;
+    return `${code(`${task!.service}.${task!.slot}`)}${rest > 0 ? ` and ${rest} more` : ''} would not run: ${code(task!.message)}`;
+  });
+  return [
+    `### ${code(stack)}: ${verdictText(plan)}`,
     '',
-    ...(refusal === undefined ? [] : [fenced(refusal), '']),
-    ...(rows.length > 0 ? ['| Service | Change | Values |', '| --- | --- | --- |', ...rows, ''] : []),
-    ...others.map(({ kind, name, change }) => `- ${kind} ${code(name)}: ${change}`),
-    ...alike(pending).flatMap(({ tasks, more }) => [
-      ...tasks.map(({ service, slot, message }) => `- ${code(`${service}.${slot}`)} would not run: ${code(message)}`),
-      ...(more > 0 ? [`- ${more} more tasks of ${code(tasks[0]!.service)} would not run for the same reason`] : []),
-    ]),
-    ...flaws.map(({ file, line, message }) => `- ${code(`${file}:${line}`)} ${escaped(message)}`),
-    ...doubts.map((doubt) => `- not known: ${code(doubt)}`),
-    ...(others.length + pending.length + flaws.length + doubts.length > 0 ? [''] : []),
+    ...(refusal === undefined ? [] : [fenced(cut(refusal)), '']),
+    ...list(
+      '',
+      failures.map(({ message, evidence, fix }) =>
+        [prose(message), ...evidence.slice(0, 2).map(code), prose(fix)].join(' '),
+      ),
+      first,
+    ),
+    ...list(
+      'Goes down',
+      outagesOf(plan).map((one) => `${code(one.service)} ${outageText(one)}`),
+      first,
+    ),
+    ...list('Not checked', [...notChecked(plan).map(prose), ...assumed.map((line) => `assumed: ${code(line)}`)], first),
+    ...list(
+      'Warnings',
+      [
+        ...warnings.map(({ message }) => prose(message)),
+        ...flaws.map(
+          ({ file, line, severity, message }) => `${code(`${file}:${line}`)} ${severity}: ${prose(message)}`,
+        ),
+        ...lostNames.map(({ name, from }) => `${code(name)} would no longer resolve from ${code(from)}`),
+      ],
+      later,
+    ),
+    ...some(['| Service | Change | Values |', '| --- | --- | --- |'], rows, later),
+    ...list(
+      '',
+      [
+        ...waiting,
+        ...objects.flatMap(({ kind, name, change }) => (kind === 'service' ? [] : `${kind} ${code(name)}: ${change}`)),
+      ],
+      later,
+    ),
     ...(same > 0 && rows.length > 0 ? [`${same} service${same === 1 ? ' stays' : 's stay'} unchanged.`, ''] : []),
-    `<details><summary>The whole plan of ${escaped(stack)}</summary>`,
+    ...(whole
+      ? ['<details><summary>The whole plan</summary>', '', fenced(planText(plan)), '', '</details>']
+      : ['Details are left out to fit a comment. `--format text` prints them all.']),
     '',
-    fenced(planText(plan)),
-    '',
-    '</details>',
-    '',
-  ];
-  return lines.join('\n');
+  ].join('\n');
 }
 
-function verdict(plan: Plan): string {
-  const { refusal, stack, settledAt = 0 } = plan;
-  const name = code(stack);
-  if (refusal !== undefined) return `The deployment of ${name} would be refused`;
-  if (!isSound(plan)) return `Some tasks of ${name} would never run`;
-  if (!hasChanges(plan)) return `Deploying ${name} changes nothing`;
-  return settledAt > 0 ? `${name} would be ready after ${seconds(settledAt)}` : `${name} changes, and no task stops`;
-}
-
-const escaped = (text: string) => text.replace(/[&<>]/g, (char) => `&#${char.charCodeAt(0)};`);
+/** Text that makes no tag, link, mention or emphasis. An underscore within a word makes none. */
+const escaped = (text: string) =>
+  text.replace(/[&<>[\]`*\\~$]|(?<![a-z\d])[_@]|_(?![a-z\d])/gi, (char) =>
+    char === '@' ? '@&#8203;' : `&#${char.charCodeAt(0)};`,
+  );
 
 /** Text that stays text: in a span of code with more backticks than it has. */
-function code(text: string): string {
+function span(text: string): string {
   const longest = Math.max(0, ...[...text.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longest + 1);
   const pad = longest > 0 ? ' ' : '';

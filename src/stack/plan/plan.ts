@@ -1,49 +1,59 @@
-import type { ProfileName, ServiceSpec } from '../../api';
+import type { ProfileName } from '../../api';
+import { isJob } from '../../diagnosis/observation';
 import type { HostTimers } from '../../engine/pacer';
-import { toBase64 } from '../../sim/base64';
+import type { Message } from '../../formats/message';
+import { english, inWords } from '../../formats/message';
+import { fromBase64, toBase64 } from '../../sim/base64';
 import type { Files } from '../../unix/files';
 import type { ClusterView } from '../checks';
+import type { Severity } from '../checks/diagnostic';
 import type { ServiceChange } from '../compare/compare-stack';
-import { compareStack, namesByID } from '../compare/compare-stack';
-import { keptSpec } from '../compare/kept-spec';
+import { compareStack } from '../compare/compare-stack';
 import type { LoadedStack } from '../compose/load';
-import type { ComposeConfig } from '../compose/types';
 import { scopedName } from '../convert/namespace';
-import type { StackHost } from '../deploy/deploy';
-import { deployStack } from '../deploy/deploy';
+import type { ResolveImage, StackHost } from '../deploy/deploy';
 import { descriptionsOf } from '../deploy/describe';
+import { taggedImage } from '../deploy/image';
 import { beforeDeploy } from '../deploy/read';
 import { assumedImages, meantImages, missingImages } from '../fitting/assumed-images';
 import type { MissingInputs } from '../fitting/complete-stack';
 import { isMissing, missingText } from '../fitting/complete-stack';
-import { askedFolders, fittingCluster, foldersOf, unknownRoom } from '../fitting/fitting-cluster';
+import { fittingCluster, foldersOf, unknownRoom } from '../fitting/fitting-cluster';
 import type { Neighbour } from '../fitting/neighbours';
 import { missedNeighbours, neighbourCommand, neighbourService } from '../fitting/neighbours';
-import { hiddenValue } from '../snapshot/credentials';
 import { fingerprint } from '../snapshot/fingerprint';
 import { copyCluster } from '../trial/copy-cluster';
 import { machinesOf } from '../trial/machines';
 import { giveFiles, mountedFiles } from '../trial/mounted-files';
 import type { Rollout } from '../trial/rollout';
 import { emptyTime, lowest, RolloutRecorder } from '../trial/rollout';
-import type { Counts } from '../trial/settled';
 import { patienceWithCopy, settle } from '../trial/settled';
 import { TrialCluster } from '../trial/trial-cluster';
 import type { WaitingTask } from '../trial/waiting-tasks';
 import { waitingTasks, youth } from '../trial/waiting-tasks';
 import type { ObjectChange } from './changes';
 import { changesBetween, objectsOf } from './changes';
+import { shownRefusal, withFileValues, withoutQuotedValues } from './credentials';
+import { deploy } from './deployment';
+import { doubtsOf, triedServices } from './doubts';
 import type { LostName } from './names';
 import { knownNames, lostNames } from './names';
 import { neighbourhood } from './neighbourhood';
+import { findingsOf, hopeless, waitFor } from './outcome';
+import type { RegistryAnswers } from './registry';
 import type { ServicePlan } from './services';
 import { servicePlans } from './services';
+import { warningsOf } from './warnings';
 
 /** What `docker stack deploy` would do to a cluster. All of it is data; times are milliseconds from the deployment on. */
 export interface Plan {
   readonly stack: string;
   /** Why the docker command or the engine would refuse it; what comes before it would still be done. */
   readonly refusal?: string;
+  /** The reasons for which a deployment that the engine takes would fail. */
+  readonly failures?: readonly PlanFailure[];
+  /** Effects that don't make it fail, such as edits that Docker ignores. */
+  readonly warnings?: readonly { readonly code: string; readonly message: string }[];
   readonly objects: readonly ObjectChange[];
   /** Each service of the stack; absent when the deployment is refused before anything is tried. */
   readonly services?: readonly ServicePlan[];
@@ -52,7 +62,7 @@ export interface Plan {
   readonly pending: readonly WaitingTask[];
   /** Names that a container of the stack could resolve before, and cannot afterwards. */
   readonly lostNames: readonly LostName[];
-  /** When all services had come to rest; undefined: they did not within the time that was tried. */
+  /** When all services had come to rest; undefined if the deployment fails. */
   readonly settledAt?: number;
   /** What was assumed, as commands that make the same on a real swarm; nothing on a cluster that was given. */
   readonly assumed?: readonly string[];
@@ -64,16 +74,26 @@ export interface Plan {
   readonly missing?: MissingInputs;
   /** The plan with examples for all that is missing. */
   readonly withExamples?: Plan;
-  /** Mistakes in the files: why they are refused, or what would run and not work. */
+  /** The errors and warnings of `check`. */
   readonly flaws?: readonly PlanFlaw[];
-  /** What of the present cluster could not be made alike, so that the plan may be wrong there. */
+  /** The assumptions that the verdict depends on, and the parts of the cluster that couldn't be copied. */
   readonly doubts: readonly string[];
+}
+
+export interface PlanFailure {
+  readonly service: string;
+  /** As of `swarmscope doctor`. */
+  readonly code: string;
+  readonly message: string;
+  readonly evidence: readonly string[];
+  readonly fix: string;
 }
 
 /** Something that a trial doesn't show, with its place in a stack file. */
 export interface PlanFlaw {
   readonly file: string;
   readonly line: number;
+  readonly severity: Severity;
   /** As of `swarmscope check`. */
   readonly code: string;
   readonly message: string;
@@ -87,6 +107,7 @@ export interface PlannedRollout extends Rollout {
   readonly lowest: number;
   /** How long no task ran, although some did before. */
   readonly down?: number;
+  readonly isJob?: true;
 }
 
 export interface PlanOptions {
@@ -97,6 +118,16 @@ export interface PlanOptions {
   /** The same cluster as `client.lab.state()` gives it, where it is simulated: then the copy is exact. */
   readonly state?: readonly string[] | undefined;
   readonly prune?: boolean;
+  readonly resolveImage?: ResolveImage;
+  readonly withRegistryAuth?: boolean;
+  /** Absent where the registries can't be asked. */
+  readonly registry?: RegistryAnswers;
+  /** By image: the registry, if the user has a login there. */
+  readonly logins?: ReadonlyMap<string, string>;
+  /** Shows credentials too. */
+  readonly showValues?: boolean;
+  /** The plan's texts in another language, by their English form. */
+  readonly translations?: Readonly<Record<string, string>>;
   readonly profile?: ProfileName;
   readonly seed?: number;
   readonly host: HostTimers;
@@ -112,15 +143,8 @@ export interface PlanOptions {
   readonly missing?: MissingInputs;
 }
 
-const hopeless = { after: 5 * 60_000, tasks: 25, ends: 3 };
-/** How often it is asked, in milliseconds of the trial, whether tasks are refused for good. */
-const looksAgain = 15_000;
-
 /** Of a config that has others than the file, in base64: the engine refuses to change them. */
 const otherContents = btoa('other contents');
-
-/** How long a deployment may take before it is told as one that does not end. */
-const patience = 30 * 60_000;
 
 /** So many services of other stacks are assumed at most. */
 const mostNeighbours = 10;
@@ -154,7 +178,8 @@ async function tryOnce(options: PlanOptions, neighbours: readonly Neighbour[]): 
   const isReadable = ['variable', 'value', undefined].includes(loaded.problems[0]?.kind);
   if (missing && isMissing(missing) && isReadable) return { ...refused(stack, missingText(missing)), missing };
   const before = beforeDeploy(loaded);
-  if (before.refusal !== undefined) return refused(stack, before.refusal);
+  if (before.refusal !== undefined)
+    return refused(stack, options.showValues ? before.refusal : shownRefusal(before.refusal));
   let descriptions: ReadonlyMap<string, string>;
   try {
     descriptions = descriptionsOf(loaded.config, stack);
@@ -163,7 +188,8 @@ async function tryOnce(options: PlanOptions, neighbours: readonly Neighbour[]): 
   }
   const files = mountedFiles(loaded.config, options.disk);
   const fitting = options.cluster ? undefined : fittingCluster(loaded.config, files);
-  const cluster = options.cluster ?? { ...fitting!.view, services: neighbours.map(neighbourService) };
+  const given = options.cluster && withFileValues(options.cluster, options);
+  const cluster: ClusterView = given?.cluster ?? { ...fitting!.view, services: neighbours.map(neighbourService) };
   // Descriptions of clusters don't name the folders of their machines.
   const folders = foldersOf(loaded.config).filter((folder) => !files.has(folder));
   const machines = machinesOf(cluster, {
@@ -174,7 +200,7 @@ async function tryOnce(options: PlanOptions, neighbours: readonly Neighbour[]): 
   let changes: readonly ServiceChange[] = [];
   let staying: ReadonlySet<string> = new Set();
   try {
-    changes = compareStack(cluster, loaded.config, stack);
+    changes = compareStack(cluster, loaded.config, stack, options.showValues);
     const moved = new Set(changes.map(({ service }) => service));
     const names = Object.keys(loaded.config.services).filter((name) => !moved.has(name));
     staying = new Set(names.map((name) => scopedName(stack, name)));
@@ -185,31 +211,26 @@ async function tryOnce(options: PlanOptions, neighbours: readonly Neighbour[]): 
   const own = new Set([...Object.keys(loaded.config.services), ...removed].map((name) => scopedName(stack, name)));
   const trial = await TrialCluster.open({ host, seed, profile, images, state: options.state, ...machines });
   try {
-    const recorder = new RolloutRecorder(trial);
     await giveFiles(trial, files);
-    const doubts = await copyCluster(
-      trial,
-      neighbourhood(cluster, loaded.config, stack),
-      await knownContents(options),
-      descriptions,
-    );
+    const contents = await knownContents(options);
+    const uncopied = await copyCluster(trial, neighbourhood(cluster, loaded.config, stack), contents, descriptions);
+    const recorder = new RolloutRecorder(trial);
     // Other services may be in trouble for good. That is no matter of this stack.
     const isOwn = (service: string) => own.has(service);
-    if ((await settle(trial, patienceWithCopy)) === undefined)
-      await settle(trial, patience, givesUp(trial, recorder, isOwn, options.signal), isOwn);
+    // A description without tasks stands for a swarm at rest.
+    if (!cluster.tasks && (await settle(trial, patienceWithCopy)) === undefined)
+      await waitFor(trial, recorder, isOwn, options.signal);
     const old = await objectsOf(trial.client);
+    const oldTasks = new Set(trial.all('task').map(({ ID }) => ID));
     const names = knownNames(trial, stack);
     recorder.begin();
-    const refusal = await deploy(trial, options, staying);
-    const restedAt = await settle(trial, patience, givesUp(trial, recorder, isOwn, options.signal), isOwn);
+    const { refusal, reasons } = await deploy(trial, options, staying);
+    const restedAt = await waitFor(trial, recorder, isOwn, options.signal);
     // A global service wants no more tasks where they ended, so it also rests when they ended in trouble.
     // Services that waited for others have just begun to run.
     if (restedAt !== undefined && recorder.mostTasks(isOwn) > 2) await trial.pass(youth);
     const pending = await waitingTasks(trial, isOwn);
-    let settledAt = pending.length === 0 ? restedAt : undefined;
-    // Tasks that do their work once leave fewer than the service asks for, and nothing more happens.
-    if (pending.length === 0 && recorder.mostTasks(isOwn) <= hopeless.ends && !options.signal?.aborted)
-      settledAt ??= recorder.began + recorder.lastMoment(isOwn);
+    const jobs = new Set(trial.all('service').flatMap((one) => (isJob(one) ? one.Spec.Name : [])));
     const rollouts = recorder.rollouts
       .filter(({ service }) => isOwn(service))
       .filter(({ tasks, updates }) => updates.length > 0 || tasks.some((task) => task.states.length > 1))
@@ -219,15 +240,43 @@ async function tryOnce(options: PlanOptions, neighbours: readonly Neighbour[]): 
           before: rollout.capacity[0]!.running,
           lowest: lowest(rollout),
           down: emptyTime(rollout),
+          ...(jobs.has(rollout.service) && { isJob: true }),
         }),
       );
-    const unknown = assumedImages(loaded.config, images);
+    const findings = await findingsOf(trial, isOwn, rollouts);
+    const works = pending.length === 0 && !findings.some(({ fails }) => fails) && !options.signal?.aborted;
+    let settledAt = works ? restedAt : undefined;
+    // Tasks that do their work once leave fewer than the service asks for, and nothing more happens.
+    if (works && recorder.mostTasks(isOwn) <= hopeless.tasks) settledAt ??= recorder.began + recorder.lastMoment(isOwn);
+    const tried = triedServices(trial, options, rollouts, oldTasks);
+    const started = new Set(tried.flatMap(({ image, starts }) => (starts ? image : [])));
+    const unknown = assumedImages(loaded.config, images).filter((image) => !given || started.has(image));
+    const unseen = [...unknown, ...missingImages(loaded.config, images)].filter(
+      (image) => options.registry?.get(taggedImage(image))?.kind !== 'found',
+    );
+    const words = (message: Message) =>
+      inWords(message, (text, ...values) => english({ text: options.translations?.[text] ?? text, values }));
+    const specs = trial.all('service').map(({ Spec }) => Spec);
     const objects = changesBetween(old, await objectsOf(trial.client));
     const done = new Set(objects.flatMap(({ kind, name }) => (kind === 'service' ? [name] : [])));
-    const services = servicePlans(loaded.config, stack, changes, rollouts, options.prune);
-    return {
+    const services = servicePlans(loaded.config, stack, changes, rollouts, oldTasks, options.prune).map((one) =>
+      one.change === 'replace' && reasons.has(one.service) ? { ...one, reason: words(reasons.get(one.service)!) } : one,
+    );
+    const plan: Plan = {
       stack,
       ...(refusal === undefined ? {} : { refusal }),
+      failures: findings
+        .filter(({ fails }) => fails)
+        .map(({ service, code, message, evidence, fix }) => ({
+          service,
+          code,
+          message: words(message),
+          evidence: evidence.map(words),
+          fix: words(fix),
+        })),
+      warnings: [...warningsOf(options, tried, specs), ...findings.filter(({ fails }) => !fails)].map(
+        ({ code, message }) => ({ code, message: words(message) }),
+      ),
       objects,
       // The docker command stops at the first refusal: the services behind it stay as they are.
       services: refusal === undefined ? services : services.filter(({ service }) => done.has(service)),
@@ -235,74 +284,24 @@ async function tryOnce(options: PlanOptions, neighbours: readonly Neighbour[]): 
       pending,
       lostNames: await lostNames(trial, names, stack),
       ...(settledAt === undefined ? {} : { settledAt: settledAt - recorder.began }),
-      doubts: fitting
-        ? doubts
-        : [
-            ...doubts,
-            ...hiddenVariables(cluster, loaded.config, stack).map(
-              (name) => `whether ${name} changes: the snapshot has no value of it`,
-            ),
-            ...askedFolders(loaded.config).map((folder) => `whether the machines have ${folder}`),
-          ],
+      doubts: [
+        ...new Set([...uncopied, ...[...(given?.doubts ?? []), ...doubtsOf(options, tried, unknown)].map(words)]),
+      ],
       assumed: [...(options.assumed ?? []), ...(fitting?.assumed ?? []), ...neighbours.map(neighbourCommand)],
       assumedImages: unknown,
-      meantImages: meantImages([...unknown, ...missingImages(loaded.config, images)]),
+      meantImages: meantImages(unseen),
     };
+    const secrets = [...contents].flatMap(([key, data]) =>
+      key.startsWith('secrets ') ? new TextDecoder().decode(fromBase64(data)) : [],
+    );
+    return options.showValues ? plan : withoutQuotedValues(plan, options, secrets);
   } finally {
     await trial.close();
   }
 }
 
-/** Whether to stop waiting: the person says so, or tasks end so often that they will not stay up later either. */
-function givesUp(trial: TrialCluster, recorder: RolloutRecorder, isOwn: Counts, signal: AbortSignal | undefined) {
-  const isHopeless = () => trial.now - recorder.began > hopeless.after && recorder.mostTasks(isOwn) > hopeless.tasks;
-  let look = recorder.began + looksAgain;
-  let isStuck = false;
-  return {
-    get aborted(): boolean {
-      if (trial.now >= look) {
-        look = trial.now + looksAgain;
-        isStuck ||= recorder.mostTasks(isOwn) > hopeless.ends && recorder.isStuck(isOwn);
-      }
-      return signal?.aborted || isStuck || isHopeless();
-    },
-  };
-}
-
 function refused(stack: string, refusal: string): Plan {
   return { stack, refusal, objects: [], rollouts: [], pending: [], lostNames: [], doubts: [] };
-}
-
-/** Variables of a stack's services whose values a snapshot leaves out. */
-function hiddenVariables({ services = [] }: ClusterView, config: ComposeConfig, stack: string): string[] {
-  const running = new Map(services.map(({ Spec }) => [Spec.Name, Spec.TaskTemplate.ContainerSpec?.Env ?? []]));
-  return Object.entries(config.services).flatMap(([service, { environment = {} }]) => {
-    const name = scopedName(stack, service);
-    const hidden = Object.keys(environment).filter((key) => running.get(name)?.includes(`${key}=${hiddenValue}`));
-    return hidden.map((key) => `${key} of ${name}`);
-  });
-}
-
-/** `staying`: services that are already what the files say. Gives why the deployment is refused. */
-async function deploy(
-  trial: TrialCluster,
-  options: PlanOptions,
-  staying: ReadonlySet<string>,
-): Promise<string | undefined> {
-  const { stack, loaded, prune, read, signal } = options;
-  const silent = () => {};
-  try {
-    const names = namesByID({
-      networks: await trial.client.networks.list(),
-      configs: await trial.client.configs.list(),
-    });
-    const keeps = (stored: ServiceSpec, wanted: ServiceSpec) =>
-      staying.has(stored.Name) ? stored : keptSpec(stored, wanted, names);
-    await deployStack(trial.client, loaded.config, { stack, prune, keeps }, { read, out: silent, err: silent, signal });
-    return undefined;
-  } catch (error) {
-    return (error as Error).message;
-  }
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { ServiceChange } from '../compare/compare-stack';
 import type { ComposeConfig } from '../compose/types';
 import { scopedName } from '../convert/namespace';
-import type { Rollout } from '../trial/rollout';
+import type { PlannedRollout } from './plan';
 
 /** What a deployment does to one service. */
 export interface ServicePlan {
@@ -14,6 +14,8 @@ export interface ServicePlan {
   readonly change: 'none' | 'update' | 'replace' | 'create' | 'remove' | 'leave';
   /** What differs, in the words of the stack file. */
   readonly fields: ServiceChange['fields'];
+  /** A reason for new tasks that the files don't show. */
+  readonly reason?: string;
 }
 
 /** All services of a stack, in the order of its files; what the files no longer have comes last. */
@@ -21,7 +23,8 @@ export function servicePlans(
   { services }: ComposeConfig,
   stack: string,
   changes: readonly ServiceChange[],
-  rollouts: readonly Rollout[],
+  rollouts: readonly PlannedRollout[],
+  oldTasks: ReadonlySet<string>,
   prune = false,
 ): ServicePlan[] {
   const byName = new Map(changes.map((change) => [change.service, change]));
@@ -29,20 +32,17 @@ export function servicePlans(
   const names = [...Object.keys(services), ...changes.flatMap((one) => (one.change === 'remove' ? [one.service] : []))];
   return names.map((name) => {
     const service = scopedName(stack, name);
-    const found = byName.get(name);
-    if (!found) return { service, change: 'none', fields: [] };
-    const { change, fields } = found;
+    const { change = 'none', fields = [] } = byName.get(name) ?? {};
     if (change === 'remove') return { service, change: prune ? 'remove' : 'leave', fields };
-    const replaces = change === 'update' && replacesTasks(courses.get(service));
+    const rollout = courses.get(service);
+    const replaces = change !== 'create' && rollout && replacesTasks(rollout, oldTasks);
     return { service, change: replaces ? 'replace' : change, fields };
   });
 }
 
-/** Whether a task that ran at the beginning gave its slot to another one. */
-function replacesTasks(rollout: Rollout | undefined): boolean {
-  const tasks = rollout?.tasks ?? [];
-  const gone = new Set(tasks.filter(({ states, stopAt }) => states[0]!.at === 0 && stopAt !== undefined).map(slotOf));
-  return tasks.some((task) => task.states[0]!.at > 0 && gone.has(slotOf(task)));
+/** Whether new tasks come in the place of old ones. Restarts after a task's own end, and further replicas, don't count. */
+function replacesTasks({ tasks, updates, isJob }: PlannedRollout, oldTasks: ReadonlySet<string>): boolean {
+  if (tasks.every(({ id }) => oldTasks.has(id))) return false;
+  const stopsOld = tasks.some(({ id, states }) => oldTasks.has(id) && states.at(-1)!.state === 'shutdown');
+  return isJob || updates.length > 0 || stopsOld;
 }
-
-const slotOf = ({ slot }: { readonly slot: number | string }) => slot;

@@ -1,44 +1,111 @@
 import { formatDuration } from '../../formats/duration';
+import type { PageCode } from '../checks/pages';
 import type { FieldChange } from '../compare/compare-stack';
+import { writtenValue } from '../compare/written';
 import type { TaskCourse } from '../trial/rollout';
-import { printedValue } from '../yaml/flow';
 import type { ObjectChange } from './changes';
 import type { Plan, PlannedRollout } from './plan';
+import type { ServicePlan } from './services';
+import type { Outage } from './verdict';
+import { hasChanges, isSound, outagesOf } from './verdict';
 
 const marks: Readonly<Record<ObjectChange['change'], string>> = { create: '+', update: '~', remove: '-' };
 
-/** A plan as text: objects, then how each service gets there, then what would be wrong. */
+/** Checks of what happens between services that run: a trial tells nothing of it, as its programs seldom ask each other. */
+const atWork: ReadonlySet<string> = new Set<PageCode>([
+  'engine-side-name',
+  'ignored-name',
+  'lost-dollar',
+  'misplaced-labels',
+  'missing-port-label',
+  'missing-secret',
+  'moved-data',
+  'needs-all-tasks',
+  'needs-manager',
+  'no-shared-network',
+  'no-socket',
+  'other-password',
+  'own-localhost',
+  'port-not-served',
+  'unknown-entry-point',
+  'unknown-name',
+  'wrong-network-label',
+]);
+
+const section = (title: string, lines: readonly string[]): string[] =>
+  lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`), ''] : [];
+
+/** A plan as text: the verdict, the outages and the assumptions; then warnings, changes, and the course of each service. */
 export function planText(plan: Plan): string {
-  const { stack, refusal, rollouts, pending, lostNames, settledAt, doubts, flaws = [] } = plan;
-  const lines = [`Plan for stack ${stack}`, '', ...assumptionLines(plan)];
-  if (refusal !== undefined) lines.push('The deployment is refused:', ...indented(refusal), '');
-  if (plan.withExamples) lines.push(...exampleLines(plan.withExamples), '');
-  else lines.push(...changeLines(plan), '');
-  for (const rollout of rollouts) lines.push(...rolloutLines(rollout, pending), '');
-  if (pending.length > 0) lines.push('These tasks would not run:', ...pendingLines(pending), '');
-  if (lostNames.length > 0) {
-    lines.push('These names would no longer resolve:');
-    lines.push(...lostNames.map(({ from, name }) => `  ${name}  from ${from}`), '');
-  }
-  if (flaws.length > 0) {
-    const isAtWork = refusal === undefined && pending.length === 0 && !flaws.some(({ code }) => code === 'gone-image');
-    lines.push(isAtWork ? 'These would run, and not work:' : 'Wrong in the files:');
-    for (const { file, line, message, fix } of flaws)
-      lines.push(`  ${file}:${line}  ${message}`, ...(fix === undefined ? [] : [`    fix: ${fix}`]));
-    lines.push('');
-  }
-  if (doubts.length > 0) {
-    lines.push('Left out of the trial, so the plan may be wrong about it:', ...doubts.map((doubt) => `  ${doubt}`), '');
-  }
-  if (refusal === undefined && rollouts.length > 0) {
-    lines.push(
-      settledAt === undefined
-        ? 'Some tasks would never run.'
-        : `All services would be ready after ${seconds(settledAt)}.`,
-      '',
-    );
-  }
-  return lines.join('\n');
+  const { stack, refusal, rollouts, pending, lostNames, settledAt } = plan;
+  const { flaws = [], failures = [], warnings = [], assumed = [] } = plan;
+  const flawLines = (isAtWork: boolean) =>
+    flaws
+      .filter(({ code }) => (isSound(plan) && atWork.has(code)) === isAtWork)
+      .flatMap(({ file, line, message, fix }) => [
+        `${file}:${line}  ${message}`,
+        ...(fix === undefined ? [] : [`  fix: ${fix}`]),
+      ]);
+  return [
+    `Plan for stack ${stack}: ${verdictText(plan)}`,
+    ...(refusal === undefined ? [] : indented(refusal)),
+    ...failures.flatMap(({ message, evidence, fix }) => [
+      `  ${message}`,
+      ...[...evidence, `fix: ${fix}`].map((line) => `    ${line}`),
+    ]),
+    ...(isSound(plan) && rollouts.length > 0 ? [`  All services would be ready after ${seconds(settledAt!)}.`] : []),
+    '',
+    ...section(
+      'Goes down:',
+      outagesOf(plan).map((one) => `${one.service} ${outageText(one)}`),
+    ),
+    ...section('Not checked:', [
+      ...notChecked(plan),
+      ...section('Assumed, as after these commands:', assumed).slice(0, -1),
+    ]),
+    ...section(
+      'Warnings:',
+      warnings.map(({ message }) => message),
+    ),
+    ...section('These would run, and not work:', flawLines(true)),
+    ...section('Wrong in the files:', flawLines(false)),
+    ...(plan.withExamples ? exampleLines(plan.withExamples) : ['Changes:', ...changeLines(plan)]),
+    '',
+    ...rollouts.flatMap((rollout) => [...rolloutLines(rollout, pending), '']),
+    ...(pending.length > 0 ? ['These tasks would not run:', ...pendingLines(pending), ''] : []),
+    ...section(
+      'These names would no longer resolve:',
+      lostNames.map(({ from, name }) => `${name}  from ${from}`),
+    ),
+  ].join('\n');
+}
+
+export function verdictText(plan: Plan): string {
+  if (plan.refusal !== undefined) return 'the deployment would be refused';
+  if (!isSound(plan)) return 'the deployment would fail';
+  const errors = plan.flaws?.filter(({ severity }) => severity === 'error').length;
+  return [
+    hasChanges(plan) ? 'the deployment would work' : 'the deployment would change nothing',
+    ...(notChecked(plan).length > 0 || plan.assumed?.length ? ['as far as it was checked'] : []),
+    ...(errors ? [`but the files have ${errors === 1 ? 'an error' : `${errors} errors`}`] : []),
+  ].join(', ');
+}
+
+export const outageText = ({ milliseconds }: Outage): string =>
+  milliseconds === undefined ? 'stays down' : `is down for about ${seconds(Math.max(100, milliseconds))}`;
+
+/** The doubts, with the images that none of them names. */
+export function notChecked({ doubts, assumedImages = [], meantImages = {} }: Plan): string[] {
+  const others = assumedImages.filter((image) => !doubts.some((doubt) => doubt.includes(image)));
+  return [
+    ...doubts,
+    ...others.map(
+      (image) => `whether ${image} works: it isn't described ("x-swarmscope" in a service, or --images, does that)`,
+    ),
+    ...Object.entries(meantImages).map(
+      ([image, meant]) => `whether there is an image ${image} (did you mean ${meant}?)`,
+    ),
+  ];
 }
 
 function pendingLines(pending: Plan['pending']): string[] {
@@ -47,7 +114,9 @@ function pendingLines(pending: Plan['pending']): string[] {
       `  ${service}.${slot}  ${state}: ${message}`,
       ...remedies.map((remedy) => `    ${remedy}`),
     ]),
-    ...(more > 0 ? [`  and ${more} more tasks of ${tasks[0]!.service} for the same reason`] : []),
+    ...(more > 0
+      ? [`  and ${more} more ${more === 1 ? 'task' : 'tasks'} of ${tasks[0]!.service} for the same reason`]
+      : []),
   ]);
 }
 
@@ -104,9 +173,9 @@ function changeLines({ objects, services = [] }: Plan): string[] {
   return [
     ...(others.length + changed.length === 0 ? ['  Nothing changes.'] : []),
     ...others.map(changeLine),
-    ...changed.flatMap(({ service, change, fields }) => [
-      `  ${serviceMarks[change]} service ${service}  ${changeWords[change]}`,
-      ...fields.map((field) => `      ${fieldText(field)}`),
+    ...changed.flatMap((one) => [
+      `  ${serviceMarks[one.change]} service ${one.service}  ${changeText(one)}`,
+      ...one.fields.map((field) => `      ${fieldText(field)}`),
     ]),
     ...(same.length > 0 ? [`  = unchanged: ${someOf(same)}`] : []),
   ];
@@ -115,7 +184,7 @@ function changeLines({ objects, services = [] }: Plan): string[] {
 const serviceMarks = { update: '~', replace: '~', create: '+', remove: '-', leave: '=', none: '=' } as const;
 
 /** What becomes of a service, for people. */
-export const changeWords = {
+const changeWords = {
   none: 'unchanged',
   update: 'updated in place, its tasks stay',
   replace: 'its tasks are replaced',
@@ -124,14 +193,17 @@ export const changeWords = {
   leave: 'not in the files any more; --prune removes it',
 } as const;
 
+export const changeText = ({ change, reason }: ServicePlan): string =>
+  changeWords[change] + (reason ? `: ${reason}` : '');
+
 /** `deploy.replicas: 2 → 3`; what is only on one side is said to be added or removed. */
 export function fieldText({ path, old, new: now }: FieldChange): string {
   const name = path.join('.');
-  if (old === undefined && now === undefined) return `${name} (no stack file can set it)`;
-  if (old === undefined) return `${name}: added ${printedValue(now!)}`;
-  return now === undefined
-    ? `${name}: removed ${printedValue(old)}`
-    : `${name}: ${printedValue(old)} → ${printedValue(now)}`;
+  if (old === undefined && now === undefined) return `${name} (another order, or a value that no stack file can set)`;
+  if (old === undefined) return `${name}: added ${writtenValue(path, now!)}`.trimEnd();
+  if (now === undefined) return `${name}: removed ${writtenValue(path, old)}`.trimEnd();
+  const [before, after] = [old, now].map((value) => writtenValue(path, value) || '(empty)');
+  return before === after ? `${name}: changed ${after}` : `${name}: ${before} → ${after}`;
 }
 
 function someOf(names: readonly string[]): string {
@@ -145,10 +217,7 @@ function changeLine({ kind, name, change, fields = [] }: ObjectChange): string {
 }
 
 /** A line for each slot, with its tasks one after the other. */
-function rolloutLines(
-  { service, tasks, before, lowest, down = 0, updates }: PlannedRollout,
-  pending: Plan['pending'],
-): string[] {
+function rolloutLines({ service, tasks, before, lowest, updates }: PlannedRollout, pending: Plan['pending']): string[] {
   const slots = [...new Set(tasks.map((task) => task.slot))];
   const shown = slots.slice(0, mostSlots).map((slot) => {
     const courses = tasks.filter((task) => task.slot === slot).flatMap((task) => courseText(task) ?? []);
@@ -159,11 +228,10 @@ function rolloutLines(
     const course = isLong ? `${courses.at(-1)}, after ${courses.length - 1} tasks that ended` : courses.join(', then ');
     return `    ${String(slot).padEnd(4)} ${isLong && waiting ? never : course || never}`;
   });
-  const gap = down > 0 ? `, none for ${seconds(down)}` : '';
-  const capacity = before > 0 ? `  (${before} before, never fewer than ${lowest}${gap})` : '';
+  const counts = before > 0 ? `  (${before} before, never fewer than ${lowest})` : '';
   const last = updates.at(-1);
   return [
-    `  ${service}${capacity}`,
+    `  ${service}${counts}`,
     ...shown,
     ...(slots.length > mostSlots ? [`    and ${slots.length - mostSlots} more`] : []),
     ...(last && last.state !== 'completed' ? [`    ${last.state}: ${last.message}`] : []),

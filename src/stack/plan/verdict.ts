@@ -1,8 +1,50 @@
+import type { TaskCourse } from '../trial/rollout';
 import type { Plan } from './plan';
 
-/** Whether the engine takes a deployment, and all of its tasks come to run. */
+/** Whether the engine takes a deployment, its updates complete, and all of its tasks come to run. */
 export const isSound = ({ refusal, settledAt }: Plan): boolean => refusal === undefined && settledAt !== undefined;
 
 /** Whether a deployment changes anything in the cluster. */
 export const hasChanges = ({ objects, services = [] }: Plan): boolean =>
   objects.length > 0 || services.some(({ change }) => change !== 'none' && change !== 'leave');
+
+/** A service that runs now, and has no running task at some time. */
+export interface Outage {
+  readonly service: string;
+  /** Absent if it doesn't come back. */
+  readonly milliseconds?: number;
+}
+
+export const outagesOf = ({ rollouts, pending }: Plan): Outage[] =>
+  rollouts
+    .filter(({ before, lowest, isJob }) => before > 0 && lowest === 0 && !isJob)
+    .map(({ service, capacity, tasks }) => {
+      // A task that crashes again and again may run at the last moment.
+      const failing = new Set(pending.flatMap((one) => (one.service === service ? one.slot : [])));
+      const isBack = capacity.at(-1)!.running > 0 && tasks.some(({ slot }) => !failing.has(slot));
+      return isBack ? { service, milliseconds: silentTime(tasks) } : { service };
+    });
+
+/** A task gets no more requests this many milliseconds after it was told to stop, however long it then runs (ORCH-120). */
+const leavesAfter = 1_000;
+
+/** The milliseconds in which no task gets requests. */
+function silentTime(tasks: readonly TaskCourse[]): number {
+  const spans = tasks.flatMap(({ states, stopAt = Infinity }) => {
+    const at = states.findIndex(({ state }) => state === 'running');
+    return at < 0 ? [] : { from: states[at]!.at, to: Math.min(states[at + 1]?.at ?? Infinity, stopAt + leavesAfter) };
+  });
+  let [sum, served] = [0, 0];
+  for (const { from, to } of spans.sort((a, b) => a.from - b.from)) {
+    sum += Math.max(0, from - served);
+    served = Math.max(served, to);
+  }
+  return Math.round(sum);
+}
+
+/** A plan as JSON has it: the verdict, the outages and the assumptions come first. */
+export function planReport(plan: Plan): object {
+  const { stack, refusal, failures, doubts, assumed, assumedImages, ...rest } = plan;
+  const verdict = isSound(plan) ? 'works' : 'fails';
+  return { stack, verdict, refusal, failures, outages: outagesOf(plan), doubts, assumed, assumedImages, ...rest };
+}

@@ -1,6 +1,8 @@
 // Puts the tasks of a real swarm into its copy, while the copy's managers stand still.
+
 import type { Endpoint, Service, ServiceSpec, Task, TaskSpec } from '../../api';
 import { compareTaskStates, isTerminal } from '../../api';
+import { isJob } from '../../diagnosis/observation';
 import { attachmentsOf } from '../../swarm/allocator/attachments';
 import type { StoredService, StoredTask } from '../../swarm/objects';
 import { isInvalidNode, meetsConstraints } from '../../swarm/orchestrator/node-validity';
@@ -9,7 +11,7 @@ import { isFailure, precedentFor, precedentOf } from '../../swarm/precedent';
 import type { NewObject } from '../../swarm/store';
 import type { ClusterView } from '../checks';
 import type { SeenTask } from './failures';
-import { failuresOf, impliedFailures, isJob, slotOf } from './failures';
+import { failuresOf, impliedFailures, slotOf } from './failures';
 import type { TrialCluster } from './trial-cluster';
 
 /** Turns the IDs of the original into those of the copy. */
@@ -33,6 +35,8 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
   const byService = new Map(services.map(({ ID }) => [ID, [] as Task[]]));
   for (const task of tasks) byService.get(task.ServiceID ?? '')?.push(task);
   const drafts: Draft[] = [];
+  /** Tasks that have only just been restarted, so that they may still end as the simulation says. */
+  const unproven = new Set<string>();
   store.update((tx) => {
     for (const original of services) {
       const made = store.named('service', original.Spec.Name);
@@ -42,6 +46,10 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
         .get(original.ID)!
         .sort((a, b) => Date.parse(b.CreatedAt) - Date.parse(a.CreatedAt))
         .map((task) => translated(task, original, service, translation));
+      for (const { ID, CreatedAt, Status } of seen) {
+        const isRestart = Date.parse(CreatedAt) - Date.parse(original.UpdatedAt) > 1_000;
+        if (isRestart && now - Date.parse(Status.Timestamp) < start.watched) unproven.add(ID);
+      }
       const judged = { ...service, UpdatedAt: original.UpdatedAt };
       const Precedents = view.lacksHistory
         ? impliedFailures(judged, seen, now, idleNodes(trial, service, seen))
@@ -65,6 +73,7 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
   // A task may need another one that wasn't there yet. If it fails again, the simulation lacks something that the swarm has.
   for (const Kind of [undefined, 'healthy', 'runs'] as const) {
     starting = await notRunning(trial, starting);
+    if (Kind === 'runs') starting = starting.filter(({ ID }) => !unproven.has(ID));
     if (starting.length === 0) return;
     for (const task of new Map(starting.map((one) => [one.Spec, one])).values()) {
       if (!Kind) break;

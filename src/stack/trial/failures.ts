@@ -1,6 +1,8 @@
 // Reads from the tasks of a real swarm which specs fail there.
+
 import type { Endpoint, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
+import { isJob } from '../../diagnosis/observation';
 import { sameSpec } from '../../swarm/orchestrator/spec-equality';
 import type { Outcome, Precedent, Trait } from '../../swarm/precedent';
 import { precedentFor, precedentOf } from '../../swarm/precedent';
@@ -30,11 +32,8 @@ export const slotOf = ({ Slot, NodeID }: Task): number | string | undefined => S
 const changedAt = ({ Status }: Task): number => Date.parse(Status.Timestamp);
 const lifeOf = (task: Task): number => changedAt(task) - Date.parse(task.CreatedAt);
 
-export const isJob = ({ Spec: { Mode } }: Pick<Service, 'Spec'>): boolean =>
-  Boolean(Mode?.ReplicatedJob ?? Mode?.GlobalJob);
-
 /** Whether a service's tasks may complete without being started again. */
-export const mayComplete = (service: Pick<Service, 'Spec'>): boolean =>
+const mayComplete = (service: Service): boolean =>
   isJob(service) || (service.Spec.TaskTemplate.RestartPolicy?.Condition ?? 'any') !== 'any';
 
 /** Failures that would repeat. `tasks` has the newest first, and `now` is the engine's time in milliseconds. */

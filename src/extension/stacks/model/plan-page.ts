@@ -1,8 +1,9 @@
 import type { FieldChange } from '../../../stack/compare/compare-stack';
+import { writtenValue } from '../../../stack/compare/written';
 import type { ObjectChange } from '../../../stack/plan/changes';
 import type { Plan, PlannedRollout } from '../../../stack/plan/plan';
 import { alike, planText } from '../../../stack/plan/text';
-import { printedValue } from '../../../stack/yaml/flow';
+import { hasChanges, isSound, outagesOf } from '../../../stack/plan/verdict';
 import { assumedImageAdvice } from '../../../views/model/assumed-images';
 import { t } from '../../../views/model/l10n';
 import { htmlText } from './html';
@@ -23,15 +24,47 @@ export interface PageOptions {
 
 /** What a deployment would do, as a page without scripts. All texts of files and clusters are escaped. */
 export function planPage(plan: Plan, { file, cluster, nonce, link, deploys = true }: PageOptions): string {
-  const { stack, refusal, objects, rollouts, pending, lostNames, doubts, assumedImages = [] } = plan;
+  const { stack, refusal, rollouts, pending, lostNames, doubts } = plan;
+  const { assumedImages = [], failures = [], warnings = [], flaws = [] } = plan;
+  const outages = outagesOf(plan).map(({ service, milliseconds }) =>
+    milliseconds === undefined
+      ? t('{0} stays down.', service)
+      : t('{0} is down for about {1}.', service, durationText(milliseconds)),
+  );
+  // A job runs again, and an update goes on, with the same spec.
+  const changed = new Set(plan.objects.map(({ name }) => name));
+  const again = (plan.services ?? []).filter(({ service, change }) => change === 'replace' && !changed.has(service));
+  const objects = [
+    ...plan.objects,
+    ...again.map(({ service }): ObjectChange => ({ kind: 'service', name: service, change: 'update' })),
+  ];
   // Some time after the last event, for what began then is to be seen.
   const end = Math.max(plan.settledAt ?? 0, ...rollouts.map(lastEvent), 1_000) * 1.25;
   const parts = [
     `<h1>${htmlText(t('Plan of {0}', stack))}</h1>`,
     `<p class="quiet">${htmlText(t('Tested with {0} on a copy of {1}. The cluster itself stays as it is.', file, cluster))}</p>`,
     `<p class="verdict ${verdictOf(plan).mood}">${htmlText(verdictOf(plan).text)}</p>`,
-    `<nav>${deploys ? button(link('deployStack'), t('Deploy'), refusal === undefined ? 'primary' : '') : ''}${button(link('planStack'), t('Plan Again'))}${button(link('choosePlanCluster'), t('Another Cluster…'))}${button(link('openStackFile'), t('Open {0}', file))}</nav>`,
+    `<nav>${deploys ? button(link('deployStack'), t('Deploy'), isSound(plan) ? 'primary' : '') : ''}${button(link('planStack'), t('Plan Again'))}${button(link('choosePlanCluster'), t('Another Cluster…'))}${button(link('openStackFile'), t('Open {0}', file), isSound(plan) ? '' : 'primary')}</nav>`,
     refusal === undefined ? '' : `<pre class="bad">${htmlText(refusal.trim())}</pre>`,
+    ...failures.map(
+      ({ message, evidence, fix }) =>
+        `<p class="bad">${htmlText(message)}</p><pre>${htmlText(evidence.join('\n'))}</pre><p>${htmlText(fix)}</p>`,
+    ),
+    section(t('Goes down'), outages.length, list(outages.map(htmlText))),
+    section(t('Not checked'), doubts.length, list(doubts.map(htmlText))),
+    section(
+      t('Images that the simulation assumes to work'),
+      assumedImages.length,
+      `<p class="quiet">${htmlText(assumedImageAdvice())}</p>${list(assumedImages.map((image) => `<code>${htmlText(image)}</code>`))}`,
+    ),
+    section(
+      t('Warnings'),
+      warnings.length + flaws.length,
+      list([
+        ...warnings.map(({ message }) => htmlText(message)),
+        ...flaws.map(({ line, message }) => `<code>${htmlText(`${file}:${line}`)}</code> ${htmlText(message)}`),
+      ]),
+    ),
     section(t('Tasks that would not run'), pending.length, pendingRows(plan)),
     section(
       t('Names that would no longer resolve'),
@@ -44,12 +77,6 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, deploys = tru
       `<table class="changes">${objects.map((one) => changeRow(one, plan)).join('')}</table>`,
     ),
     section(t('Progress of the services'), rollouts.length, rollouts.map((one) => rolloutPart(one, end)).join('')),
-    section(
-      t('Images that the simulation assumes to work'),
-      assumedImages.length,
-      `<p class="quiet">${htmlText(assumedImageAdvice())}</p>${list(assumedImages.map((image) => `<code>${htmlText(image)}</code>`))}`,
-    ),
-    section(t('Left out of the test'), doubts.length, list(doubts.map(htmlText))),
     `<details><summary>${htmlText(t('As text'))}</summary><pre>${htmlText(planText(plan))}</pre></details>`,
   ];
   return `<!DOCTYPE html>
@@ -65,13 +92,15 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, deploys = tru
 </html>`;
 }
 
-function verdictOf({ refusal, settledAt, objects, rollouts, pending }: Plan): { mood: string; text: string } {
+function verdictOf(plan: Plan): { mood: string; text: string } {
+  const { refusal, settledAt, rollouts, pending, failures = [] } = plan;
   if (refusal !== undefined) return { mood: 'bad', text: t('The engine would refuse the deployment.') };
   if (settledAt === undefined) {
     const { length } = pending;
+    if (failures.length > 0 || length === 0) return { mood: 'bad', text: t('The deployment would fail.') };
     return { mood: 'bad', text: length === 1 ? t('1 task would not run.') : t('{0} tasks would not run.', length) };
   }
-  if (objects.length === 0) return { mood: 'good', text: t('Nothing would change.') };
+  if (!hasChanges(plan)) return { mood: 'good', text: t('Nothing would change.') };
   if (rollouts.length === 0) return { mood: 'good', text: t('No task would be replaced.') };
   return { mood: 'good', text: t('All services would be ready after {0}.', durationText(settledAt)) };
 }
@@ -80,17 +109,20 @@ const marks: Readonly<Record<ObjectChange['change'], string>> = { create: '+', u
 
 function changeRow({ kind, name, change, fields = [] }: ObjectChange, { services = [] }: Plan): string {
   const word = { create: t('new'), update: t('changed'), remove: t('removed') }[change];
-  const values = kind === 'service' ? (services.find(({ service }) => service === name)?.fields ?? []) : [];
+  const own = kind === 'service' ? services.find(({ service }) => service === name) : undefined;
+  const values = [...(own?.fields.map(valueText) ?? []), ...(own?.reason ? [own.reason] : [])];
   const parts =
     values.length > 0
-      ? values.map(valueText)
+      ? values
       : [fields.map((field) => field.replace(/^TaskTemplate\.(ContainerSpec\.)?/, '')).join(', ')];
   return `<tr class="${change}"><td aria-hidden="true">${marks[change]}</td><td>${htmlText(word)}</td><td>${kind}</td><td><code>${htmlText(name)}</code></td><td class="quiet">${parts.map(htmlText).join('<br>')}</td></tr>`;
 }
 
 /** A value of the stack file before and after; a dash stands for none. */
 function valueText({ path, old, new: now }: FieldChange): string {
-  const [before, after] = [old, now].map((value) => (value === undefined ? '–' : printedValue(value)));
+  const [before, after] = [old, now].map((value) =>
+    value === undefined ? '–' : writtenValue(path, value) || path.at(-1),
+  );
   return old === undefined && now === undefined ? path.join('.') : `${path.join('.')}: ${before} → ${after}`;
 }
 
@@ -102,14 +134,14 @@ function pendingRows({ pending }: Plan): string {
           remedies.length > 0 ? `<br><span class="quiet">${remedies.map(htmlText).join('<br>')}</span>` : '';
         return `<code>${htmlText(`${service}.${slot}`)}</code> <span class="bad">${htmlText(state)}</span> ${htmlText(message)}${advice}`;
       }),
-      ...(more > 0 ? [htmlText(t('{0} more tasks of {1} for the same reason', more, tasks[0]!.service))] : []),
+      ...(more > 0 ? [htmlText(t('{0} more of {1} for the same reason', more, tasks[0]!.service))] : []),
     ]),
   );
 }
 
 function rolloutPart(rollout: PlannedRollout, end: number): string {
   const { service, before, lowest, updates } = rollout;
-  const capacity = before > 0 ? t('{0} tasks run before, and never fewer than {1}', before, lowest) : t('new');
+  const capacity = before > 0 ? t('running: {0} before, never fewer than {1}', before, lowest) : t('new');
   const isLess = before > 0 && lowest < before;
   const last = updates.at(-1);
   const trouble =

@@ -1,0 +1,41 @@
+import { hiddenValue } from '../../formats/credentials';
+
+/** Whether a text may be the one that a snapshot shows with hidden parts. */
+function fits(shown: string, text: string): boolean {
+  const parts = shown.split(hiddenValue);
+  const last = parts.pop()!;
+  let at = 0;
+  for (const part of parts) {
+    const found = text.indexOf(part, at);
+    if (found < 0) return false;
+    at = found + part.length;
+  }
+  return text.startsWith(parts[0]!) && text.slice(at).endsWith(last);
+}
+
+/**
+ * Puts the values of `wanted` where a snapshot hides those of `stored`, because nothing shows that they differ. `assumed` gets
+ * the name of each variable, label, option or list with such a value.
+ */
+export function withWantedValues<T>(stored: T, wanted: unknown, assumed?: Set<string>, key = ''): T {
+  if (typeof stored === 'string') {
+    if (!stored.includes(hiddenValue)) return stored;
+    const found = [wanted].flat().find((one) => typeof one === 'string' && fits(stored, one));
+    if (found !== undefined) assumed?.add(key === 'Env' ? stored.split('=', 1)[0]! : (fileWords.get(key) ?? key));
+    return (found ?? stored) as T;
+  }
+  if (typeof stored !== 'object' || stored === null || typeof wanted !== 'object' || wanted === null) return stored;
+  const other = wanted as Readonly<Record<string, unknown>>;
+  if (Array.isArray(stored))
+    return stored.map((one, at) => withWantedValues(one, key === 'Env' ? wanted : other[at], assumed, key)) as T;
+  return Object.fromEntries(
+    Object.entries(stored).map(([name, one]) => [name, withWantedValues(one, other[name], assumed, name)]),
+  ) as T;
+}
+
+const fileWords = new Map([
+  ['Args', 'command'],
+  ['Command', 'entrypoint'],
+  ['Test', 'healthcheck.test'],
+  ['o', 'driver_opts.o'],
+]);

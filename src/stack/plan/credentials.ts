@@ -1,0 +1,86 @@
+// Keeps credentials out of a plan's messages, and gives a snapshot's services the values that it hides.
+import type { ServiceSpec } from '../../api';
+import { hiddenValue, shownText, withoutCredentials } from '../../formats/credentials';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { ClusterView } from '../checks';
+import { withWantedValues } from '../compare/hidden-values';
+import { scopedName } from '../convert/namespace';
+import { wantedSpec } from '../convert/wanted';
+import type { Plan, PlanOptions } from './plan';
+
+type Files = Pick<PlanOptions, 'loaded' | 'stack'>;
+
+function specOf(key: string, { loaded, stack }: Files): ServiceSpec | undefined {
+  try {
+    return wantedSpec(key, loaded.config, stack);
+  } catch {
+    // The deployment reports it.
+    return undefined;
+  }
+}
+
+/** The cluster with the files' values where a snapshot hides its own, and the assumptions in that. */
+export function withFileValues(cluster: ClusterView, options: Files): { cluster: ClusterView; doubts: Message[] } {
+  const keys = new Map(Object.keys(options.loaded.config.services).map((key) => [scopedName(options.stack, key), key]));
+  const wanted = new Map<string | undefined, ServiceSpec | undefined>();
+  const doubts: Message[] = [];
+  const services = cluster.services?.map((service) => {
+    const { Name } = service.Spec;
+    if (!keys.has(Name) || !JSON.stringify(service).includes(hiddenValue)) return service;
+    const spec = specOf(keys.get(Name)!, options);
+    wanted.set(service.ID, spec);
+    const assumed = new Set<string>();
+    const Spec = withWantedValues(service.Spec, spec, assumed);
+    if (assumed.size > 0)
+      doubts.push(say('whether {0} of {1} changes: the snapshot has no value of it', [...assumed].join(', '), Name));
+    return { ...service, Spec, PreviousSpec: withWantedValues(service.PreviousSpec, spec) };
+  });
+  if (wanted.size === 0) return { cluster, doubts };
+  const tasks = cluster.tasks?.map((task) => ({
+    ...task,
+    Spec: withWantedValues(task.Spec, wanted.get(task.ServiceID)?.TaskTemplate),
+  }));
+  return { cluster: { ...cluster, services, tasks }, doubts };
+}
+
+/** A refusal of the docker command, which may quote a value of the files. */
+export const shownRefusal = (refusal: string): string =>
+  shownText(refusal).replace(
+    /(interpolation format for \S+\.(?:environment|labels|command|entrypoint|test|options|driver_opts)\b\S*: )".*"/g,
+    `$1${hiddenValue}`,
+  );
+
+/** Shorter values would also be found in ordinary words. */
+const shortest = 4;
+
+/** Errors and the logs of programs may repeat a service's values or its secrets. */
+export function withoutQuotedValues(plan: Plan, options: PlanOptions, secrets: readonly string[]): Plan {
+  let values: string[] | undefined;
+  const collect = (): string[] => {
+    const found = new Set(secrets.flatMap((text) => text.split('\n').map((line) => line.trim())));
+    const specs = Object.keys(options.loaded.config.services).map((key) => specOf(key, options));
+    const present = options.cluster?.services?.filter(({ Spec }) =>
+      Spec.Name.startsWith(scopedName(options.stack, '')),
+    );
+    withoutCredentials([specs, present], (value) => {
+      found.add(value);
+      return value;
+    });
+    return [...found].filter(({ length }) => length >= shortest).sort((a, b) => b.length - a.length);
+  };
+  const shown = (text: string): string => {
+    values ??= collect();
+    return shownText(values.reduce((rest, value) => rest.replaceAll(value, hiddenValue), text));
+  };
+  return {
+    ...plan,
+    ...(plan.refusal !== undefined && { refusal: shown(shownRefusal(plan.refusal)) }),
+    failures: plan.failures?.map((one) => ({ ...one, evidence: one.evidence.map(shown) })),
+    pending: plan.pending.map((one) => ({ ...one, message: shown(one.message) })),
+    rollouts: plan.rollouts.map((one) => ({
+      ...one,
+      tasks: one.tasks.map((task) => (task.error ? { ...task, error: shown(task.error) } : task)),
+    })),
+  };
+}

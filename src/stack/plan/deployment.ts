@@ -1,0 +1,187 @@
+// Deploys a stack to the copy of a swarm, with the specs that the docker command would send to the original.
+import type { ContainerSpec, Mount, PortConfig, Service, ServiceSpec, TaskSpec } from '../../api';
+import { isJob } from '../../diagnosis/observation';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { sameSpec } from '../../swarm/orchestrator/spec-equality';
+import type { Precedent } from '../../swarm/precedent';
+import { isFailure, precedentOf } from '../../swarm/precedent';
+import { namesByID } from '../compare/compare-stack';
+import { keptSpec } from '../compare/kept-spec';
+import { imageLabel } from '../convert/namespace';
+import { deployStack } from '../deploy/deploy';
+import { pinImage, pinned, taggedImage, withTag } from '../deploy/image';
+import type { TrialCluster } from '../trial/trial-cluster';
+import type { PlanOptions } from './plan';
+
+export interface Deployed {
+  readonly refusal?: string;
+  /** By service: a reason for new tasks that the files don't show. */
+  readonly reasons: ReadonlyMap<string, Message>;
+}
+
+export const imageOf = (task: TaskSpec | undefined): string => task?.ContainerSpec?.Image ?? '';
+const withoutDigest = (image: string) => image.replace(/@.*/, '');
+
+/** Whether the docker command asks the registry about a service's image. */
+export const asksRegistry = ({ resolveImage = 'always' }: PlanOptions, image: string, stored?: ServiceSpec): boolean =>
+  resolveImage === 'always' || (resolveImage === 'changed' && image !== stored?.Labels?.[imageLabel]);
+
+/** `staying` has the services whose specs say the same as the files. */
+export async function deploy(
+  trial: TrialCluster,
+  options: PlanOptions,
+  staying: ReadonlySet<string>,
+): Promise<Deployed> {
+  const { stack, loaded, prune, read, signal, cluster } = options;
+  const { client } = trial;
+  const reasons = new Map<string, Message>();
+  const sent: string[] = [];
+  const names = namesByID({ networks: await client.networks.list(), configs: await client.configs.list() });
+  const finish = async (wanted: ServiceSpec, service?: Service): Promise<ServiceSpec | undefined> => {
+    const { Name } = wanted;
+    const resolved = await resolve(trial, options, wanted, service);
+    if (!service) {
+      sent.push(Name);
+      return resolved;
+    }
+    const stored = service.Spec;
+    let spec = withImageOf(resolved.TaskTemplate, staying.has(Name) ? stored : keptSpec(stored, wanted, names));
+    const [was, is] = [imageOf(stored.TaskTemplate), imageOf(spec.TaskTemplate)];
+    const isOver = (service.UpdateStatus?.State ?? 'completed') === 'completed';
+    const part = cluster?.tasks && !trial.isExact ? rewrittenPart(stored, wanted, names) : undefined;
+    if (was !== is && withoutDigest(was) === taggedImage(imageOf(wanted.TaskTemplate)) && is.includes('@')) {
+      reasons.set(Name, say('the tag now has the digest {0}', is.replace(/.*@(.{19}).*/, '$1')));
+    } else if (part && sameSpec({ ...spec.TaskTemplate, Placement: {} }, { ...stored.TaskTemplate, Placement: {} })) {
+      reasons.set(Name, say('the swarm has "{0}" in another form or order, which Docker takes for a change', part));
+      spec = { ...spec, TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: (spec.TaskTemplate.ForceUpdate ?? 0) + 1 } };
+    } else if (isJob(service)) reasons.set(Name, say('a job runs again with each deployment'));
+    else if (staying.has(Name) && was === is) {
+      if (isOver && !trial.swarm.store.get('service', service.ID)?.Precedents) return undefined;
+      if (!isOver) reasons.set(Name, say('its unfinished update goes on'));
+    }
+    sent.push(Name);
+    return spec;
+  };
+  const silent = () => {};
+  const refusal = await deployStack(
+    client,
+    loaded.config,
+    { stack, prune, finish, createsFolders: trial.isExact ? false : undefined },
+    { read, out: silent, err: silent, signal },
+  ).then(
+    () => undefined,
+    (error: Error) => error.message,
+  );
+  if (!trial.isExact) for (const name of sent) addPrecedents(trial, options, name);
+  return { refusal, reasons };
+}
+
+/** The spec with the digest and the platforms that it would get. Without an answer, a tag is taken to be where it was. */
+async function resolve(
+  trial: TrialCluster,
+  options: PlanOptions,
+  given: ServiceSpec,
+  service?: Service,
+): Promise<ServiceSpec> {
+  const spec = withTag(given);
+  const [written, image] = [imageOf(given.TaskTemplate), imageOf(spec.TaskTemplate)];
+  const stored = service?.Spec;
+  const answer = options.registry?.get(image);
+  if (answer?.kind === 'found' || answer?.kind === 'local') trial.provideImage(image);
+  if (!asksRegistry(options, written, stored))
+    return stored?.Labels?.[imageLabel] === written ? withImageOf(stored.TaskTemplate, spec) : spec;
+  if (answer?.kind === 'found') {
+    if (answer.needsLogin && !options.withRegistryAuth) return spec;
+    const result = pinned(spec, answer.found);
+    trial.provideImage(imageOf(result.TaskTemplate));
+    return result;
+  }
+  if (answer && answer.kind !== 'unknown') return spec;
+  const tasks = service ? [...trial.swarm.store.tasksOfService(service.ID).values()] : [];
+  const known = [stored?.TaskTemplate, ...tasks.map(({ Spec }) => Spec), service?.PreviousSpec?.TaskTemplate].find(
+    (task) => task && [imageOf(task), withoutDigest(imageOf(task))].map(taggedImage).includes(image),
+  );
+  return known && !trial.isExact ? withImageOf(known, spec) : (await pinImage(trial.client, spec)).spec;
+}
+
+function withImageOf(other: TaskSpec, spec: ServiceSpec): ServiceSpec {
+  const { ContainerSpec, Placement } = spec.TaskTemplate;
+  const Platforms = other.Placement?.Platforms;
+  const TaskTemplate = {
+    ...spec.TaskTemplate,
+    ContainerSpec: { ...ContainerSpec, Image: imageOf(other) },
+    ...(!sameSpec(Platforms, Placement?.Platforms) && { Placement: { ...Placement, Platforms } }),
+  };
+  return { ...spec, TaskTemplate };
+}
+
+/**
+ * A part that means the same in both specs, and that SwarmKit finds different: for it, an empty part isn't an absent one, and
+ * order counts. `docker service update` leaves such parts.
+ */
+function rewrittenPart(
+  stored: ServiceSpec,
+  wanted: ServiceSpec,
+  names: ReadonlyMap<string, string>,
+): string | undefined {
+  const formOf = ({ TaskTemplate: task, EndpointSpec }: ServiceSpec): Readonly<Record<string, unknown>> => ({
+    resources: [!task.Resources?.Limits, !task.Resources?.Reservations],
+    restart_policy: !task.RestartPolicy,
+    dns: !task.ContainerSpec?.DNSConfig,
+    healthcheck: !task.ContainerSpec?.Healthcheck,
+    stop_grace_period: task.ContainerSpec?.StopGracePeriod,
+    networks: task.Networks?.map(({ Target = '' }) => names.get(Target) ?? Target).filter(
+      (one) => !/^(host|bridge|[a-z0-9]{25})$/.test(one),
+    ),
+    secrets: task.ContainerSpec?.Secrets?.map(({ SecretName }) => SecretName),
+    configs: task.ContainerSpec?.Configs?.map(({ ConfigName }) => ConfigName),
+    ports: EndpointSpec?.Ports?.map(({ PublishedPort = 0 }) => PublishedPort),
+  });
+  const [one, other] = [formOf(stored), formOf(wanted)];
+  const sorted = (part: unknown) => [part].flat().sort();
+  // Other ports are a change that the files show.
+  if (!sameSpec(sorted(one.ports), sorted(other.ports))) return undefined;
+  return Object.keys(one).find((part) => !sameSpec(one[part], other[part]));
+}
+
+/** The mount whose files a health check reads. */
+export function checkedMount({ Healthcheck, Mounts = [], Dir = '/' }: ContainerSpec = {}): Mount | undefined {
+  const words = (Healthcheck?.Test ?? []).slice(1).flatMap((text) => text.split(/[\s"'=<>;&|()]+/));
+  const readsFiles = words.some((word) => /^(test|\[|cat|grep|ls|stat|find)$/.test(word));
+  const paths = [...words, ...(readsFiles ? [Dir] : [])];
+  return Mounts.find(
+    ({ Type, Source, Target = '' }) =>
+      Type !== 'tmpfs' && Source && paths.some((path) => `${path}/`.startsWith(Target.replace(/\/*$/, '/'))),
+  );
+}
+
+/** The manager's container that has a port already. */
+export const holderOf = ({ PublishedPort, Protocol }: PortConfig, cluster: PlanOptions['cluster']) =>
+  cluster?.manager?.ports?.find(({ port, protocol }) => port === PublishedPort && protocol === (Protocol || 'tcp'));
+
+/** Adds what is known about a service's new tasks, before the first of them starts. */
+function addPrecedents(trial: TrialCluster, { cluster, registry, withRegistryAuth }: PlanOptions, name: string): void {
+  const service = trial.swarm.store.named('service', name);
+  if (!service) return;
+  const { TaskTemplate: Spec, EndpointSpec, Labels } = service.Spec;
+  const task = { Spec, Endpoint: { Spec: EndpointSpec }, NodeID: cluster?.manager?.nodeID };
+  const answer = registry?.get(taggedImage(Labels?.[imageLabel] ?? ''));
+  const known = service.Precedents ?? [];
+  const canPull = answer?.kind === 'found' && withRegistryAuth;
+  const all: Precedent[] = known.filter(
+    (one) => isFailure(one) && !(canPull && one.Kind === 'rejected' && one.When.Image),
+  );
+  if (answer?.kind === 'missing' && imageOf(Spec) === taggedImage(Labels![imageLabel]!))
+    all.push(precedentOf(task, ['Image'], { Kind: 'rejected', Err: `No such image: ${imageOf(Spec)}` }));
+  for (const port of EndpointSpec?.Ports ?? []) {
+    const held = holderOf(port, cluster);
+    if (port.PublishMode !== 'host' || !held) continue;
+    const Err = `Bind for 0.0.0.0:${held.port} failed: port is already allocated by the container ${held.container}`;
+    all.push(precedentOf(task, ['Ports', 'NodeID'], { Kind: 'failed', Err }));
+  }
+  // The simulation was wrong about the present containers, so its opinion of the new ones is worth nothing.
+  all.push(...known.filter((one) => !isFailure(one)).map((one) => ({ ...one, When: {} })));
+  if (checkedMount(Spec.ContainerSpec)) all.push(precedentOf(task, ['Healthcheck'], { Kind: 'healthy' }));
+  if (all.length + known.length > 0) trial.changePrecedents(name, () => all);
+}

@@ -1,0 +1,84 @@
+// Asks the registries about a stack's images, through the swarm's engine.
+import type { DistributionInspect, EngineClient } from '../../client/engine-client';
+import type { Logins } from '../../client/registry-login';
+import { serverOf } from '../../client/registry-login';
+import { isRefusal, refusalOf } from '../../client/transport';
+import { isImageReference } from '../../formats/reference';
+import type { ClusterView } from '../checks';
+import type { ComposeConfig } from '../compose/types';
+import { taggedImage } from '../deploy/image';
+
+export type RegistryAnswer =
+  /** `needsLogin` is known only for an image that runs without a digest. */
+  | { readonly kind: 'found'; readonly found: DistributionInspect; readonly needsLogin: boolean }
+  /** `local`: the registry lacks the image, but a node has it. */
+  | { readonly kind: 'missing' | 'local' }
+  | { readonly kind: 'unknown'; readonly why: string };
+
+/** By the image's name with its tag. */
+export type RegistryAnswers = ReadonlyMap<string, RegistryAnswer>;
+
+const atOnce = 8;
+/** In milliseconds. An engine without a way to the registry takes minutes to give up. */
+const patience = 15_000;
+
+export const imagesOf = ({ services }: ComposeConfig): string[] => [
+  ...new Set(Object.values(services).flatMap(({ image = '' }) => (isImageReference(image) ? taggedImage(image) : []))),
+];
+
+export async function askRegistries(
+  client: EngineClient,
+  config: ComposeConfig,
+  { tasks = [] }: ClusterView,
+  logins?: Logins,
+): Promise<RegistryAnswers> {
+  const ran = tasks.filter(({ Status }) => Status.State === 'running' || Status.State === 'complete');
+  const onNodes = new Set(ran.map(({ Spec }) => Spec.ContainerSpec?.Image));
+  const succeeds = (question: Promise<unknown>) => question.then(Boolean, () => false);
+  const silent = new Set<string>();
+  const ask = async (image: string): Promise<RegistryAnswer> => {
+    const noAnswer = { kind: 'unknown', why: `no answer within ${patience / 1_000}s` } as const;
+    if (silent.has(serverOf(image))) return noAnswer;
+    let loginTrouble: string | undefined;
+    const login = await logins?.(image).catch((error: Error) => {
+      loginTrouble = error.message;
+    });
+    const signal = AbortSignal.timeout(patience);
+    try {
+      const found = await distribution(client, image, signal, login?.auth);
+      const needsLogin = !!login && onNodes.has(image) && !(await succeeds(distribution(client, image, signal)));
+      return { kind: 'found', found, needsLogin };
+    } catch (error) {
+      if (signal.aborted) {
+        silent.add(serverOf(image));
+        return noAnswer;
+      }
+      const { message } = error as Error;
+      const isMissing =
+        isRefusal(error) &&
+        (/manifest unknown|name unknown/.test(message) ||
+          (error.status === 404 && !/page not found|<html|HTTP 404/i.test(message)));
+      if (!isMissing || loginTrouble)
+        return { kind: 'unknown', why: loginTrouble ?? message.replace(/\s+/g, ' ').trim() };
+      return { kind: onNodes.has(image) || (await succeeds(client.images.inspect(image))) ? 'local' : 'missing' };
+    }
+  };
+  const answers = new Map<string, RegistryAnswer>();
+  const waiting = imagesOf(config).values();
+  const work = async () => {
+    for (const image of waiting) answers.set(image, await ask(image));
+  };
+  await Promise.all(Array.from({ length: atOnce }, work));
+  return answers;
+}
+
+async function distribution({ transport }: EngineClient, image: string, signal: AbortSignal, auth?: string) {
+  const headers = auth === undefined ? undefined : { 'X-Registry-Auth': auth };
+  const request = { method: 'GET', path: `/distribution/${image}/json`, headers, signal } as const;
+  const { status, body } = await transport.request(request);
+  if (status >= 400) throw refusalOf(request, status, body);
+  const found = body as DistributionInspect | undefined;
+  if (!/^sha\d+:[a-f0-9]{64,}$/.test(String(found?.Descriptor?.digest)) || !Array.isArray(found?.Platforms ?? []))
+    throw new Error('the answer has no digest');
+  return found!;
+}

@@ -1,0 +1,162 @@
+// Finds the effects of a deployment that don't make it fail, and that people don't expect.
+import type { Labels, NetworkResource, ServiceSpec } from '../../api';
+import { someOf } from '../../diagnosis/finding';
+import { groupBy } from '../../diagnosis/observation';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { routeLabel } from '../checks/rules/proxies';
+import { withWantedValues } from '../compare/hidden-values';
+import { scopedName, stackLabel } from '../convert/namespace';
+import { convertNetwork, joinedNetworks } from '../convert/objects';
+import { taggedImage } from '../deploy/image';
+import { holderOf, imageOf } from './deployment';
+import type { Tried } from './doubts';
+import type { PlanOptions } from './plan';
+
+export interface Warning {
+  readonly code: string;
+  readonly message: Message;
+}
+
+/** `all` has the specs of the whole swarm after the deployment. */
+export const warningsOf = (
+  options: PlanOptions,
+  services: readonly Tried[],
+  all: readonly ServiceSpec[],
+): Warning[] => [
+  ...ignoredNetworkEdits(options),
+  ...ignoredVolumeEdits(options, services),
+  ...missingLogins(options, services),
+  ...heldPorts(options, services),
+  ...staleProxies(services, all),
+];
+
+/** The keys whose values differ. The values themselves may be credentials. */
+function differing(section: string, present: Labels | null | undefined, wanted: Labels | null | undefined): string[] {
+  const known = withWantedValues(present, wanted);
+  return Object.keys({ ...present, ...wanted })
+    .filter((key) => known?.[key] !== wanted?.[key] && !key.endsWith('vxlanid_list'))
+    .map((key) => `${section}.${key}`);
+}
+
+function* ignoredNetworkEdits({ stack, loaded: { config }, cluster }: PlanOptions): Generator<Warning> {
+  const networks = new Map<string, NetworkResource>(cluster?.networks?.map((one) => [one.Name, one]));
+  for (const key of joinedNetworks(config)) {
+    const wanted = convertNetwork(stack, key, config.networks[key]);
+    const present = networks.get(wanted.Name);
+    if (config.networks[key]?.external || present?.Labels?.[stackLabel] !== stack) continue;
+    const subnets = present.IPAM.Config?.map(({ Subnet }) => Subnet);
+    const edits = [
+      ...(['Driver', 'Internal', 'Attachable'] as const).flatMap((one) =>
+        present[one] === wanted[one] ? [] : `${one.toLowerCase()}: ${wanted[one]}`,
+      ),
+      ...(wanted.IPAM?.Config ?? []).flatMap(({ Subnet }) =>
+        !Subnet || subnets?.includes(Subnet) ? [] : `subnet: ${Subnet}`,
+      ),
+      ...differing('driver_opts', present.Options, wanted.Options),
+      ...differing('labels', present.Labels, wanted.Labels),
+    ];
+    if (edits.length === 0) continue;
+    const message = say(
+      'The network {0} exists, so Docker ignores these edits: {1}. Give the network a new name to apply them.',
+      wanted.Name,
+      edits.join(', '),
+    );
+    yield { code: 'ignored-network-edit', message };
+  }
+}
+
+/** Only the manager shows its volumes. On other nodes, a volume has the options with which a service mounts it now. */
+function* ignoredVolumeEdits({ stack, loaded, cluster }: PlanOptions, services: readonly Tried[]): Generator<Warning> {
+  const mounts = services.flatMap(({ before }) => before?.Spec.TaskTemplate.ContainerSpec?.Mounts ?? []);
+  const present = groupBy(
+    [
+      ...(cluster?.volumes ?? []),
+      ...mounts.map(({ Source, VolumeOptions: { DriverConfig } = {} }) => ({
+        Name: Source,
+        Driver: DriverConfig?.Name || 'local',
+        Options: DriverConfig?.Options,
+      })),
+    ],
+    ({ Name }) => Name,
+  );
+  const plain = (driver = 'local') => driver.replace(/:latest$/, '');
+  for (const [key, { external, driver, driver_opts, name = scopedName(stack, key) }] of Object.entries(
+    loaded.config.volumes,
+  )) {
+    const [volume] = present.get(name) ?? [];
+    if (external || !volume) continue;
+    const edits = [
+      ...(plain(volume.Driver) === plain(driver) ? [] : ['driver']),
+      ...differing('driver_opts', volume.Options, driver_opts),
+    ];
+    if (edits.length === 0) continue;
+    const message = say(
+      'Nodes that have the volume {0} ignore these edits: {1}. Give the volume a new name to apply them.',
+      name,
+      edits.join(', '),
+    );
+    yield { code: 'ignored-volume-edit', message };
+  }
+}
+
+function* missingLogins({ logins, withRegistryAuth }: PlanOptions, services: readonly Tried[]): Generator<Warning> {
+  const pulling = withRegistryAuth ? [] : services.filter(({ starts }) => starts);
+  for (const [registry, users] of groupBy(pulling, ({ image }) => logins?.get(taggedImage(image)))) {
+    if (registry === undefined) continue;
+    const message = say(
+      'You have a login for {0}, and the nodes get it only with --with-registry-auth. Without a login they can’t pull {1}, unless it is public.',
+      registry,
+      someOf(users.map(({ image }) => image)),
+    );
+    yield { code: 'registry-auth', message };
+  }
+}
+
+function* heldPorts({ cluster }: PlanOptions, services: readonly Tried[]): Generator<Warning> {
+  for (const { name, after } of services) {
+    for (const port of after.Spec.EndpointSpec?.Ports ?? []) {
+      const held = holderOf(port, cluster);
+      if (!held) continue;
+      yield {
+        code: 'held-port',
+        message: say(
+          '{0} publishes the port {1}, which the container {2} holds on the manager.',
+          name,
+          held.port,
+          held.container,
+        ),
+      };
+    }
+  }
+}
+
+/** Traefik sends requests straight to tasks, and lists them only from time to time. */
+function* staleProxies(services: readonly Tried[], all: readonly ServiceSpec[]): Generator<Warning> {
+  const proxies = all.filter(({ TaskTemplate }) => /(^|\/)traefik([:@]|$)/.test(imageOf(TaskTemplate)));
+  for (const { name, after, rollout } of services) {
+    if (!rollout?.tasks.some(({ states, stopAt }) => states[0]!.state === 'running' && stopAt !== undefined)) continue;
+    const labels = Object.entries(after.Spec.Labels ?? {});
+    const says = (text: RegExp) => labels.some((pair) => text.test(pair.join('=')));
+    const isRouted = says(/^traefik\.enable=true/i) || labels.some(([key]) => routeLabel.test(key));
+    if (!isRouted || says(/^traefik\.(enable=false|.*(lbswarm|loadbalancer\.swarm)=true)/i)) continue;
+    const networks = new Set(after.Spec.TaskTemplate.Networks?.map(({ Target }) => Target));
+    const proxy = proxies.find(({ TaskTemplate }) => TaskTemplate.Networks?.some(({ Target }) => networks.has(Target)));
+    if (!proxy || proxy.Name === name) continue;
+    const { Image = '', Args = [], Env = [] } = proxy.TaskTemplate.ContainerSpec!;
+    const period = /refreshseconds[= ](\w+)/i.exec([...Args, ...Env].join(' '))?.[1] ?? '15';
+    const label = /:v?1\./.test(Image)
+      ? 'backend.loadbalancer.swarm'
+      : /:v?(2\b|3\.[01]\b)/.test(Image)
+        ? 'docker.lbswarm'
+        : 'swarm.lbswarm';
+    const message = say(
+      'Requests to {0} can fail during the update: Traefik ({1}) lists tasks every {2}, and sends to stopped ones until then. With the label traefik.{3}=true it uses the virtual address.',
+      name,
+      proxy.Name,
+      period.replace(/\d$/, '$&s'),
+      label,
+    );
+    yield { code: 'stale-proxy', message };
+  }
+}
