@@ -13,6 +13,7 @@ function messages(): Set<string> {
     ...literals('src/site', 't'),
     ...literals('src/extension', 't'),
     ...literals('src/stack/checks', 'say'),
+    ...literals('src/stack/plan', 'say'),
     ...literals('src/stack/language', 'say'),
     ...literals('src/diagnosis', 'say'),
     ...literals('src/stack/doctor', 'say'),

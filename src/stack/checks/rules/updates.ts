@@ -53,7 +53,7 @@ function checkStartFirst(
     const room = roomFor(demand, cluster.nodes).reduce((sum, { tasks }) => sum + tasks, 0);
     if (room > replicas || room < replicas) return;
     const message = say(
-      'Updates of "{0}" never end: {1} tasks fill the cluster, and the first new task finds no room.',
+      'Updates of "{0}" never end: its tasks ({1}) fill the cluster, and the first new task finds no room.',
       name,
       replicas,
     );
@@ -67,13 +67,13 @@ function checkStartFirst(
   }
   const message = port
     ? say(
-        'Updates of "{0}" never end with {1} nodes or fewer: each new task needs a node whose port {2} is free.',
+        'Updates of "{0}" never end unless there are more nodes than {1}: each new task needs a node whose port {2} is free.',
         name,
         replicas,
         port.published!,
       )
     : say(
-        'Updates of "{0}" never end if {1} tasks fill the nodes: each node may run {2}, and the new task needs room in addition.',
+        'Updates of "{0}" never end if its tasks ({1}) fill the nodes: each node may run {2}, and the new task needs room in addition.',
         name,
         replicas,
         maximum!,
