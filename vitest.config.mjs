@@ -14,6 +14,13 @@ const finalizers = 'src/client/background/list-sender.test.ts';
 /** These fill the stated limits, or start a real client many times. */
 const long = ['src/engine/past/memory.test.ts', 'test/conformance/{buildx,limits,stack-merge}.test.ts'];
 
+/** The swarm, its network and its DNS have to work without guests. */
+const withoutGuests = [
+  'src/{swarm,network,engine/dns}/**/*.test.ts',
+  'test/{allocation,swarm-rules}.test.ts',
+  'src/daemon/guest.test.ts',
+];
+
 /** Most code of a test runs too briefly to repay the optimizing compiler, whose threads take the other worker's processor. */
 const laterCompiler = process.versions.node.startsWith('20.') ? ['--interrupt-budget=2000000'] : [];
 
@@ -39,13 +46,17 @@ export default defineConfig({
         test: {
           name: 'core',
           include: ['src/**/*.test.ts', 'test/*.test.ts', 'test/conformance/**/*.test.ts'],
-          exclude: [...editor, finalizers, ...(runsLongTests() ? [] : long)],
+          exclude: [...editor, finalizers, ...withoutGuests, ...(runsLongTests() ? [] : long)],
           isolate: false,
-          setupFiles: ['test/plain-exports.mjs'],
+          setupFiles: ['test/guests.mjs', 'test/plain-exports.mjs'],
         },
       },
+      {
+        extends: true,
+        test: { name: 'no-guests', include: withoutGuests, isolate: false, setupFiles: ['test/plain-exports.mjs'] },
+      },
       // Each of these gets a process of its own: most replace `vscode` in their own way.
-      { extends: true, test: { name: 'editor', include: [...editor, finalizers] } },
+      { extends: true, test: { name: 'editor', include: [...editor, finalizers], setupFiles: ['test/guests.mjs'] } },
     ],
   },
 });

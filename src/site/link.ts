@@ -1,3 +1,4 @@
+import { joinBytes } from '../formats/octets';
 import { fromBase64, toBase64 } from '../sim/base64';
 
 /** A swarm in the fragment of an address: `#swarm=…`, and with `&at=…` an earlier moment of it. */
@@ -49,11 +50,5 @@ async function through(bytes: Uint8Array, stream: CompressionStream | Decompress
     }
     chunks.push(chunk);
   }
-  const whole = new Uint8Array(length);
-  let at = 0;
-  for (const chunk of chunks) {
-    whole.set(chunk, at);
-    at += chunk.length;
-  }
-  return whole;
+  return joinBytes(chunks);
 }

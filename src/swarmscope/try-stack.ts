@@ -1,4 +1,3 @@
-import '../guests/install';
 import path from 'node:path';
 import type { ProfileName } from '../api';
 import { defaultProfile, profileFor } from '../api';

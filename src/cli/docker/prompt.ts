@@ -1,3 +1,4 @@
+import { joinBytes } from '../../formats/octets';
 import type { HostInput } from '../host-process';
 import type { Cli } from './cli';
 import { CliError } from './errors';
@@ -58,11 +59,5 @@ export async function readAll(cli: Pick<Cli, 'process'>): Promise<Uint8Array> {
     if (!chunk) break;
     chunks.push(chunk);
   }
-  const all = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const chunk of chunks) {
-    all.set(chunk, at);
-    at += chunk.length;
-  }
-  return all;
+  return joinBytes(chunks);
 }

@@ -1,3 +1,4 @@
+import { signalNames } from '../../unix/signal-names';
 import { GuestHost } from '../guest';
 import type { Behaviour } from '../images/definition';
 import { guestNamed } from '../installed-guests';
@@ -7,10 +8,7 @@ import { mainOf } from './main-process';
 import { say } from './server-log';
 import { applicationIn } from './server-process';
 
-const names =
-  'HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG XCPU XFSZ VTALRM PROF WINCH IO PWR SYS'.split(
-    ' ',
-  );
+const names = signalNames.map((name) => (name === 'POLL' ? 'IO' : name));
 
 /** `SIGTERM`, `term` or `15` -> 15; undefined for what is no signal. */
 export function signalNumber(text: string): number | undefined {

@@ -1,11 +1,8 @@
 import type { FileFacts, FileStat } from '../../unix/files/file-facts';
 import { FileSystem } from '../../unix/files/file-system';
+import { parentOf } from '../../unix/files/path-tree';
 
 const denied = 'Permission denied';
-
-function parentOf(path: string): string {
-  return path.slice(0, path.lastIndexOf('/')) || '/';
-}
 
 /** A container's files as a user other than root sees them: what the permission bits keep from them stays so. */
 export class UserFiles extends FileSystem {

@@ -3,6 +3,7 @@ import { millisecond } from '../../sim';
 import type { HttpRequest, Process } from '../../unix';
 import { httpRequest } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
+import { mediaTypes } from '../../unix/programs/file-server';
 import { httpDate } from '../../unix/programs/http-client';
 
 /** The name that a client asks for, without a port. */
@@ -21,20 +22,7 @@ export function headersOfFile(
   return { 'last-modified': httpDate(modified), etag: `"${tag(modified, size)}"`, 'accept-ranges': 'bytes' };
 }
 
-const types: Readonly<Record<string, string>> = {
-  css: 'text/css',
-  gif: 'image/gif',
-  htm: 'text/html',
-  html: 'text/html',
-  ico: 'image/x-icon',
-  jpg: 'image/jpeg',
-  js: 'application/javascript',
-  json: 'application/json',
-  png: 'image/png',
-  svg: 'image/svg+xml',
-  txt: 'text/plain',
-  xml: 'text/xml',
-};
+const types: Readonly<Record<string, string>> = { ...mediaTypes, ico: 'image/x-icon', xml: 'text/xml' };
 
 export function typeOf(path: string, other = 'application/octet-stream'): string {
   return types[path.replace(/^.*\./, '').toLowerCase()] ?? other;

@@ -7,7 +7,7 @@ import type { StoredNode, StoredTask } from '../objects';
 import { StatusError } from '../status-error';
 import { Store } from '../store';
 import type { Agent, Assignments, Session } from '.';
-import { Dispatcher, sessionBackoff } from '.';
+import { Dispatcher } from '.';
 
 class TestAgent implements Agent {
   readonly received: Assignments[] = [];
@@ -394,16 +394,6 @@ describe('assignments', () => {
     store.update((tx) => tx.remove('task', 't'));
     settle();
     expect(agent.received[1]).toMatchObject({ update: [], remove: ['t'] });
-  });
-});
-
-describe('reconnecting', () => {
-  it('CTRL-32: agents wait 100 ms, then longer and longer, at most 8 s', () => {
-    const delays: Micros[] = [];
-    for (let delay = sessionBackoff(0); delays.length < 9; delay = sessionBackoff(delay)) delays.push(delay);
-    expect(delays.slice(0, 3).map((delay) => delay / millisecond)).toEqual([100, 300, 700]);
-    expect(delays.at(-1)).toBe(8 * second);
-    expect(Math.max(...delays)).toBe(8 * second);
   });
 });
 

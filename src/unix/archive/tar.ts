@@ -1,5 +1,5 @@
 import { allOf, FarBytes, longestText } from '../../formats/far-bytes';
-import { bytesOf, contentOf } from '../../formats/octets';
+import { bytesOf, contentOf, joinBytes } from '../../formats/octets';
 
 /** A file, folder or symbolic link of a tar archive. Devices are not among them: containers here have none. */
 export interface TarEntry {
@@ -41,7 +41,7 @@ export function farTar(entries: Iterable<TarEntry>, named = false): Uint8Array |
       ...(['uid', 'gid'] as const).flatMap((id) => ((entry[id] ?? 0) >= 8 ** 7 ? paxRecord(id, `${entry[id]}`) : [])),
     ];
     if (long.length > 0) {
-      const pax = concat(long);
+      const pax = joinBytes(long);
       parts.push(header(bytesOf('PaxHeaders.0/name'), { mode: 0o644, time: entry.time, data: pax }, 'x'));
       parts.push(padded(pax));
     }
@@ -51,7 +51,7 @@ export function farTar(entries: Iterable<TarEntry>, named = false): Uint8Array |
   }
   parts.push(new Uint8Array(2 * block));
   const isFar = (part: Uint8Array | FarBytes) => part instanceof FarBytes;
-  return parts.some(isFar) ? FarBytes.joined(parts) : concat(parts as Uint8Array[]);
+  return parts.some(isFar) ? FarBytes.joined(parts) : joinBytes(parts as Uint8Array[]);
 }
 
 /** `length key=value\n`, where the length counts itself. */
@@ -59,7 +59,7 @@ function paxRecord(key: string, value: string): Uint8Array {
   const rest = bytesOf(` ${key}=${value}\n`);
   let length = rest.length + 1;
   while (String(length).length + rest.length !== length) length = String(length).length + rest.length;
-  return concat([bytesOf(String(length)), rest]);
+  return joinBytes([bytesOf(String(length)), rest]);
 }
 
 function header(
@@ -101,16 +101,6 @@ function sum(bytes: Uint8Array): number {
 function padded(data: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(Math.ceil(data.length / block) * block);
   bytes.set(data);
-  return bytes;
-}
-
-function concat(parts: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(parts.reduce((total, part) => total + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
-  }
   return bytes;
 }
 

@@ -1,4 +1,4 @@
-const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
+export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
 /** Absolute paths by the folders that they are in. A question about a folder costs no more than what is in it. */
 export class PathTree {

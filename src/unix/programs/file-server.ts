@@ -7,7 +7,7 @@ import { forever } from '../process';
 import { finish } from '../run-command';
 import type { HttpRequest } from './http';
 
-const types: Readonly<Record<string, string>> = {
+export const mediaTypes: Readonly<Record<string, string>> = {
   css: 'text/css',
   gif: 'image/gif',
   htm: 'text/html',
@@ -42,7 +42,7 @@ function find(files: Files, home: string, { path }: HttpRequest): Found {
   const place = normalizePath(`${home}/${normalizePath(inside)}`);
   const isFolder = files.isFolder(place);
   const file = isFolder ? normalizePath(`${place}/index.html`) : place;
-  const type = types[file.replace(/^.*\./, '').toLowerCase()] ?? 'application/octet-stream';
+  const type = mediaTypes[file.replace(/^.*\./, '').toLowerCase()] ?? 'application/octet-stream';
   return {
     place,
     isFolder,

@@ -9,7 +9,6 @@ export type Redirection = SimpleCommandNode['redirections'][number];
 export type CompoundCommand = Exclude<CommandNode, { type: 'SimpleCommand' | 'FunctionDef' }>;
 export type FunctionDefinition = Extract<CommandNode, { type: 'FunctionDef' }>;
 export type Arithmetic = Extract<CommandNode, { type: 'ArithmeticCommand' }>['expression'];
-export type ArithmeticTerm = Arithmetic['expression'];
 export type Condition = Extract<CommandNode, { type: 'ConditionalCommand' }>['expression'];
 export type Parameter = Extract<WordPart, { type: 'ParameterExpansion' }>;
 

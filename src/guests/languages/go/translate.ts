@@ -1,14 +1,11 @@
 import type { Part } from '../runtime/syntax';
 import { TranslationError } from '../runtime/syntax';
-import { baseOf, binary, fraction, inOrder, isFraction, wordsOf } from './operators';
+import { Names } from './names';
+import { baseOf, binary, fraction, inOrder, wordsOf } from './operators';
 import { parsed } from './parse';
 
 const numbers = /^(?:u?int(?:8|16|32|64)?|uintptr|float(?:32|64)|byte|rune)$/;
 const types = /Type$|^TypeName$/;
-/** Words that JavaScript keeps for itself. */
-const reserved =
-  /^(?:arguments|async|await|catch|class|delete|do|enum|eval|export|extends|finally|function|implements|in|instanceof|let|new|null|private|protected|public|require|static|super|this|throw|try|typeof|undefined|void|while|with|yield)$/;
-
 /** Several results are a list. */
 const listOf = (all: readonly string[]): string => (all.length > 1 ? `[${all.join(', ')}]` : (all[0] ?? ''));
 
@@ -20,48 +17,13 @@ interface Function {
 
 /** A package in Go as a function in JavaScript. All functions are asynchronous: those of Go may wait wherever they are. */
 class Translator {
-  readonly #scopes: Map<string, string>[] = [new Map()];
+  readonly #names = new Names();
   readonly #functions: Function[] = [];
   /** Statements that `break` ends, innermost last: a loop, or a `switch` with this label. */
   readonly #breaks: (string | undefined)[] = [];
-  /** Types of variables, where their declarations show them. */
-  readonly #types = new Map<string, string | undefined>();
-  #count = 0;
 
   /** `values`: texts that the linker gives variables of the package. */
   constructor(private readonly values: Readonly<Record<string, string>>) {}
-
-  /** A variable's name: one that hides another gets a number. */
-  #declare(name: string): string {
-    if (name === '_') return '';
-    const isKnown = this.#scopes.some((scope) => scope.has(name)) || reserved.test(name);
-    const own = isKnown ? `${name}$${++this.#count}` : name;
-    this.#scopes.at(-1)!.set(name, own);
-    this.#types.delete(own);
-    return own;
-  }
-
-  #resolve(name: string): string {
-    return this.#scopes.findLast((scope) => scope.has(name))?.get(name) ?? (reserved.test(name) ? `${name}$` : name);
-  }
-
-  /** The name of a value's type, where its text shows it. */
-  #typeOf(value: Part | undefined, text = ''): string | undefined {
-    if (value?.name === 'VariableName') return this.#types.get(this.#resolve(value.text));
-    return isFraction(text) ? 'float64' : value?.name === 'TypedLiteral' ? value.values[0]!.text : undefined;
-  }
-
-  /** A copy of a value, if its type may be one of the program's structs. */
-  #copied(value: string, type = ''): string {
-    return this.#scopes.some((scope) => scope.has(type)) ? `_copied(${value}, ${this.#resolve(type)})` : value;
-  }
-
-  #within(work: () => string): string {
-    this.#scopes.push(new Map());
-    const text = work();
-    this.#scopes.pop();
-    return text;
-  }
 
   package(sources: readonly string[]): string {
     const files = sources.map(parsed);
@@ -73,18 +35,18 @@ class Translator {
       const names =
         one.name === 'FunctionDecl' ? one.all('DefName') : this.#specs(one).flatMap((spec) => spec.all('DefName'));
       if (one.name !== 'ImportDecl')
-        for (const { text } of names) if (text !== '_' && text !== 'init') this.#declare(text);
+        for (const { text } of names) if (text !== '_' && text !== 'init') this.#names.declare(text);
     }
     const lines = [
       ...[...imports].map(([name, path]) => `const ${name} = await _package(${JSON.stringify(path)});`),
       ...specs('TypeDecl').map((spec) => this.#type(spec)),
-      ...of('FunctionDecl').map((one) => `${this.#function(one, this.#resolve(one.get('DefName')!.text))};`),
+      ...of('FunctionDecl').map((one) => `${this.#function(one, this.#names.resolve(one.get('DefName')!.text))};`),
       ...of('MethodDecl').map((one) => this.#method(one)),
       ...of('ConstDecl').map((one) => this.#constants(one)),
       ...specs('VarDecl').map((spec) => this.#variable(spec, false)),
     ];
     const inits = of('FunctionDecl').filter((one) => one.get('DefName')?.text === 'init');
-    const exported = [...this.#scopes[0]!].filter(([name]) => /^[A-Z]|^main$/.test(name));
+    const exported = [...this.#names.scopes[0]!].filter(([name]) => /^[A-Z]|^main$/.test(name));
     const names = exported.map(([name, own]) => `get ${name}() { return ${own}; }`);
     return `${lines.join('\n')}\n${inits.length > 0 ? 'await init();\n' : ''}return { ${names.join(', ')} };`;
   }
@@ -102,11 +64,11 @@ class Translator {
         .replace(/\/v\d+$/, '')
         .replace(/^.*\//, '')
         .replace(/^go-|[-.]go$|\.v\d+$/g, '');
-    return [name === '_' ? `_${++this.#count}` : this.#declare(name), path];
+    return [name === '_' ? this.#names.fresh() : this.#names.declare(name), path];
   }
 
   #type(spec: Part): string {
-    const name = this.#resolve(spec.get('DefName')!.text);
+    const name = this.#names.resolve(spec.get('DefName')!.text);
     const type = spec.parts.find((one) => types.test(one.name) && one.name !== 'DefName');
     if (type?.name === 'StructType') return `const ${name} = ${this.#struct(type, spec.get('DefName')!.text)};`;
     if (type?.name === 'InterfaceType') return `const ${name} = null;`;
@@ -134,7 +96,7 @@ class Translator {
       if (numbers.test(type.text)) return '0';
       if (type.text === 'string') return '""';
       if (type.text === 'bool') return 'false';
-      return /^(?:error|any)$/.test(type.text) ? 'null' : `_new(${this.#resolve(type.text)})`;
+      return /^(?:error|any)$/.test(type.text) ? 'null' : `_new(${this.#names.resolve(type.text)})`;
     }
     if (type.name === 'QualifiedType') return `_new(${this.#typeText(type)})`;
     if (type.name === 'StructType') return `_new(${this.#struct(type)})`;
@@ -148,9 +110,9 @@ class Translator {
     if (type.name === 'TypeName')
       return /^(?:error|any|bool|string)$/.test(type.text) || numbers.test(type.text)
         ? JSON.stringify(type.text)
-        : this.#resolve(type.text);
+        : this.#names.resolve(type.text);
     if (type.name === 'QualifiedType')
-      return type.values.map((one, at) => (at === 0 ? this.#resolve(one.text) : one.text)).join('.');
+      return type.values.map((one, at) => (at === 0 ? this.#names.resolve(one.text) : one.text)).join('.');
     if (type.name === 'StructType') return this.#struct(type);
     const inner = type.values.filter((one) => types.test(one.name)).at(-1);
     if (type.name === 'PointerType' || type.name === 'ParenthesizedType') return inner ? this.#typeText(inner) : 'null';
@@ -160,23 +122,27 @@ class Translator {
 
   #function(one: Part, name = '', receiver = '', ofReceiver = ''): string {
     const [parameters, results] = one.all('Parameters').slice(receiver ? 1 : 0);
-    return this.#within(() => {
+    return this.#names.within(() => {
       const start =
-        receiver && receiver !== '_' ? `let ${this.#declare(receiver)} = ${this.#copied('this', ofReceiver)}; ` : '';
+        receiver && receiver !== '_'
+          ? `let ${this.#names.declare(receiver)} = ${this.#names.copied('this', ofReceiver)}; `
+          : '';
       const words = (parameters?.all('Parameter') ?? []).flatMap((parameter) => {
-        const names = parameter.all('DefName').map(({ text }) => this.#declare(text) || `_${++this.#count}`);
+        const names = parameter.all('DefName').map(({ text }) => this.#names.declare(text) || this.#names.fresh());
         const last = parameter.has('...') ? '...' : '';
-        for (const word of last ? [] : names) this.#types.set(word, parameter.get('TypeName')?.text);
-        return names.length > 0 ? names.map((word) => last + word) : [`_${++this.#count}`];
+        for (const word of last ? [] : names) this.#names.types.set(word, parameter.get('TypeName')?.text);
+        return names.length > 0 ? names.map((word) => last + word) : [this.#names.fresh()];
       });
       const copies = words
-        .map((word) => [word, this.#copied(word, this.#types.get(word))])
+        .map((word) => [word, this.#names.copied(word, this.#names.types.get(word))])
         .filter(([word, copy]) => word !== copy);
       const named = (results?.all('Parameter') ?? []).flatMap((result) => {
         const type = result.parts.find((part) => types.test(part.name));
         return result
           .all('DefName')
-          .map(({ text }) => [this.#declare(text) || `_${++this.#count}`, type ? this.#zero(type) : 'null'] as const);
+          .map(
+            ({ text }) => [this.#names.declare(text) || this.#names.fresh(), type ? this.#zero(type) : 'null'] as const,
+          );
       });
       const own: Function = { results: named.map(([word]) => word), isDeferring: false };
       this.#functions.push(own);
@@ -199,7 +165,7 @@ class Translator {
     const receiver = one.get('Parameters')!.get('Parameter')!;
     const type = receiver.parts.find((part) => types.test(part.name))!.text.replace(/[*\s]|\[.*/g, '');
     const name = one.get('FieldName')!.text;
-    return `${this.#resolve(type)}.prototype.${name} = ${this.#function(one, '', receiver.get('DefName')?.text ?? '_', receiver.get('TypeName')?.text)};`;
+    return `${this.#names.resolve(type)}.prototype.${name} = ${this.#function(one, '', receiver.get('DefName')?.text ?? '_', receiver.get('TypeName')?.text)};`;
   }
 
   /** `iota` counts the lines of a list; a line without a value repeats the one before. */
@@ -207,7 +173,7 @@ class Translator {
     let last = '';
     return this.#specs(declaration)
       .map((spec, at) => {
-        const names = spec.all('DefName').map(({ text }) => this.#resolve(text));
+        const names = spec.all('DefName').map(({ text }) => this.#names.resolve(text));
         const equals = spec.parts.findIndex(({ name }) => name === '=');
         const values = equals < 0 ? [] : spec.parts.slice(equals + 1).filter(({ name }) => name !== ',');
         if (values.length > 0) last = values.map((value) => this.#expression(value)).join(', ');
@@ -222,9 +188,11 @@ class Translator {
     const at = spec.parts.findIndex(({ name }) => name === '=');
     const values = at < 0 ? [] : spec.parts.slice(at + 1).filter(({ name }) => name !== ',');
     const given = values.map((value) => this.#expression(value));
-    const known = given.map((text, at) => this.#typeOf(values[at], text));
-    const names = spec.all('DefName').map(({ text }) => (isLocal ? this.#declare(text) : this.#resolve(text)));
-    for (const [at, name] of names.entries()) this.#types.set(name, type?.text ?? known[at]);
+    const known = given.map((text, at) => this.#names.typeOf(values[at], text));
+    const names = spec
+      .all('DefName')
+      .map(({ text }) => (isLocal ? this.#names.declare(text) : this.#names.resolve(text)));
+    for (const [at, name] of names.entries()) this.#names.types.set(name, type?.text ?? known[at]);
     const linked = (isLocal ? [] : spec.all('DefName'))
       .map(({ text }, at) =>
         Object.hasOwn(this.values, text) ? ` ${names[at]} = ${JSON.stringify(this.values[text])};` : '',
@@ -236,7 +204,7 @@ class Translator {
   }
 
   #block(block: Part | undefined): string {
-    return this.#within(() => (block?.parts ?? []).map((one) => this.#statement(one)).join('\n'));
+    return this.#names.within(() => (block?.parts ?? []).map((one) => this.#statement(one)).join('\n'));
   }
 
   #statement(one: Part): string {
@@ -253,10 +221,10 @@ class Translator {
               .join('\n')
           : this.#short(one);
       case 'ConstDecl':
-        for (const { text } of this.#specs(one).flatMap((spec) => spec.all('DefName'))) this.#declare(text);
+        for (const { text } of this.#specs(one).flatMap((spec) => spec.all('DefName'))) this.#names.declare(text);
         return this.#constants(one);
       case 'TypeDecl':
-        for (const { text } of this.#specs(one).flatMap((spec) => spec.all('DefName'))) this.#declare(text);
+        for (const { text } of this.#specs(one).flatMap((spec) => spec.all('DefName'))) this.#names.declare(text);
         return this.#specs(one)
           .map((spec) => this.#type(spec))
           .join('\n');
@@ -274,12 +242,12 @@ class Translator {
         return `return ${listOf(all)};`;
       }
       case 'IfStatement':
-        return this.#within(() => this.#if(one));
+        return this.#names.within(() => this.#if(one));
       case 'ForStatement':
-        return this.#within(() => this.#for(one));
+        return this.#names.within(() => this.#for(one));
       case 'SwitchStatement':
       case 'TypeSwitchStatement':
-        return this.#within(() => this.#switch(one));
+        return this.#names.within(() => this.#switch(one));
       case 'GoStatement':
         return `_go(async () => ${this.#expression(one.get('CallExpr')!)});`;
       case 'DeferStatement':
@@ -304,11 +272,13 @@ class Translator {
     const given = one.parts.slice(at + 1).filter(({ name }) => name !== ',' && name !== ';');
     const names = one.parts.slice(0, at).filter(({ name }) => name !== ',');
     const values = this.#listed(given, names.length);
-    const type = names.length === 1 ? this.#typeOf(given[0], values) : undefined;
-    const scope = this.#scopes.at(-1)!;
-    const fresh = names.filter(({ text }) => text !== '_' && !scope.has(text)).map(({ text }) => this.#declare(text));
-    if (type) this.#types.set(fresh[0]!, type);
-    const targets = names.map(({ text }) => (text === '_' ? '' : this.#resolve(text)));
+    const type = names.length === 1 ? this.#names.typeOf(given[0], values) : undefined;
+    const scope = this.#names.scopes.at(-1)!;
+    const fresh = names
+      .filter(({ text }) => text !== '_' && !scope.has(text))
+      .map(({ text }) => this.#names.declare(text));
+    if (type) this.#names.types.set(fresh[0]!, type);
+    const targets = names.map(({ text }) => (text === '_' ? '' : this.#names.resolve(text)));
     const declared = fresh.length > 0 ? `let ${fresh.join(', ')}; ` : '';
     return targets.length === 1
       ? `${declared}${targets[0]} = ${values};`
@@ -339,7 +309,7 @@ class Translator {
       const [target] = targets;
       return this.#put(target!, operator ? binary(operator, this.#expression(target!), value) : value);
     }
-    const name = `_${++this.#count}`;
+    const name = this.#names.fresh();
     const puts = targets.map((target, index) => this.#put(target, `${name}[${index}]`));
     return `{ const ${name} = ${this.#listed(given, targets.length)}; ${puts.join(' ')} }`;
   }
@@ -376,7 +346,7 @@ class Translator {
       const at = clause.parts.findIndex(({ name }) => name === 'range');
       const value = this.#expression(clause.parts[at + 1]!);
       const words = clause.has(':=')
-        ? names.filter(({ name }) => name === 'DefName').map(({ text }) => this.#declare(text))
+        ? names.filter(({ name }) => name === 'DefName').map(({ text }) => this.#names.declare(text))
         : [];
       head = `for await (const [${words.join(', ')}] of _range(${value}))`;
     } else if (clause?.name === 'ForClause') {
@@ -391,7 +361,7 @@ class Translator {
   }
 
   #switch(one: Part): string {
-    const label = `_${++this.#count}`;
+    const label = this.#names.fresh();
     const at = one.parts.findIndex(({ name }) => name === 'SwitchBlock');
     const head = one.parts.slice(1, at).filter(({ name }) => !/^[;()]$/.test(name));
     const isOfTypes = one.name === 'TypeSwitchStatement';
@@ -399,7 +369,8 @@ class Translator {
     const value = isOfTypes ? head.findLast(({ name }) => !/^(?:type|\.|:=)$/.test(name)) : head[Number(hasStart)];
     const start = !isOfTypes && hasStart ? this.#statement(head[0]!) : '';
     const subject = value ? this.#expression(value) : 'true';
-    const bound = isOfTypes && head[0]!.name === 'DefName' ? `const ${this.#declare(head[0]!.text)} = ${label};` : '';
+    const bound =
+      isOfTypes && head[0]!.name === 'DefName' ? `const ${this.#names.declare(head[0]!.text)} = ${label};` : '';
     this.#breaks.push(label);
     const cases: { test: string; body: string[] }[] = [];
     for (const part of one.parts[at]!.parts) {
@@ -423,7 +394,7 @@ class Translator {
 
   /** `select`, with cases that receive. */
   #select(block: Part): string {
-    const label = `_${++this.#count}`;
+    const label = this.#names.fresh();
     const cases: [head: Part, ...body: Part[]][] = [];
     for (const part of block.parts)
       if (part.name === 'Case') cases.push([part]);
@@ -435,11 +406,11 @@ class Translator {
     });
     this.#breaks.push(label);
     const branches = cases.map(([head, ...body], at) =>
-      this.#within(() => {
+      this.#names.within(() => {
         const targets = head.get('ReceiveStatement')?.values.slice(0, -1) ?? [];
         const taken = targets.map((target, index) =>
           target.name === 'DefName'
-            ? `let ${this.#declare(target.text) || `_${++this.#count}`} = ${label}[${index + 1}];`
+            ? `let ${this.#names.declare(target.text) || this.#names.fresh()} = ${label}[${index + 1}];`
             : this.#put(target, `${label}[${index + 1}]`),
         );
         return `if (${label}[0] === ${at}) { ${[...taken, ...body.map((one) => this.#statement(one))].join('\n')} }`;
@@ -452,7 +423,7 @@ class Translator {
   /** `isChannel`: it gives the channel of `<-channel`. */
   #expression(one: Part, isChannel = false): string {
     const whole = inOrder(one, (part, operators) => {
-      const mark = part.name === 'VariableName' && /^float/.test(this.#typeOf(part) ?? '') ? fraction : '';
+      const mark = part.name === 'VariableName' && /^float/.test(this.#names.typeOf(part) ?? '') ? fraction : '';
       return (
         mark +
         operators
@@ -460,7 +431,7 @@ class Translator {
           .reduceRight((text, operator) => this.#unary(operator, text, part), this.#plain(part))
       );
     });
-    return one.name === 'VariableName' ? this.#copied(whole, this.#typeOf(one)) : whole;
+    return one.name === 'VariableName' ? this.#names.copied(whole, this.#names.typeOf(one)) : whole;
   }
 
   /** An operand without the operators that the parser has put into it. */
@@ -470,7 +441,7 @@ class Translator {
       case 'VariableName':
       case 'DefName':
       case 'TypeName':
-        return this.#resolve(text);
+        return this.#names.resolve(text);
       case 'Number':
         return text.replaceAll('_', '').replace(/^0(?=\d)/, '0o');
       case 'String':
@@ -557,8 +528,8 @@ class Translator {
     );
     const isBuiltin =
       work.name === 'VariableName' &&
-      this.#resolve(work.text).replace('$', '') === work.text &&
-      !this.#scopes.some((scope) => scope.has(work.text));
+      this.#names.resolve(work.text).replace('$', '') === work.text &&
+      !this.#names.scopes.some((scope) => scope.has(work.text));
     const called = isBuiltin ? `_builtins.${work.text}` : this.#plain(work);
     return isLater
       ? `((..._given) => async () => ${called}(..._given))(${words.join(', ')})`
