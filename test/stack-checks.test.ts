@@ -12,9 +12,8 @@ const defended: Readonly<Record<string, readonly string[]>> = {
     // A host port, start-first and as many replicas as the smallest cluster has nodes.
     '80 update-deadlock',
   ],
-  // GitLab needs more shared memory than a container of a swarm gets by this entry.
-  'gitlab.yml': ['9 ignored-key'],
-  'jenkins.yml': ['6 kept-quotes'],
+  // A swarm ignores shm_size, and the quotes stay in the variable.
+  'print-shop.yml': ['5 ignored-key', '7 kept-quotes'],
   // Its nginx has no settings, so it listens on 80 alone.
   'minio.yml': ['22 port-not-served', '22 port-not-served'],
   // Docker Hub had these images until 2025.

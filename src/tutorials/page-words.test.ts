@@ -56,7 +56,7 @@ docker swarm join --token <manager-token> <ip>:2377 > /dev/null
 docker swarm join --token <manager-token> <ip>:2377 > /dev/null
 docker node ls --format {{.Hostname}}
 docker service create -q --constraint node.hostname==node2 nginx > /dev/null
-docker service ps frosty_newton -q > /dev/null
+docker service ps gentle_hopper -q > /dev/null
 # Go to node2
 docker node ps | grep -c nginx
 docker service create -q redis > /dev/null
@@ -96,7 +96,7 @@ echo $((6 * 7))
 exit
 docker service create -d nginx
 show() { docker service inspect -f {{.Spec.Mode.Replicated.Replicas}} "$1"; }
-show frosty_newton
+show gentle_hopper
 `);
   expect(out).toMatch(/\n42\n.*\n1\n$/s);
 });

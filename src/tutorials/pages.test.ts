@@ -389,7 +389,7 @@ it('docker-machine refuses a flag of no driver, and the agent of Datadog a start
 
 it("the IDs and made-up names of a page's author mean the only service or kind of container here", async () => {
   const page = `docker service create -q nginx > /dev/null
-    docker service scale -d frosty_newton=2 | cut -d' ' -f2-
+    docker service scale -d gentle_hopper=2 | cut -d' ' -f2-
     docker service ps -q n9eyl3r4afyv | wc -l
     docker kill 96e6bccc2209 > /dev/null; docker inspect -f {{.State.Status}} 96e6bccc2209
     docker service ps shop_web 2>&1; docker stack rm shop 2> /dev/null

@@ -195,7 +195,7 @@ echo behind`);
 
 it("lets all replicas start before a request, and finds the author's service behind any flag", async () => {
   const { out } = await runPage(`docker service create -q --replicas 3 -p 9200:9200 elasticsearch:2 > /dev/null
-docker service logs --raw --timestamps frosty_newton > /dev/null && echo found
+docker service logs --raw --timestamps gentle_hopper > /dev/null && echo found
 for turn in 1 2 3; do curl -s localhost:9200 | jq .name; done | sort -u | wc -l`);
   expect(out).toBe('found\n3\n');
 });

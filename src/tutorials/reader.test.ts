@@ -355,8 +355,8 @@ systemctl enable --now /etc/systemd/system/mnt-x.mount; cat /mnt/x/a`);
 
 it('a page without names in its prompts gets the nodes of its list, and a task pulls its image without a tag', async () => {
   const { out } = await runPage(`box% docker node ls --format {{.Hostname}}
-1bcef6utixb0l0ca7gxuivsj0    worker2  Ready   Active
-e216jshn25ckzbvmwlnh5jr3g *  boss     Ready   Active        Leader
+3hdqa8wmzkc5n2eb9fyrotul4    worker2  Ready   Active
+r487mtgw63dpyaxuqkfb9zs2c *  boss     Ready   Active        Leader
  docker service create -q --mode global nginx > /dev/null
 box% hostname; docker images --format '{{.Repository}} {{.Tag}}'`);
   expect(out).toBe('boss\nworker2\nboss\nnginx <none>\n');
@@ -446,7 +446,7 @@ docker rm -f aa
 \u25b6 docker swarm join --token <token> <ip>:2377
 # docker node ls --format {{.Status}}
 ID                            HOSTNAME   STATUS    AVAILABILITY   MANAGER STATUS
-1bcef6utixb0l0ca7gxuivsj0     oak        Ready     Active
+3hdqa8wmzkc5n2eb9fyrotul4     oak        Ready     Active
 \u25b6 docker node promote oak`);
   expect(out).toBe(
     'aa\nThis node joined a swarm as a worker.\nReady\nReady\nNode oak promoted to a manager in the swarm.\n',
@@ -472,7 +472,7 @@ docker rm -f $(docker ps -q) > /dev/null
 docker service ls --format {{.Replicas}}
 docker service ls --format {{.Replicas}}
 docker service create -q --name one nginx > /dev/null
-docker run -q --network container:one.1.8p1vev3fq5zm0mi8g0as41w35 alpine nc -z localhost 80; echo $?`);
+docker run -q --network container:one.1.7k2wfu4gr6yn1pj9h3bt52x46 alpine nc -z localhost 80; echo $?`);
   expect(out).toBe('2/2\n3/3\n0\n');
 });
 
@@ -548,11 +548,11 @@ docker exec box pkill sleep && echo sent`);
 
 it("placeholders name new services and stacks, and the ID behind a page's command means what it made", async () => {
   const { out } = await runPage(`$ docker service create -q --name first nginx > /dev/null
-va8ew30grofhjoychbr6iot8c
+ub5dk72hsnemwqzafty9lpx3g
 $ docker service create -q --name <service name> nginx > /dev/null
 $ echo 'services: {a: {image: nginx}}' | docker stack deploy -d -c - <my-stack> > /dev/null
 $ docker stack services --format {{.Name}} <stack-name>
-$ docker service inspect -f {{.Spec.Name}} va8ew30grofhjoychbr6iot8c service-name`);
+$ docker service inspect -f {{.Spec.Name}} ub5dk72hsnemwqzafty9lpx3g service-name`);
   expect(out).toBe('my-stack_a\nfirst\nservice-name\n');
 });
 

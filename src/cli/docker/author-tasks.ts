@@ -1,7 +1,7 @@
 import type { HostProcess } from '../host-process';
 import { parseHost } from './hosts';
 
-/** The container of a service's task, also behind `container:`, and maybe a path in it: `web.1.8p1vev3fq5zm0mi8g0as41w35:/etc`, `web.1.<ID>`. */
+/** The container of a service's task, also behind `container:`, and maybe a path in it: `web.1.7k2wfu4gr6yn1pj9h3bt52x46:/etc`, `web.1.<ID>`. */
 const ofTask =
   /(?<=^|^(?:--\w+=)?container:)([\w.-]+)\.(\d+|[0-9a-z]{25})\.([0-9a-z]{25}|[0-9a-z]{12}|<[^>]+>|x{3,})(?=:|$)/;
 

@@ -65,16 +65,11 @@ fi`);
   expect(out).toBe('3\n');
 });
 
-it('the stack files of dockerswarm.rocks are there', async () => {
-  const { out } = await run(`
-    export EMAIL=me@example.com DOMAIN=example.com USERNAME=admin HASHED_PASSWORD=x; docker network create -d overlay traefik-public > /dev/null
-    for label in traefik-public.traefik-public-certificates portainer.portainer-data swarmpit.db-data swarmpit.influx-data; do
-      docker node update --label-add $label=true swarm-1 > /dev/null; done
-    for name in traefik portainer swarmpit; do curl -sL dockerswarm.rocks/$name.yml | docker stack deploy -d -c - $name > /dev/null; done; sleep 60
-    docker service ls --format '{{.Name}} {{.Replicas}}'; for name in traefik-host traefik-v3; do curl -sL dockerswarm.rocks/$name.yml | docker stack config -c - | grep -c image; done`);
-  expect(out).toBe(
-    'portainer_agent 3/3\nportainer_portainer 1/1\nswarmpit_agent 3/3\nswarmpit_app 1/1\nswarmpit_db 1/1\nswarmpit_influxdb 1/1\ntraefik_traefik 1/1\n1\n1\n',
-  );
+it("other projects' stack files aren't simulated, and the user's copy stands for one", async () => {
+  const { out } = await run(`url=https://raw.githubusercontent.com/docker/example-voting-app/main/docker-stack.yml
+    curl -fs dockerswarm.rocks/traefik.yml; echo $?; curl -fs $url; echo $?
+    echo mine > docker-stack.yml; curl -fs $url; rm docker-stack.yml`);
+  expect(out).toBe('6\n22\nmine\n');
 });
 
 it('docker start --attach and docker wait see the end of an unknown program', async () => {

@@ -1,7 +1,5 @@
 import { assumedText } from '../../api';
 import { programFolder } from '../host-process';
-import { rocks } from './dockerswarm-rocks';
-import { rawFile } from './repositories';
 
 /** A page of the simulated internet. */
 export interface Page {
@@ -155,7 +153,6 @@ const pages: readonly Page[] = [
     body: proxyCompose,
   },
   { url: 'downloads.portainer.io/portainer-agent-stack.yml', body: portainerStack },
-  ...Object.entries(rocks).map(([name, body]) => ({ url: `dockerswarm.rocks/${name}`, body })),
   {
     url: 'get.docker.com/',
     body:
@@ -217,6 +214,6 @@ export function pageAt(host: string, path: string, client: string): Page | undef
   if (/^dl\.min(?:io)?\.io\/client\/mc\/release\/linux-\w+\/mc$/.test(asked)) return { url: asked, body: assumedText };
   const program = release.exec(asked)?.[1];
   if (program !== undefined) return { url: asked, body: downloaded(program.toLowerCase(), asked) };
-  const body = rawFile(asked) ?? portainerFile(asked);
+  const body = portainerFile(asked);
   return body === undefined ? pages.find(({ url }) => url === asked) : { url: asked, body };
 }

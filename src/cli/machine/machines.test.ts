@@ -377,7 +377,7 @@ it('any number of machines join with shortened tokens, but none without a token'
 it('a container of the author’s tasks is the one of the same service and number, but one of this swarm is itself', async () => {
   const { out, err } = await run(`
     docker service create -q --name web --replicas 3 nginx > /dev/null
-    for slot in 1 2 3 4; do docker exec web.$slot.8p1vev3fq5zm0mi8g0as41w35 hostname | wc -l; done
+    for slot in 1 2 3 4; do docker exec web.$slot.7k2wfu4gr6yn1pj9h3bt52x46 hostname | wc -l; done
     own=$(docker ps --format '{{.Names}}'); docker rm -f $own > /dev/null; sleep 8; docker exec $own hostname; docker ps -q | wc -l`);
   expect(out).toBe('1\n1\n1\n0\n1\n');
   expect(err.match(/ on swarm-[123]$/gm)?.sort()).toEqual([' on swarm-1', ' on swarm-2', ' on swarm-3']);

@@ -10,7 +10,7 @@ export const fewOfID = /^(?=\d|.*\d[a-z])[0-9a-z]{3,4}$/;
 export const containerID = /^(?!(?:beef|cafe|dead|deadbeef|facade|face|feed)$)[0-9a-f]{4,64}$/;
 /** The first letters of an ID, which look like a name unless the page has shown IDs of containers. */
 export const shortID = /^(?!db\d)[0-9a-f]{3}$/;
-/** A name that the engine makes up: `frosty_newton`. */
+/** A name that the engine makes up: `gentle_hopper`. */
 export const madeUp = /^[a-z]+_[a-z]+$/;
 /** A task's container, whose name begins with its service's. */
 export const ofTask = /^(\w+)\.\w+\.[0-9a-z]{25}$/;

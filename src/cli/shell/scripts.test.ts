@@ -122,15 +122,6 @@ it('hosts have keys that scripts collect', async () => {
   expect(out).toBe('swarm-2 ssh-ed25519\n1\n');
 });
 
-it("Swarmpit's repository can be cloned and deployed", async () => {
-  const { out } = await run(`
-    git clone -q https://github.com/swarmpit/swarmpit -b master; docker stack deploy -d -c swarmpit/docker-compose.yml swarmpit > /dev/null
-    sleep 60; docker service ls --format '{{.Name}} {{.Replicas}} {{.Ports}}'; curl -so /dev/null -w '%{http_code}' localhost:888; rm -r swarmpit`);
-  expect(out).toBe(
-    'swarmpit_agent 3/3 \nswarmpit_app 1/1 *:888->8080/tcp\nswarmpit_db 1/1 \nswarmpit_influxdb 1/1 \n200',
-  );
-});
-
 it('install gives files and folders their modes and owners', async () => {
   const { out } = await run(`
     echo 'echo hi' > say; sudo install say /usr/local/bin/hi; hi; rm say
@@ -315,16 +306,6 @@ it('a file in a folder of the system keeps its content when a script shortens it
   expect((await run('mkdir -p /srv/cut; printf abc > /srv/cut/x; truncate -s 2 /srv/cut/x; cat /srv/cut/x')).out).toBe(
     'ab',
   );
-});
-
-it('the voting app is there to be cloned and downloaded', async () => {
-  const { out } = await run(`
-    git clone https://github.com/dockersamples/example-voting-app.git 2> /dev/null; cd example-voting-app
-    curl -sO https://raw.githubusercontent.com/docker/example-voting-app/master/docker-stack.yml
-    docker stack deploy -d -c docker-stack.yml vote > /dev/null; sleep 30
-    docker stack services vote --format '{{.Name}} {{.Replicas}}'; curl -s localhost:8080 | grep -c '<title>Cats vs Dogs'
-    docker compose -f docker-compose.yml config -q; cd ..; rm -r example-voting-app`);
-  expect(out).toBe('vote_db 1/1\nvote_redis 1/1\nvote_result 1/1\nvote_vote 2/2\nvote_worker 2/2\n1\n');
 });
 
 it('loops that never end are ended like commands that go on until Ctrl-C, and others are not', async () => {

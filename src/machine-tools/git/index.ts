@@ -1,9 +1,8 @@
-import { repositoryAt } from '../../cli/internet/repositories';
 import type { ShellOutside } from '../../cli/tools/own-machine';
 import type { Process, Program } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
 import { optionValue } from '../../unix/option-value';
-import { placeOf, Repository } from './repository';
+import { Repository } from './repository';
 
 /** Options that have a value in the next word. */
 const valued =
@@ -12,7 +11,7 @@ const valued =
 const operandsOf = (words: readonly string[]): string[] =>
   words.filter((word, index) => !word.startsWith('-') && !valued.test(words[index - 1] ?? ''));
 
-/** `git clone ADDRESS [FOLDER]`: the repository that the script is in can be cloned, and those of the simulated internet. */
+/** `git clone ADDRESS [FOLDER]`: the repository that the script is in can be cloned. */
 function clone(process: Process, words: readonly string[]): number | undefined {
   const { cwd, fs, stderr } = process;
   const [address = '', folder = address.replace(/\/+$/, '').replace(/^.*[/:]|\.git$/g, '')] = operandsOf(words);
@@ -23,8 +22,7 @@ function clone(process: Process, words: readonly string[]): number | undefined {
   }
   const here = Repository.at(address, process);
   const files = [...(here?.tracked.keys() ?? [])];
-  const simulated = Object.entries(repositoryAt(placeOf(address)) ?? {});
-  if (files.length + simulated.length === 0) return undefined;
+  if (files.length === 0) return undefined;
   if (!words.some((word) => /^(?:-q|--quiet)$/.test(word))) stderr(`Cloning into '${folder}'...\n`);
   const write = (file: string, content: string | undefined, mode?: number): void => {
     const to = normalizePath(file, target);
@@ -39,7 +37,6 @@ function clone(process: Process, words: readonly string[]): number | undefined {
     const from = normalizePath(file, here!.folder);
     write(file, fs.read(from), fs.stat(from)?.mode);
   }
-  if (files.length === 0) for (const [file, content] of simulated) write(file, content);
   return 0;
 }
 
