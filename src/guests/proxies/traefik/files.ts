@@ -1,9 +1,9 @@
+import { parse as parseToml } from 'smol-toml';
 import { parse } from 'yaml';
 import { isAtOrBelow } from '../../../formats/paths';
 import type { Process } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
 import { filledFile } from './rule';
-import { readToml } from './toml';
 
 const isRead = /\.(?:ya?ml|toml)$/;
 
@@ -19,7 +19,7 @@ function named(value: unknown, name = ''): readonly Value[] {
 
 function readSettings({ fs }: Process, path: string, text = fs.read(path) ?? ''): unknown {
   try {
-    return path.endsWith('.toml') ? readToml(text) : parse(text);
+    return path.endsWith('.toml') ? parseToml(text.trimStart(), { integersAsBigInt: 'asNeeded' }) : parse(text);
   } catch {
     return undefined;
   }
