@@ -118,7 +118,7 @@ describe('the extension', function () {
     assert.match(shown.description, /\*:80->80\/tcp/);
     assert.match(shown.tooltip, /VIP on ingress/);
     const attached = row('networks', 'collabnet')?.children.find((child) => child.label === 'wordpressapp');
-    assert.equal(attached?.description, `VIP ${collabnet?.Addr} · answers to wordpressapp, tasks.wordpressapp`);
+    assert.equal(attached?.description, `VIP ${collabnet?.Addr} · wordpressapp, tasks.wordpressapp`);
     await until('the addresses of its tasks', () => {
       const found = row('networks', 'collabnet')?.children.find((child) => child.label === 'wordpressapp');
       return (

@@ -6,6 +6,7 @@ import { connect, serve } from './real-engine.mjs';
 import { changeSettings, makeNetwork } from './web-service.mjs';
 
 export const options = { theme: 'light', settings: { 'swarmscope.speed': 10 }, viewport: { width: 1280, height: 900 } };
+export const isLong = true;
 export const follows = 'terminal';
 
 const data = 'Secrets, Configs and Volumes';
@@ -62,22 +63,20 @@ export default async function walk(workbench, step) {
     await workbench.row('Services', /^web\s*2\/2.*VIP\s10\./);
     await create('util alpine --endpoint-mode dnsrr', 'sleep infinity');
     await workbench.expand('Networks', 'shop');
-    await workbench.row('Networks', /^util\s*DNS round robin · 10\..*answers to util, tasks\.util/);
+    await workbench.row('Networks', /^util\s*DNS round robin · 10\..*util, tasks\.util/);
   });
 
   await step('a pasted service that crashes says why, and its progress ends in one notification', async () => {
     await create(
-      `docker service create \\\n  --name api alpine sh -c 'echo starting; echo no database; exit 1'`,
-      '--name api alpine:latest',
+      `docker service create \\\n  --name api --restart-max-attempts 2 alpine sh -c 'echo starting; echo no database; exit 1'`,
+      '2 alpine:latest sh',
     );
     await workbench.notification(/api (keeps crashing|exited)/);
     assert.equal((await workbench.notifications()).length, 1);
-    await workbench.row('Services', /^api.*exits with 1, \d times/);
+    await workbench.row('Services', /^api.*exits with 1, 3 times/);
     await workbench.page.getByLabel('1 sick service').first().waitFor();
-    await run('Pause Time');
     assert.match((await workbench.tooltip('Services', /^api/)).text, /no database[\s\S]*Next step/);
     await workbench.shot('sick');
-    await run('Resume Time');
   });
 
   await step('the form gives a service a secret, a volume and a health check', async () => {
@@ -136,7 +135,9 @@ export default async function walk(workbench, step) {
     await select('Nodes', 'swarm-2', 'swarm-3');
     await workbench.rowMenu('Nodes', 'swarm-3', 'Drain Node');
     await workbench.row('Nodes', /^swarm-2\s*Drain · 0/);
-    assert.match((await workbench.tooltip('Nodes', 'swarm-2')).text, /disk=ssd/);
+    await run('Edit Node Labels…', 'swarm-2');
+    await workbench.quickRow('disk').waitFor();
+    await workbench.press('Escape');
     await select('Services', /^util/, /^web/);
     await workbench.rowMenu('Services', /^util/, 'Restart All Tasks');
     await workbench.row('Services', /^web.*updating/);

@@ -50,6 +50,8 @@ export async function scaleService(app: App, input: Input): Promise<{ service: s
   const object = await target(app, 'service', input);
   if (!object) return undefined;
   const service = await app.client.services.inspect(object.id);
+  // Undo stays with this swarm.
+  const { services } = app.session.clientForCommand();
   const before = replicas(service.Spec);
   const scale = async (count: number): Promise<number> => {
     const title = t('Scaling {0} to {1}', object.name, count);
@@ -63,7 +65,7 @@ export async function scaleService(app: App, input: Input): Promise<{ service: s
     text: `${object.name} scaled to ${count}`,
     async run() {
       if (before === undefined) return;
-      const now = await app.client.services.inspect(object.id);
+      const now = await services.inspect(object.id);
       await send(app, input, now, scaled(now.Spec, before), t('Scaling {0} to {1}', object.name, before));
     },
   });

@@ -5,14 +5,18 @@ import { shownOption, shownText } from '../../formats/credentials';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 
-/** One line for an event, without credentials and without the labels that Docker adds. */
+/** Each start of a task and each health check makes several events on its node, which would bury those of the swarm. */
+const matters = ({ scope, Type, Action }: EventMessage): boolean =>
+  scope === 'swarm' || /^(container (start|die|oom|health_status)|volume (create|destroy))/.test(`${Type} ${Action}`);
+
+/** One line for an event, without credentials and without the labels of a container. */
 function eventLine({ Type, Action, Actor, time }: EventMessage): string {
-  const { name = Actor.ID, ...attributes } = Actor.Attributes ?? {};
+  const { name, ...attributes } = Actor.Attributes ?? {};
   const details = Object.entries(attributes)
-    .filter(([key]) => !key.startsWith('com.docker.'))
+    .filter(([key]) => Type !== 'container' || key === 'image' || key === 'exitCode')
     .map(([key, value]) => `${key}=${shownOption(key, value.replace(/(@sha256:\w{12})\w+$/, '$1'))}`);
   const at = new Date(time * 1_000).toISOString().replace('.000', '');
-  return [at, Type, shownText(Action), name, ...details].join(' ').replace(/\s+/g, ' ');
+  return [at, Type, shownText(Action), name || Actor.ID, ...details].join(' ').replace(/\s+/g, ' ');
 }
 
 /** `docker events` in an output channel. Once shown, it follows the cluster on show. */
@@ -51,8 +55,7 @@ export class EventChannel {
     try {
       // The engine first sends the recent events that it has kept.
       for await (const event of client.system.events({ since: '1', signal })) {
-        // Each health check makes three of these.
-        if (!signal.aborted && !event.Action.startsWith('exec_')) channel.appendLine(eventLine(event));
+        if (!signal.aborted && matters(event)) channel.appendLine(eventLine(event));
       }
     } catch (error) {
       end = messageOf(error);

@@ -3,7 +3,8 @@ import { stackLabel } from '../../stack';
 import type { StackView } from '../../stack/checks/stack-view';
 import { deployedService } from '../../stack/language';
 import { t } from '../../views/model/l10n';
-import { replicasOf } from '../../views/model/service-rows';
+import { describe } from '../../views/model/rows';
+import { reasonOf, replicasOf } from '../../views/model/service-rows';
 import { isGlobal } from '../../views/model/spec';
 import type { App } from '../app';
 import { changesSwarm } from '../manifest/commands';
@@ -87,7 +88,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
       // The same as from a menu in a picture of the cluster.
       const call = [{ webview: 'stack', row }];
       const state = new vscode.CodeLens(range, {
-        title: t('running {0}', replicasOf(service)),
+        title: describe(t('running {0}', replicasOf(service)), reasonOf(this.app.model, service)),
         command: 'swarmscope.showLogs',
         tooltip: t('Show the logs'),
         arguments: call,

@@ -109,7 +109,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   /** Shows a text beside the view's title. */
   showProgress(text: string): void {
     this.#progress = text;
-    const description = describe(markText(this.#app), text);
+    const description = describe(text, markText(this.#app));
     if ((this.view.description ?? '') !== description) this.view.description = description;
   }
 

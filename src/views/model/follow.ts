@@ -1,11 +1,11 @@
 import type { Service } from '../../api';
+import { countTasks, Stability } from '../../client/convergence';
 import type { EngineClient } from '../../client/engine-client';
-import { groupBy } from '../../diagnosis/observation';
+import { groupBy, isJob } from '../../diagnosis/observation';
 import { inWords } from '../../formats/message';
 import type { ClusterModel } from './cluster-model';
 import { observationOf, sicknessOf } from './health';
 import { t } from './l10n';
-import { Convergence, progressOf } from './progress';
 import { describe } from './rows';
 
 /** How often the command line looks (API-110), in wall milliseconds. */
@@ -38,7 +38,7 @@ export async function followServices(
   { untilRunning, patience, signal, report }: FollowOptions,
 ): Promise<Ending> {
   if (ids.length === 0) return { outcome: 'ready' };
-  const looks = new Map(ids.map((id) => [id, new Convergence()]));
+  const looks = new Map(ids.map((id) => [id, new Stability()]));
   let best = { running: -1, at: 0 };
   let sickSince: number | undefined;
   for (; !signal?.aborted; await new Promise((done) => setTimeout(done, LOOK))) {
@@ -54,18 +54,23 @@ export async function followServices(
     );
     const now = clock ? Date.parse(clock.now) : Date.now();
     const swarm = observationOf(model.objects, now);
+    const active = new Set(nodes.filter(({ Status }) => Status.State !== 'down').map(({ ID }) => ID));
     const states = services.map((service) => {
       const own = tasks.get(service.ID) ?? [];
-      const progress = progressOf(service, own, nodes);
-      const { outcome, text } = looks.get(service.ID)!.look(service, progress, now);
-      const isThere = outcome === 'converged' || (untilRunning && progress.running === progress.desired);
+      const { done: running, wanted: desired } = countTasks(service, own, active);
+      const stability = looks.get(service.ID)!;
+      const allRun = stability.note(running === desired, now) === 'stable';
+      const isThere = allRun && (untilRunning || isJob(service) || stability.left(service, now)! <= 0);
       // A global service that fits no node has all of its 0 tasks.
-      const finding = isThere && progress.desired > 0 ? undefined : sicknessOf(service, own, swarm, true);
-      return { service, ...progress, outcome, text, finding, isReady: isThere && !finding };
+      const finding = isThere && desired > 0 ? undefined : sicknessOf(service, own, swarm, true);
+      return { service, running, desired, finding, isReady: isThere && !finding };
     });
-    const paused = states.find(({ outcome }) => outcome === 'paused');
-    if (paused)
-      return { outcome: 'failed', text: `${paused.service.Spec.Name}: ${paused.text}`, service: paused.service };
+    const paused = services.find(({ UpdateStatus }) => UpdateStatus?.State.endsWith('paused'));
+    if (paused) {
+      const { State, Message } = paused.UpdateStatus!;
+      const text = `${paused.Spec.Name}: service ${State === 'paused' ? 'update' : 'rollback'} paused: ${Message}`;
+      return { outcome: 'failed', text, service: paused };
+    }
     const waiting = states.filter(({ isReady }) => !isReady);
     if (waiting.length === 0) return readyOrRolledBack(services);
     const sum = (key: 'running' | 'desired') => states.reduce((total, state) => total + state[key], 0);

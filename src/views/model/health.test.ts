@@ -60,6 +60,7 @@ it('a paused update shows the log and the next step, and a corrected service is 
   const id = await create('web', { endpointMode: 'dnsrr' });
   await update(id, crash);
   await shows('web', /^0\/1 · update paused/);
+  expect((await ending(id)).text).toMatch(/^web: service update paused: update paused due to/);
   expect(await sicknessText(model, client, id)).toMatch(
     /no database, password=\(hidden\).*Next step.*docker service rollback web/s,
   );

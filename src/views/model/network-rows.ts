@@ -46,9 +46,11 @@ export class NetworkRows implements RowSource {
   }
 
   tooltip(row: Row): string {
-    if (row.kind === 'task') return taskTooltip(this.#model, row.object?.id ?? '');
-    if (row.kind === 'service')
-      return `${serviceTooltip(this.#model, row.object?.id ?? '')}\n\n${escapeMarkdown(row.description)}`;
+    // A narrow view cuts the addresses and names of a member off.
+    const member = escapeMarkdown(t('Addresses and names on this network: {0}', row.description));
+    if (row.kind === 'task') return `${taskTooltip(this.#model, row.object?.id ?? '')}\n\n${member}`;
+    if (row.kind === 'service') return `${serviceTooltip(this.#model, row.object?.id ?? '')}\n\n${member}`;
+    if (row.kind === 'container' && !row.id.includes('/task:')) return member;
     const network = this.#model.objects.networks.get(row.object?.id ?? '');
     if (row.kind !== 'network' || !network) return '';
     return facts(network.Name, [
@@ -207,7 +209,7 @@ function namesOf({ Spec }: Service, { Id }: NetworkResource): string[] {
 /** The routing mesh and an engine's built-in networks have no DNS. */
 function answersTo(network: NetworkResource | undefined, names: readonly string[]): string | undefined {
   if (!network || network.Ingress || ['bridge', 'host', 'none'].includes(network.Name)) return undefined;
-  return t('answers to {0}', [...new Set(names)].filter(Boolean).join(', '));
+  return [...new Set(names)].filter(Boolean).join(', ');
 }
 
 function addressOf(task: Task, network: string): string | undefined {

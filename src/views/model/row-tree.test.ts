@@ -106,9 +106,9 @@ describe('trees', () => {
     expect(local?.row.label).toBe('Only on swarm-1');
     expect(labels(tree.children(local))).toEqual(['bridge']);
     const [web] = tree.children(front);
-    expect(web?.row.description).toBe('VIP 10.0.1.2/24 · answers to web, tasks.web');
+    expect(web?.row.description).toBe('VIP 10.0.1.2/24 · web, tasks.web');
     expect(tree.children(web).map((element) => element.row.description)).toEqual([
-      '10.0.1.3/24 · swarm-1 · answers to web.1.id-web.1.0',
+      '10.0.1.3/24 · swarm-1 · web.1.id-web.1.0',
     ]);
   });
 
