@@ -260,6 +260,37 @@ describe('the extension', function () {
     await run('removeService', { service: 'stuck' });
   });
 
+  it('rotates a config in its place, and creates and removes secrets, configs and volumes', async () => {
+    const data = () =>
+      api.rows('data').flatMap(({ children }) => children.map(({ label, description }) => `${label} ${description}`));
+    await run('createSecret', { name: 'key', data: 'a' });
+    await run('createConfig', { name: 'site.v1', data: 'old' });
+    await run('createVolume', { name: 'spare' });
+    await run('editNodeLabels', { node: 'swarm-1', labels: ['disk=slow'] });
+    const uses = {
+      secrets: ['key'],
+      configs: ['src=site.v1,target=/etc/site,mode=0400'],
+      constraints: 'node.labels.disk==slow',
+    };
+    await run('createService', { name: 'site', image: 'nginx', ...uses });
+    await run('rotateConfig', { config: 'site.v1', data: '新', wait: true });
+    const [config] = (await runningTasks('site'))[0]?.Spec.ContainerSpec?.Configs ?? [];
+    assert.deepEqual([config?.ConfigName, config?.File?.Name, config?.File?.Mode], ['site.v2', '/etc/site', 0o400]);
+    assert.equal(await run('showConfig', { config: 'site.v2' }), '新');
+    await assert.rejects(run('removeSecret', { secret: 'key' }), /in use/);
+    await until('the volume', () => data().includes('spare no service uses it'));
+    await run('removeConfig', { config: 'site.v1' });
+    await run('removeVolume', { volume: 'spare' });
+    await until(
+      'the rows',
+      () =>
+        data()
+          .filter((text) => /^(key|site|spare)/.test(text))
+          .join() === 'key used by site,site.v2 used by site',
+    );
+    await run('removeService', { service: 'site' });
+  });
+
   it('inspect opens read-only JSON that follows the object', async () => {
     const spec = await run<{ Spec: ServiceSpec }>('inspect', { service: 'go-demo-db' });
     assert.equal(spec.Spec.Name, 'go-demo-db');

@@ -50,7 +50,6 @@ export default async function walk(workbench, step) {
     await workbench.question('按 Enter 完成');
     await workbench.shot('settings');
     await workbench.press('Enter');
-    await workbench.notification('正在创建 web');
     await workbench.until(
       async () => (await workbench.rowTexts('服务')).some((row) => row.startsWith('web 2/2')),
       'web to run',

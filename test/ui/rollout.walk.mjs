@@ -27,6 +27,7 @@ export default async function walk(workbench, step) {
     await frame.locator('.side:nth-child(1) .image input').fill('nginx:1.28');
     await frame.locator('.side:nth-child(1) .check input').check();
     await shows('.side:nth-child(1) .verdict', 'Paused after');
+    await shows('.side:nth-child(1) .command', 'docker service update --image nginx:1.28 web');
     await workbench.shot('compare');
     for (const theme of ['light', 'contrast', 'dark']) {
       await workbench.theme(theme);

@@ -7,7 +7,7 @@ import { commonNetwork } from '../../views/model/new-service';
 import { describe } from '../../views/model/rows';
 import { networkName } from '../../views/model/service-rows';
 import type { Setting, SettingGroup } from '../../views/model/service-settings';
-import { allSettings, applyForm, mainSettings } from '../../views/model/service-settings';
+import { allSettings, applyForm, container, inContainer, mainSettings } from '../../views/model/service-settings';
 import type { Mode } from '../../views/model/spec';
 import { emptyService, isGlobal, replicas, withMode } from '../../views/model/spec';
 import type { App } from '../app';
@@ -223,6 +223,9 @@ export function createQuestions(app: App) {
   const checkName = checkServiceName(services.values().map((service) => service.Spec.Name));
   /** The last accepted answer to the first question. */
   let accepted: (Choice & { readonly text: string }) | undefined;
+  /** The typed flags on which the menu of settings has built. */
+  let flags: string | undefined;
+  const flagsOf = (spec: ServiceSpec) => JSON.stringify(inContainer({ ...spec, Name: '' }, { Image: '', Args: [] }));
   const first: TypeQuestion<ServiceSpec> = {
     kind: 'type',
     title: '',
@@ -248,9 +251,16 @@ export function createQuestions(app: App) {
     check(text, picked) {
       const choice: Choice = JSON.parse(picked);
       accepted = { ...choice, text };
+      if (flagsOf(choice.spec) !== flags) flags = undefined;
       return checkName(choice.spec.Name) ?? checkImage(mainSettings.image.read(choice.spec));
     },
-    write: (_text, picked) => (JSON.parse(picked) as Choice).spec,
+    write(_text, picked, before) {
+      const { spec }: Choice = JSON.parse(picked);
+      if (flagsOf(spec) !== flags) return spec;
+      // The settings stay when the user goes back for another name or image.
+      const { Image, Args } = container(spec);
+      return inContainer({ ...before, Name: spec.Name }, { Image, ...(Args && { Args }) });
+    },
   };
   const done = (spec: ServiceSpec) => ({
     label: t('Create {0}', spec.Name || t('the service')),
@@ -258,7 +268,15 @@ export function createQuestions(app: App) {
     value: 'done',
     icon: 'check',
   });
-  const menu = { ...settingsMenu(app, done, [nameRow(app), modeRow()]), when: () => accepted?.wantsMore === true };
+  const settings = settingsMenu(app, done, [nameRow(app), modeRow()]);
+  const menu: Question = {
+    ...settings,
+    when: () => accepted?.wantsMore === true,
+    choose(value, spec) {
+      flags = accepted && flagsOf(accepted.spec);
+      return settings.choose(value, spec);
+    },
+  };
   return {
     state: emptyService(),
     questions: [first, menu],

@@ -8,6 +8,7 @@ import { forced } from '../../views/model/spec';
 import { clockTime } from '../../views/model/status';
 import type { App } from '../app';
 import { sendService } from '../commands/send-service';
+import { updateCommand } from '../forms/service-command';
 import { trials } from '../thread/trials';
 import { showConvergence } from '../ui/convergence';
 import { showError } from '../ui/errors';
@@ -15,6 +16,7 @@ import { notify } from '../ui/notify';
 import { setTabIcon } from '../ui/older-editors';
 import { confirm } from '../ui/undo';
 import { showPage } from '../ui/webview-page';
+import { copyCommand } from '../wizard/quick-input';
 import { rolloutHtml } from './html';
 import { filmOf } from './model/film';
 import type { Knobs } from './model/knob-names';
@@ -47,6 +49,7 @@ export class RolloutPanel implements vscode.Disposable {
   #starts: readonly string[] = [];
   #earlier: string | undefined;
   /** Whether the page shows a service, and not that it is gone. */
+  #readOnly = false;
   #there = false;
 
   /** `kept`: what the page showed before the window was reloaded. */
@@ -69,7 +72,8 @@ export class RolloutPanel implements vscode.Disposable {
         dispose: app.model.onDidChange((change) => {
           const { state } = app.model;
           // Another cluster, or another time, may not have the service; or have it again.
-          if (state === 'running' && this.#there !== (this.#now !== undefined)) this.#begin();
+          const isOther = this.#there !== (this.#now !== undefined) || this.#readOnly !== app.readOnly;
+          if (state === 'running' && isOther) this.#begin();
           else if (change.services.has(this.#service)) this.#soon();
         }),
       },
@@ -103,6 +107,7 @@ export class RolloutPanel implements vscode.Disposable {
   }
 
   #begin(): void {
+    this.#readOnly = this.#app.readOnly;
     this.#earlier = undefined;
     const service = this.#now;
     this.#there = service !== undefined;
@@ -201,9 +206,15 @@ export class RolloutPanel implements vscode.Disposable {
       case 'keep':
         await this.#apply(message.knobs, message.kind === 'apply');
         break;
-      case 'rollback':
-        await vscode.commands.executeCommand('swarmscope.rollbackService', { service: this.#service });
+      case 'copy':
+        if (this.#now) await copyCommand(commandOf(message.knobs, this.#now));
         break;
+      case 'rollback': {
+        // As from a menu, so that a real swarm gets its question.
+        const row = { type: 'service', id: this.#service, name: this.#now?.Spec.Name ?? '' };
+        await vscode.commands.executeCommand('swarmscope.rollbackService', { webview: 'rollout', row });
+        break;
+      }
     }
   }
 
@@ -235,7 +246,14 @@ export class RolloutPanel implements vscode.Disposable {
         return;
       }
       const film = filmOf(tried(trial), spec.UpdateConfig);
-      this.#post({ kind: 'plan', side, asked, film, notes: [...notes, ...trial.doubts] });
+      this.#post({
+        kind: 'plan',
+        command: commandOf(knobs, service).shown,
+        side,
+        asked,
+        film,
+        notes: [...notes, ...trial.doubts],
+      });
     })().catch((error: unknown) => {
       const text = error instanceof Error ? error.message : String(error);
       this.#post({ kind: 'wrong', side, asked, message: text, fields: {} });
@@ -290,3 +308,5 @@ function planned(knobs: Knobs, spec: ServiceSpec): ServiceSpec {
   const changed = applyKnobs(knobs, spec);
   return replaces(changed, spec) ? changed : forced(changed);
 }
+
+const commandOf = (knobs: Knobs, { Spec }: Service) => updateCommand(Spec, planned(knobs, Spec), String);

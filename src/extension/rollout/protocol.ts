@@ -49,6 +49,8 @@ export type ToPage =
       readonly side: Side;
       readonly asked: number;
       readonly film: Film;
+      /** The docker command that makes this update. */
+      readonly command: string;
       readonly notes: readonly string[];
     }
   | {
@@ -69,7 +71,7 @@ export type FromPage =
   /** The update that began then is wanted; without a time all of them are asked for. */
   | { readonly kind: 'past'; readonly at?: string }
   | {
-      readonly kind: 'try' | 'apply' | 'keep';
+      readonly kind: 'try' | 'apply' | 'keep' | 'copy';
       readonly side: Side;
       readonly asked: number;
       readonly knobs: Knobs;
@@ -86,7 +88,7 @@ export function readFromPage(message: unknown): FromPage | undefined {
     const { at } = message as Record<string, unknown>;
     return typeof at === 'string' && at.length <= 40 ? { kind, at } : { kind };
   }
-  if (kind !== 'try' && kind !== 'apply' && kind !== 'keep') return undefined;
+  if (kind !== 'try' && kind !== 'apply' && kind !== 'keep' && kind !== 'copy') return undefined;
   if ((side !== 0 && side !== 1) || typeof asked !== 'number' || typeof fails !== 'boolean') return undefined;
   if (typeof knobs !== 'object' || knobs === null) return undefined;
   const texts = knobNames.map((name) => [name, (knobs as Record<string, unknown>)[name]] as const);

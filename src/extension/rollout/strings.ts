@@ -32,6 +32,7 @@ export function pageStrings(): Record<string, string> {
     hintUpdateFailureAction: t('Reaction of the swarm when too many new tasks fail'),
     hintUpdateMaxFailureRatio: t('Share of new tasks that may fail, from 0 to 1'),
     fails: t('The new image fails'),
+    copy: t('Copy the docker Command'),
     apply: t('Update Now'),
     restart: t('Restart All Tasks Now'),
     keep: t('Save the Settings Only'),

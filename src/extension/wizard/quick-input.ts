@@ -183,6 +183,14 @@ function commandLine(command: DockerCommand | undefined): string {
   return shown && `$ ${plainText(shown.length > mostShown ? `${shown.slice(0, mostShown)}…` : shown)}`;
 }
 
+export async function copyCommand({ text, shown }: DockerCommand): Promise<void> {
+  await vscode.env.clipboard.writeText(text);
+  void notify(
+    'information',
+    text === shown ? t('The command is copied.') : t('The command is copied, with its hidden values.'),
+  );
+}
+
 function dress(input: Box, asking: Asking, command?: () => DockerCommand | undefined): void {
   input.title = asking.title;
   input.ignoreFocusOut = true;
@@ -194,12 +202,7 @@ function dress(input: Box, asking: Asking, command?: () => DockerCommand | undef
   if (!command) return;
   addButton(input, 'copy', t('Copy the docker Command'), async () => {
     const made = command();
-    if (!made) return;
-    await vscode.env.clipboard.writeText(made.text);
-    void notify(
-      'information',
-      made.text === made.shown ? t('The command is copied.') : t('The command is copied, with its hidden values.'),
-    );
+    if (made) await copyCommand(made);
   });
 }
 

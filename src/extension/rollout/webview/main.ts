@@ -190,7 +190,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       const side = plans[data.side];
       if (!side || data.asked !== side.asked) return;
       if (data.kind === 'wrong') side.wrong(data.message, data.fields);
-      else side.take(data.film, data.notes);
+      else side.take(data.film, data.notes, data.command);
       if (view === 'plan') redraw();
       break;
     }

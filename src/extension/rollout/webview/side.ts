@@ -20,7 +20,7 @@ export interface SideActions {
   /** A setting was changed. */
   changed(): void;
   /** A button was pressed. */
-  act(kind: 'apply' | 'keep' | 'rollback'): void;
+  act(kind: 'apply' | 'keep' | 'copy' | 'rollback'): void;
 }
 
 /** One update on the page: its settings, if they can be turned, what came of it in words, and its picture or table. */
@@ -36,6 +36,7 @@ export class SideView {
   readonly #meter = make('span', 'meter');
   readonly #body = make('div', 'body');
   readonly #notes = make('p', 'notes');
+  readonly #command = make('p', 'command');
   readonly #buttons = make('div', 'buttons');
   readonly #chart = new Chart();
   #image = '';
@@ -56,7 +57,15 @@ export class SideView {
     if (planned) this.#build(actions);
     const head = make('div', 'words');
     head.append(this.#verdict, this.#moment);
-    this.element.append(this.#heading, ...(planned ? [this.#form] : []), head, this.#body, this.#notes, this.#buttons);
+    this.element.append(
+      this.#heading,
+      ...(planned ? [this.#form] : []),
+      head,
+      this.#body,
+      this.#notes,
+      this.#command,
+      this.#buttons,
+    );
     if (!planned) {
       const button = make('button', '', say('rollback'));
       button.type = 'button';
@@ -115,7 +124,7 @@ export class SideView {
       event.preventDefault();
       changed();
     });
-    for (const kind of ['apply', 'keep'] as const) {
+    for (const kind of ['apply', 'keep', 'copy'] as const) {
       const button = make('button', kind === 'apply' ? 'primary' : '', say(kind));
       button.type = 'button';
       button.dataset.act = kind;
@@ -135,16 +144,19 @@ export class SideView {
   wrong(message: string, fields: Partial<Record<KnobName, string>>): void {
     this.element.classList.remove('waiting');
     this.#showErrors(fields);
+    this.#command.textContent = '';
     if (message) this.#verdict.replaceChildren(make('strong', 'bad', message));
     for (const button of this.#buttons.querySelectorAll('button')) button.disabled = true;
   }
 
-  take(film: Film, notes: readonly string[]): void {
+  take(film: Film, notes: readonly string[], command = ''): void {
+    this.#command.textContent = command && `$ ${command}`;
     this.film = film;
     this.element.classList.remove('waiting');
     this.#showErrors({});
     const readOnly = document.body.classList.contains('read-only');
-    for (const button of this.#buttons.querySelectorAll('button')) button.disabled = readOnly;
+    for (const button of this.#buttons.querySelectorAll('button'))
+      button.disabled = readOnly && button.dataset.act !== 'copy';
     this.#verdict.replaceChildren(...verdict(film, this.planned));
     this.#notes.textContent = notes.join(' ');
     this.#notes.hidden = notes.length === 0;
