@@ -50,7 +50,7 @@ it.each([
 ])('the row of %s says why it is sick, and its progress ends', async (name, form, text) => {
   const id = await create(name, form);
   await shows(name, text);
-  expect(model.health.sick).toBe(1);
+  await expect.poll(() => model.health.sick).toBe(1);
   expect(await ending(id)).toMatchObject({ outcome: 'failed', text: expect.stringContaining(name) });
   await client.services.remove(id);
   expect(await ending(id)).toEqual({ outcome: 'removed' });
@@ -66,7 +66,8 @@ it('a paused update shows the log and the next step, and a corrected service is 
   );
   await update(id, { image: 'nginx', args: [], updateFailureAction: 'rollback' });
   await shows('web', /^1\/1 · nginx:latest · DNS round robin$/);
-  expect([model.health.sick, await ending(id)]).toEqual([0, { outcome: 'ready' }]);
+  await expect.poll(() => model.health.sick).toBe(0);
+  expect(await ending(id)).toEqual({ outcome: 'ready' });
   await update(id, crash);
   expect(await ending(id)).toMatchObject({ outcome: 'rolled back' });
 });

@@ -38,7 +38,7 @@ let frame = 0;
 const shown = (): SideView[] => (view === 'past' && past ? [past] : plans);
 const span = (): number => Math.max(1, ...shown().map(({ film }) => film?.end ?? 0));
 
-function ask(side: SideView, kind: 'try' | 'apply' | 'keep' = 'try'): void {
+function ask(side: SideView, kind: 'try' | 'apply' | 'keep' | 'copy' = 'try'): void {
   if (kind === 'try') {
     side.asked = ++asked;
     side.wait();
