@@ -1,4 +1,5 @@
 import { assumedText } from '../api';
+import { noteUnchecked } from '../sim/unchecked';
 import type { Process } from './process';
 
 /** The beginnings of the files that compilers make here. */
@@ -9,8 +10,24 @@ export const looksStandIn = (text: string): boolean =>
   text === '\x7fELF' || text.trimEnd() === assumedText || Object.values(marks).some((mark) => text.startsWith(mark));
 
 /** A program is only imitated: the changes of its container never reach the user's real files. */
-export function standsIn({ fs: { writer } }: Pick<Process, 'fs'>): void {
-  if (writer) writer.standsIn = true;
+export function standsIn(process: Process): void {
+  noteImitated(process);
+  if (process.fs.writer) process.fs.writer.standsIn = true;
+}
+
+/** Notes a program whose work is only imitated, and the packages that it is told to install. */
+export function noteImitated({ argv, sim }: Process): void {
+  const name = (argv[0] ?? '').replace(/.*\//, '');
+  const isCompiler = /^(?:cargo|cc|clang|dotnet|g\+\+|gcc|go|javac|rustc|tsc)$/.test(name);
+  noteUnchecked(sim, isCompiler ? 'compiler' : 'program', name);
+  if (!/^(?:cargo|composer|\w*dnf|gem|go|p?npm|pip[3x]?|poetry|python3?|snap|uv|yarn|yum|zypper)$/.test(name)) return;
+  const verb = argv.findIndex((word) => /^(?:add|ci|get|i|install|require)$/.test(word));
+  if (verb < 0) return;
+  // Options and addresses may have passwords.
+  const named = argv.filter(
+    (word, at) => at > verb && /^[@\w][^:]*$/.test(word) && !/^-r$|^-.*(?:key|pass|token)/i.test(argv[at - 1]!),
+  );
+  for (const one of named.length > 0 ? named : [`list of ${name} ${argv[verb]}`]) noteUnchecked(sim, 'package', one);
 }
 
 /** A program's sources as the content of the file that a compiler makes of them. */

@@ -7,6 +7,7 @@ import { familiarName, parseReference, pathInRegistry } from '../../formats/refe
 import { closest } from '../../formats/spelling';
 import { timestamp } from '../../sim';
 import { hashText } from '../../sim/hash';
+import { noteUnchecked } from '../../sim/unchecked';
 import { FileSystem, normalizePath } from '../../unix/files/file-system';
 import { validMode } from '../../unix/programs/chmod';
 import type { Container } from '../containers/container';
@@ -434,6 +435,7 @@ export class Build {
       const sources = words.slice(0, -1).filter((word) => !isDocument(word) && !isRemote(word));
       const all = { to: files, target, workingDir, facts, mode, isClassic: !this.request.neededOnly };
       for (const address of words.slice(0, -1).filter(isRemote)) {
+        noteUnchecked(this.daemon.sim, 'download', address.replace(/^\w+:\/\/(?:[^/]*@)?|[?#].*/g, ''));
         addRemote(address, all);
         if (isRepository(address)) stage.guessed.add(address);
       }

@@ -1,6 +1,8 @@
 import type { Architecture, EngineWay, Profile } from '../../api';
+import { assumedText } from '../../api';
 import type { Sandbox } from '../../network/libnetwork';
 import type { Simulation } from '../../sim';
+import { noteUnchecked } from '../../sim/unchecked';
 import type { HttpOutcome, HttpRequest, Input, Machine, Process, Program, Signals, Terminal } from '../../unix';
 import { httpRequest, isSimulated, ProcessTable, Running, toolName } from '../../unix';
 import type { Ping, Tap } from '../../unix/capture';
@@ -393,6 +395,8 @@ export class ContainerProcess implements Process {
     const probe = this.extra?.probe;
     const check = probe && !whole.isProbe ? { container: this.container.id, log: probe.log } : undefined;
     const outcome = this.host.http(this.container, host, port, check ? { ...whole, isProbe: true, check } : whole);
+    if (outcome.kind === 'answer' && outcome.assumed && outcome.body.endsWith(`${assumedText}\n`))
+      noteUnchecked(this.sim, 'download', `${whole.headers.host ?? host}${whole.path.replace(/\?.*/, '')}`);
     if (probe && outcome.kind === 'answer' && outcome.status < 500) probe.guessed ||= outcome.assumed ?? false;
     else if (probe && !whole.isSurvey) probe.failed = true;
     return outcome;

@@ -1,6 +1,7 @@
 // The life of an image's server: its start, its log and its own work.
 
 import { millisecond, second } from '../../sim';
+import { noteUnchecked } from '../../sim/unchecked';
 import type { Process, Program, Wait } from '../../unix';
 import { forever, sleep } from '../../unix';
 import { standsIn } from '../../unix/built-program';
@@ -107,6 +108,7 @@ function* workOf(container: Container, name: string, process: Process, started?:
 
 /** Marks a container whose server is imitated, or whose program's code doesn't run. */
 function noteStandIn(container: Container, { site, server }: Behaviour, process: Process): void {
+  noteUnchecked(process.sim, 'program', `of the image ${container.definition.name}`);
   if (!writesOnMachine(container.mounts) || guestNamed(site)?.writesRealFiles) return;
   if (site || server || !applications()?.mayRun(new GuestHost(container, process, container.shellServer)))
     standsIn(process);

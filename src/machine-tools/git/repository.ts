@@ -5,7 +5,7 @@ import type { Process } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
 
 /** `git@github.com:One/two.git` and `https://github.com/one/two/` -> `github.com/one/two`. */
-export const placeOf = (address: string): string =>
+const placeOf = (address: string): string =>
   address
     .toLowerCase()
     .replace(/^(?:\w+:\/\/)?(?:[^@/]*@)?/, '')

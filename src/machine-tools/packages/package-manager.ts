@@ -4,6 +4,7 @@ import { waitFor } from '../../cli/shell/wait-for';
 import { outsideOf } from '../../cli/tools/own-machine';
 import { unitMark } from '../../formats/paths';
 import { second } from '../../sim';
+import { noteUnchecked } from '../../sim/unchecked';
 import type { Process, Program } from '../../unix';
 import { sleep } from '../../unix';
 import type { Files } from '../../unix/files';
@@ -132,6 +133,7 @@ export const packageManager: Program = function* (process) {
   if (verb !== 'install' && verb !== 'add') return 0;
   say(says.before);
   if (asks && bringsMore(packages, fs) && !(yield* aptGoesOn(process))) return 1;
+  for (const one of packages) noteUnchecked(process.sim, 'package', one);
   let added = 0;
   for (const one of packages.map((wanted) => wanted.replace(/=.*/, ''))) {
     if (/^nfs-(?:kernel-server|server|utils)$/.test(one) && !fs.exists('/etc/exports'))

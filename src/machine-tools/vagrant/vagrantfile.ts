@@ -2,6 +2,7 @@
 
 import type { Block, Hash, RubyObject, Value } from '../../guests/languages/ruby/values';
 import { isTrue, listOf, objectOf, textOf } from '../../guests/languages/ruby/values';
+import { noteUnchecked } from '../../sim/unchecked';
 import type { Process } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
 import { noInput } from '../../unix/process';
@@ -196,6 +197,7 @@ export function* projectOf(process: Process): Run<Project | undefined> {
   const file = fileFor(process);
   if (file === undefined) return undefined;
   const folder = normalizePath('..', file);
+  noteUnchecked(process.sim, 'language', 'Ruby');
   const results = new Map<string, CommandResult>();
   while (results.size <= mostCommands) {
     const printed: string[] = [];

@@ -1,4 +1,5 @@
 import { millisecond } from '../../sim';
+import { noteUnchecked } from '../../sim/unchecked';
 import { derive } from '../derive';
 import { normalizePath } from '../files/file-system';
 import { isGnu } from '../gnu';
@@ -111,7 +112,7 @@ export const apk: Program = function* (given) {
   for (const [index, name] of wanted.entries()) {
     yield sleep(process.sim, 150 * millisecond);
     process.stdout(`(${index + 1}/${wanted.length}) Installing ${name} (${alpinePackage(name)!.version})\n`);
-    bring(process, alpinePackage(name)!);
+    bring(process, name, alpinePackage(name)!);
     bringFiles(process, name, 'alpine');
   }
   process.fs.write(world, `${[...new Set([...worldOf(process), ...names])].sort().join('\n')}\n`);
@@ -120,7 +121,8 @@ export const apk: Program = function* (given) {
   return 0;
 };
 
-function bring(process: Process, { tools, anyFile }: Package): void {
+function bring(process: Process, name: string, { tools, anyFile }: Package): void {
+  noteUnchecked(process.sim, 'package', name);
   process.addTools([...tools, hasPackages]);
   if (anyFile) process.guesses?.(ofPackages);
 }
@@ -251,7 +253,7 @@ export const apt: Program = function* (process) {
   for (const name of fresh) {
     yield sleep(process.sim, 200 * millisecond);
     process.stdout(`Setting up ${name} (${debianPackage(name)!.version}) ...\n`);
-    bring(process, debianPackage(name)!);
+    bring(process, name, debianPackage(name)!);
     bringFiles(process, name, 'debian');
   }
   process.fs.write(status, [...before, ...fresh].filter((name) => name !== '').join('\n'));
@@ -269,7 +271,7 @@ export function installFiles(files: readonly string[], process: Process): number
       return 2;
     }
     process.stdout(`Selecting previously unselected package ${name}.\nSetting up ${name} (${found.version}) ...\n`);
-    bring(process, found);
+    bring(process, name!, found);
     process.fs.write(status, [process.fs.read(status), name].filter(Boolean).join('\n'));
   }
   return 0;

@@ -1,4 +1,5 @@
 import { second } from '../../sim';
+import { noteUnchecked } from '../../sim/unchecked';
 import { readAnswer } from '../input';
 import type { Process, Program } from '../process';
 import { sleep } from '../process';
@@ -62,6 +63,7 @@ export const yum: Program = function* (process) {
     return 1;
   }
   yield sleep(sim, 2 * second);
+  for (const name of names) noteUnchecked(process.sim, 'package', name);
   process.addTools(names.flatMap((name) => debianPackage(debianNames.get(name) ?? name)?.tools ?? []));
   say(`Dependencies resolved.\n\nInstalled:\n${names.map((name) => `  ${name}\n`).join('')}\nComplete!\n`);
   return 0;

@@ -3,7 +3,7 @@ import { ofSystem } from '../../../daemon/images/catalogue/programs';
 import { second } from '../../../sim';
 import type { Program } from '../../../unix';
 import { sleep } from '../../../unix';
-import { standsIn } from '../../../unix/built-program';
+import { noteImitated, standsIn } from '../../../unix/built-program';
 import { ofLibraries, unlisted } from '../../../unix/process';
 import { installServers } from '../../../unix/programs/yum';
 import { switchModules } from '../../servers/apache/command';
@@ -28,6 +28,7 @@ export function job({ container, argv, name }: Command): Program {
       return failure.code;
     }
     if (container.mounts.length > 0) standsIn(process);
+    else noteImitated(process);
     if (!builds && name === 'git' && argv.includes('clone'))
       process.stderr("git: the simulation doesn't reach the real network: the clone has no files\n");
     // Its user would take silence for the program's success.

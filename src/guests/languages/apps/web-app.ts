@@ -2,6 +2,7 @@ import { messageOf } from '../../../api/errors';
 import type { HttpReply, Server } from '../../../daemon/guest';
 import type { Micros, Timer } from '../../../sim';
 import { millisecond, second } from '../../../sim';
+import { noteUnchecked } from '../../../sim/unchecked';
 import type { HttpRequest, Process, Wait } from '../../../unix';
 import { toolName } from '../../../unix';
 import { timed } from '../../../unix/answer-time';
@@ -122,6 +123,14 @@ export class WebApp implements Server {
       loadsAtOnce: isQuiet || application.isAgain,
       ...surroundings(process, application.isUnbuffered ?? false),
     };
+    const language = application.go
+      ? 'Go'
+      : application.java
+        ? 'Java'
+        : application.language === 'python'
+          ? 'Python'
+          : 'JavaScript';
+    if (!application.shown) noteUnchecked(process.sim, 'language', language);
     this.#host = new ProgramHost(process, program, (kind, given, value) => this.#answerTo(kind, given, value));
     const { python, javaScript } = interpreterLibrary();
     if (application.language === 'python') {

@@ -1,3 +1,4 @@
+import { noteUnchecked } from '../../../sim/unchecked';
 import { marks, packed, unpacked } from '../../../unix/built-program';
 import { normalizePath } from '../../../unix/files/file-system';
 import type { Process } from '../../../unix/process';
@@ -63,6 +64,7 @@ function linkedValues(words: readonly string[]): NonNullable<GoProgram['values']
 
 /** Writes the program that `go build` or `go install` makes, with its sources in it. False where there is none. */
 export function buildGo(process: Process): boolean {
+  noteUnchecked(process.sim, 'compiler', 'go');
   const { argv, cwd, env, fs } = process;
   const [, command, ...words] = argv;
   if (command !== 'build' && command !== 'install') return false;

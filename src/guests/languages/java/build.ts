@@ -1,5 +1,6 @@
 import { parse } from 'yaml';
 import { assumedText } from '../../../api';
+import { noteUnchecked } from '../../../sim/unchecked';
 import { marks, packed, unpacked } from '../../../unix/built-program';
 import { normalizePath } from '../../../unix/files/file-system';
 import type { Process } from '../../../unix/process';
@@ -165,6 +166,7 @@ function built(process: Process): readonly Built[] | undefined {
 
 /** Writes what a build tool makes, with the program's sources in each file. False where it has nothing to work with. */
 export function buildJava(process: Process): boolean {
+  noteUnchecked(process.sim, 'compiler', 'javac');
   const { argv, cwd, fs } = process;
   const programs = built(process);
   // Dockerfiles copy these folders of an archive too.

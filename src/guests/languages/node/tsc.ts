@@ -1,4 +1,5 @@
 import { isAtOrBelow } from '../../../formats/paths';
+import { noteUnchecked } from '../../../sim/unchecked';
 import { normalizePath } from '../../../unix/files/file-system';
 import { optionValue } from '../../../unix/option-value';
 import type { Process } from '../../../unix/process';
@@ -83,6 +84,7 @@ function outputOf({ cwd, fs }: Process, words: readonly string[]): ReadonlyMap<s
 
 /** Writes all the JavaScript that `tsc` makes with these arguments, or none: a part of a program would fail where the real one runs. */
 export function compileTypeScript(process: Process, words: readonly string[]): void {
+  noteUnchecked(process.sim, 'compiler', 'tsc');
   try {
     for (const [path, text] of outputOf(process, words)) {
       process.fs.makeFolder(normalizePath('..', path));

@@ -1,4 +1,5 @@
 import { messageOf } from '../../../api/errors';
+import { noteUnchecked } from '../../../sim/unchecked';
 import { parts } from '../../../unix/awk/functions';
 import { standsIn } from '../../../unix/built-program';
 import { rewrite, whyUnread, writeLike } from '../../../unix/files';
@@ -115,6 +116,7 @@ export const perl: Program = function* (process) {
     const ended = yield* call(derive(process, { argv: ['timeout', ...words.slice(Number(words[0] === '--'))] }));
     return ended === 124 ? 142 : ended;
   }
+  noteUnchecked(process.sim, 'language', 'Perl');
   let status = 0;
   try {
     const command = commandOf(process.argv);

@@ -1,4 +1,5 @@
 import type { HttpReply, Server } from '../../../daemon/guest';
+import { noteUnchecked } from '../../../sim/unchecked';
 import type { HttpRequest, Process } from '../../../unix';
 import { sleep, toolName } from '../../../unix';
 import { timed } from '../../../unix/answer-time';
@@ -69,6 +70,7 @@ export class Php {
       folder: '/',
       version: 'v22',
     };
+    noteUnchecked(this.process.sim, 'language', 'PHP');
     const host = new ProgramHost(this.process, program, (kind, given, value) =>
       this.#answerTo(host, kind, given, value),
     );

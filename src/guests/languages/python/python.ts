@@ -1,4 +1,5 @@
 import { assumedText } from '../../../api';
+import { noteUnchecked } from '../../../sim/unchecked';
 import { standsIn } from '../../../unix/built-program';
 import { normalizePath } from '../../../unix/files/file-system';
 import { readAll } from '../../../unix/input';
@@ -132,6 +133,7 @@ function* run(process: Process, command: PythonCommand): Run {
   let asked: HttpRequest | undefined;
   let reply: HttpAnswer | undefined;
   let lacking = '';
+  noteUnchecked(process.sim, 'language', 'Python');
   const host = new ProgramHost(process, program, (kind, given, value) => {
     if (kind === 'port') {
       port = Number(given[0]);

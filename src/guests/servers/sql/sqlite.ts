@@ -1,6 +1,7 @@
 // SQLite for programs in Python. A database's file has its tables as JSON.
 
 import { timestamp } from '../../../sim';
+import { noteUnchecked } from '../../../sim/unchecked';
 import type { Process } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
 import { ofUnknownRows, ofUnknownWork } from '../../languages/apps/libraries';
@@ -172,6 +173,7 @@ export class Sqlite {
   };
 
   #open(name: string): Connection {
+    noteUnchecked(this.process.sim, 'sql', 'sqlite');
     const { fs, cwd } = this.process;
     const path = name === ':memory:' || name === '' ? undefined : normalizePath(name, cwd);
     const connection = { path, text: '', checksKeys: 0, lastRow: 0 };

@@ -1,3 +1,4 @@
+import { noteUnchecked } from '../../../../sim/unchecked';
 import { normalizePath } from '../../../../unix/files/file-system';
 import { hasKeyboard, readPassword } from '../../../../unix/input';
 import { readAtPrompt } from '../../../../unix/line-editor/prompt';
@@ -68,6 +69,7 @@ export const mongosh: Program = function* (process) {
     if (wanted.user !== '') yield* shell.ask(wanted.database, { connectionStatus: 1 });
     const hasWork = wanted.programs.length + wanted.files.length > 0;
     if (!wanted.quiet && (!isModern || !hasWork)) yield* greet(shell, host);
+    if (!process.isProbe) noteUnchecked(process.sim, 'language', 'mongosh');
     status = 252;
     const isJson = process.argv.some((word) => /^--json\b/.test(word));
     for (const [at, given] of wanted.programs.entries()) {
