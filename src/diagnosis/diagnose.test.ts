@@ -109,6 +109,19 @@ describe('a sick service', () => {
     }
   });
 
+  it("a log loses the credentials of its spec, and comes from a second node when the first doesn't answer", async () => {
+    const swarm = await testSwarm();
+    const container = { Env: ['DB_PASSWORD=tulips', 'QUEUE=amqp://app:daisies@mq'] };
+    await swarm.create('app', { ...global, container, script: 'echo error: tried $DB_PASSWORD and daisies; exit 1' });
+    await swarm.pass(30);
+    let logs = 0;
+    const client = intercepted(
+      swarm.client,
+      ({ path }) => path.includes('/logs') && logs++ === 0 && Promise.reject(new Error('silent')),
+    );
+    await finds({ client }, /Log: error: tried \(hidden\) and \(hidden\) /);
+  });
+
   it('a missing image is one finding for all of its services', async () => {
     const swarm = await testSwarm();
     await swarm.client.lab.addFault({ kind: 'failing pull', image: 'shop:9' });

@@ -3,6 +3,7 @@ import type { EngineClient } from '../client/engine-client';
 import { refusalOf } from '../client/transport';
 import { say } from '../formats/message';
 import { quoted } from '../formats/words';
+import { sameSpec } from '../swarm/orchestrator/spec-equality';
 import { verbatim } from './finding';
 import type { Observation, Unread } from './observation';
 import { byID, isDown, tasksByService } from './observation';
@@ -113,9 +114,21 @@ export async function read(
     .flatMap((service) => diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm))
     .flatMap(({ task }) => (task && byID(tasks, task)) || [])
     .filter((task) => !isDown(byID(nodes, task.NodeID)));
+  const log = (task: Task) => detail(`docker service logs ${task.ID}`, (signal) => logOf(client, task, 50, signal));
   hung = 0;
   await inLanes(crashed, async (task) => {
-    const lines = await detail(`docker service logs ${task.ID}`, (signal) => logOf(client, task, 50, signal));
+    // A node that has just gone silent still counts as ready. A task that ended alike on another node has the same log.
+    const other = tasksByService(swarm)
+      .get(task.ServiceID)
+      ?.find(
+        ({ NodeID, Status, Spec }) =>
+          NodeID !== task.NodeID &&
+          !isDown(byID(nodes, NodeID)) &&
+          Status.State === task.Status.State &&
+          Status.Err === task.Status.Err &&
+          sameSpec(Spec, task.Spec),
+      );
+    const lines = (await log(task)) ?? (other && (await log(other)));
     if (lines) logs.set(task.ID, lines);
   });
   return swarm;

@@ -1,7 +1,7 @@
 import type { Task } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import { logLines } from '../client/log-lines';
-import { shownText } from '../formats/credentials';
+import { hiddenValue, shownText, withoutCredentials } from '../formats/credentials';
 
 export class NoAnswer extends Error {
   constructor(readonly seconds: number) {
@@ -42,15 +42,30 @@ export async function inLanes<T>(items: readonly T[], work: (item: T) => Promise
   );
 }
 
-/** The last lines of a task's log, without credentials. The log of a whole service would hang when one of its nodes has gone silent. */
-export async function logOf(client: EngineClient, task: Task, tail: number, signal: AbortSignal): Promise<string[]> {
+/** The last lines of a task's log. The log of a whole service would hang when one of its nodes has gone silent. */
+export async function rawLogOf(client: EngineClient, task: Task, tail: number, signal: AbortSignal): Promise<string[]> {
   const lines: string[] = [];
   for await (const { text } of logLines(
     client.tasks.logs(task.ID, { tail: String(tail), signal }),
     task.Spec.ContainerSpec?.TTY,
   )) {
     if (/^Error grabbing logs: |incomplete log stream/.test(text)) throw new Error(text);
-    if (lines.push(shownText(text)) > tail) lines.shift();
+    if (lines.push(text) > tail) lines.shift();
   }
   return lines;
+}
+
+/** The same without credentials. Programs print them without a name too, so those of the task's spec go wherever they stand. */
+export async function logOf(client: EngineClient, task: Task, tail: number, signal: AbortSignal): Promise<string[]> {
+  const known = new Set<string>();
+  const note = (credential: string): string => {
+    for (const line of credential.split('\n')) if (line.length >= 4) known.add(line);
+    return credential;
+  };
+  withoutCredentials(task.Spec, note);
+  // A hidden variable may be a URL, whose password can appear alone.
+  for (const value of [...known]) shownText(value, note);
+  const longestFirst = [...known].sort((a, b) => b.length - a.length);
+  const lines = await rawLogOf(client, task, tail, signal);
+  return lines.map((line) => shownText(longestFirst.reduce((text, one) => text.replaceAll(one, hiddenValue), line)));
 }

@@ -9,7 +9,7 @@ import type { Diagnosis } from '../finding';
 import { hostnameOf, someOf, verbatim } from '../finding';
 import type { Observation } from '../observation';
 import { groupBy, isRunning, takesTasks } from '../observation';
-import { inLanes, logOf, within } from '../requests';
+import { inLanes, rawLogOf, within } from '../requests';
 import { subnetUses } from '../subnets';
 import type { Cell } from './findings';
 import { probeFindings } from './findings';
@@ -161,7 +161,7 @@ async function started(
     if (task && isRunning(task)) return;
     const log =
       task?.Status.State === 'failed'
-        ? await within(5_000, (signal) => logOf(client, task, 1, signal)).catch(() => [])
+        ? await within(5_000, (signal) => rawLogOf(client, task, 1, signal)).catch(() => [])
         : [];
     const said = log[0] ?? task?.Status.Err;
     member.trouble = said ? verbatim(said) : say("its task didn't start within a minute");
@@ -182,7 +182,7 @@ async function listen(
     await run.pause(1_000);
     await inLanes([...waiting], async ([member, seen]) => {
       try {
-        const log = await within(5_000, (signal) => logOf(client, member.task!, 3, signal), stop);
+        const log = await within(5_000, (signal) => rawLogOf(client, member.task!, 3, signal), stop);
         const round = lastRound(log);
         if (!round && log.length > 0) throw new Error(log.at(-1));
         if (!round) return;

@@ -16,7 +16,11 @@ export function gossip(swarm: Observation): Finding[] {
       node !== self &&
       node.Status.State === 'ready' &&
       node.ManagerStatus?.Reachability !== 'unreachable' &&
-      since(swarm, node.UpdatedAt) > gossipTime,
+      // A node that has just come up may not have joined yet.
+      (since(swarm, node.UpdatedAt) > gossipTime ||
+        tasksByNode(swarm)
+          .get(node.ID)
+          ?.some((task) => isAnnounced(task, swarm))),
   );
   const absent = absentPeers(others, swarm);
   const known = new Map(
