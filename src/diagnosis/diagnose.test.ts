@@ -122,6 +122,16 @@ describe('a sick service', () => {
     await finds({ client }, /Log: error: tried \(hidden\) and \(hidden\) /);
   });
 
+  it('a crash loop stays one when its node dies', async () => {
+    const swarm = await testSwarm();
+    await swarm.create('app', { script: 'exit 1', task: { Placement: { Constraints: ['node.role==worker'] } } });
+    await swarm.pass(40);
+    const { NodeID } = (await swarm.client.tasks.list()).find(({ DesiredState }) => DesiredState !== 'shutdown')!;
+    await swarm.client.lab.power(NodeID!, 'off');
+    await swarm.pass(18);
+    await finds(swarm, /^error node-down/, /^error crash-loop/);
+  });
+
   it('a missing image is one finding for all of its services', async () => {
     const swarm = await testSwarm();
     await swarm.client.lab.addFault({ kind: 'failing pull', image: 'shop:9' });

@@ -78,9 +78,15 @@ function failuresOf(service: Service, current: Task, tasks: readonly Task[], swa
   const mayComplete = isJob(service) || (current.Spec.RestartPolicy?.Condition || 'any') !== 'any';
   const ends: Task[] = [];
   for (const task of tasks.slice(tasks.indexOf(current) + (isLive(current) ? 1 : 0))) {
-    const { State } = task.Status;
-    const hasFailed = State === 'failed' || State === 'rejected' || (State === 'complete' && !mayComplete);
-    if (!hasFailed || !sameSpec(task.Spec, current.Spec)) break;
+    const { State, Err } = task.Status;
+    // A task that had to leave its node hasn't failed. If it left early, it doesn't show that the failures have stopped either.
+    const isEvicted = !['failed', 'rejected', 'complete'].includes(State) || Err?.includes('no longer meets');
+    if (
+      isEvicted &&
+      Date.parse(tasks[tasks.indexOf(task) - 1]?.CreatedAt ?? '') - Date.parse(task.CreatedAt) < minute / 2
+    )
+      continue;
+    if (isEvicted || (State === 'complete' && mayComplete) || !sameSpec(task.Spec, current.Spec)) break;
     ends.push(task);
   }
   const recent = ends.filter((task) => since(swarm, task.Status.Timestamp) < 60 * minute);

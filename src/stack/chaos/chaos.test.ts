@@ -61,7 +61,9 @@ describe('chaos', () => {
       { stack: { name: 'a', loaded, read }, host: nodeTimers },
       { seed: 1, lasts: 60_000, allow: { below: hour, down: hour, failed: 1 } },
     );
-    expect(report.violations).toMatchObject([{ kind: 'ill', service: 'a_api' }]);
+    expect(report.violations).toMatchObject([
+      { kind: 'ill', service: 'a_api', why: expect.stringContaining('exits with 3') },
+    ]);
     expect(report.services.map(({ service }) => service)).toEqual(['a_web']);
   });
 

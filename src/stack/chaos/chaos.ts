@@ -2,6 +2,7 @@ import type { LabContainer, LabFaultRequest, ServiceSpec } from '../../api';
 import { Random } from '../../sim';
 import type { RolloutRecorder } from '../trial/rollout';
 import { settle, unrest } from '../trial/settled';
+import { sickServices } from '../trial/sick-services';
 import type { TrialCluster } from '../trial/trial-cluster';
 import type { Disturbance } from './disturb';
 import { nextDisturbance, nodeOf } from './disturb';
@@ -166,18 +167,7 @@ export async function runChaos(
 async function findIll(trial: TrialCluster): Promise<ReadonlyMap<string, string>> {
   const ill = new Map<string, string>();
   for (let look = 0; look < 10; look++) {
-    for (const service of await trial.client.services.list({ status: true })) {
-      const { Spec, ServiceStatus, ID } = service;
-      const why = unrest(service);
-      if (why !== undefined) ill.set(Spec.Name, why);
-      // Tasks of a global service that end at once are no longer wanted, and so are not missed.
-      else if (
-        Spec.Mode?.Global &&
-        !ServiceStatus?.DesiredTasks &&
-        (await trial.client.tasks.list({ service: [ID] })).length > 0
-      )
-        ill.set(Spec.Name, 'its tasks end at once');
-    }
+    for (const [service, why] of await sickServices(trial.client)) ill.set(service, why);
     await trial.pass(1_000);
   }
   return ill;
@@ -242,11 +232,13 @@ function broken({ service, longest, down }: ServiceStory, allow: Allowance): Vio
 
 /** What did not come back although everything is healed. */
 async function leftOver(trial: TrialCluster): Promise<Violation[]> {
+  const sick = await sickServices(trial.client);
   return (await trial.client.services.list({ status: true })).flatMap((service): Violation[] => {
     const state = service.UpdateStatus?.State ?? '';
     const { Name } = service.Spec;
     if (/paused|updating|rollback_started/.test(state)) return [{ kind: 'update', service: Name, state }];
-    const why = unrest(service);
+    // The faults of the run look like a crash loop for a while, so only a service that is short of tasks is lost.
+    const why = unrest(service) && sick.get(Name);
     return why === undefined ? [] : [{ kind: 'lost', service: Name, why }];
   });
 }

@@ -17,7 +17,8 @@ import { machinesOf } from '../trial/machines';
 import type { MountedFiles } from '../trial/mounted-files';
 import { giveFiles, mountedFiles } from '../trial/mounted-files';
 import type { Passing } from '../trial/settled';
-import { patienceWithCopy, settle, unrest } from '../trial/settled';
+import { patienceWithCopy, settle } from '../trial/settled';
+import { sickServices } from '../trial/sick-services';
 import { TrialCluster } from '../trial/trial-cluster';
 import { waitingTasks } from '../trial/waiting-tasks';
 import { judge } from './judge';
@@ -90,9 +91,7 @@ export async function runTest(cluster: ScenarioCluster, test: ScenarioTest, opti
 async function foreignTrouble(trial: TrialCluster, { steps }: ScenarioTest): Promise<ReadonlySet<string>> {
   const stacks = steps.flatMap(({ action }) => (action.do === 'deploy' ? [scopedName(action.stack, '')] : []));
   const isForeign = (service: string) => !stacks.some((start) => service.startsWith(start));
-  const restless = (await trial.client.services.list({ status: true })).filter((one) => unrest(one) !== undefined);
-  const failing = (await waitingTasks(trial, isForeign)).map(({ service }) => service);
-  return new Set([...restless.map(({ Spec }) => Spec.Name).filter(isForeign), ...failing]);
+  return new Set([...(await sickServices(trial.client)).keys()].filter(isForeign));
 }
 
 /** Needs that stacks have of others, by the files of one run: all of its tests share the answer. */
@@ -208,7 +207,12 @@ class Run {
     const counts = (service: string) => !this.ignored.has(service);
     if ((await settle(watched, limit, stop, counts)) !== undefined || isOver()) return undefined;
     const [first, ...more] = await waitingTasks(this.trial, counts);
-    const why = first ? `: ${first.service}.${first.slot} is ${first.state}, ${first.message}` : '';
+    const sick = first ? undefined : [...(await sickServices(trial.client))].find(([service]) => counts(service));
+    const why = first
+      ? `: ${first.service}.${first.slot} is ${first.state}, ${first.message}`
+      : sick
+        ? `: ${sick.join(': ')}`
+        : '';
     const rest = more.length > 0 ? ` (and ${more.length} more)` : '';
     return this.#failure(place, `not at rest after ${told(limit)}${why}${rest}`);
   }
