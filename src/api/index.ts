@@ -11,6 +11,7 @@ export * from './filters';
 export * from './lab';
 export * from './lab-files';
 export * from './lab-http';
+export * from './lab-link';
 export type { LabPacket } from './lab-packet';
 export type * from './lab-trouble';
 export * from './network';

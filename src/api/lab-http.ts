@@ -1,4 +1,5 @@
 import type { DnsHop } from './lab';
+import type { KeptConnection } from './lab-link';
 import type { Trouble } from './lab-trouble';
 
 /** The data that a client gives a server when it starts TLS. */
@@ -31,6 +32,9 @@ export interface LabHttpRequest {
   readonly isProbe?: boolean;
   /** The request uses the connection of the one before it, so a balancer leads it to the same task. */
   readonly isSequel?: boolean;
+  readonly kept?: KeptConnection;
+  /** The client connects by IPv6. A URL with `[::1]` says the same. */
+  readonly isOverIPv6?: boolean;
   /** The client speaks no TLS, so nginx refuses it on a port with `ssl`. */
   readonly isPlain?: boolean;
   readonly tls?: TlsOffer;
@@ -40,6 +44,9 @@ export interface LabHttpRequest {
 
 /** A request fails because the address is `absent` from the client's own network, or `unrouted`: the client has no route to it. */
 export type Unreached = 'absent' | 'unrouted';
+
+/** An open connection fails: it is `stalled` and carries no answer, or the other side has `reset` it. */
+export type Broken = 'stalled' | 'reset';
 
 /** The container whose application waits before it answers. The client gets no answer when that container ends earlier. */
 export interface LabHolder {
@@ -82,6 +89,9 @@ export interface LabHttpResponse {
   readonly tls?: TlsAnswer;
   /** Absent where packets only get lost. */
   readonly cause?: Unreached;
+  readonly broken?: Broken;
+  /** The address of the task that a virtual server chose. */
+  readonly backend?: string;
   /** A container refused at a port that it publishes on its node, outside the routing mesh. */
   readonly isProxied?: boolean;
 }

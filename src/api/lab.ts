@@ -3,6 +3,7 @@
 import type { Architecture } from './architecture';
 import type { GenericResource, Labels, Timestamp } from './common';
 import type { LabLink } from './lab-files';
+import type { LabPacketLimit } from './lab-link';
 import type { Trouble } from './lab-trouble';
 import type { EnginePlugin } from './node';
 import type { SocketProxy } from './socket-proxy';
@@ -248,6 +249,8 @@ export interface LabDnsLookup {
    * absent: for good.
    */
   readonly steadyUntil?: Timestamp;
+  /** As in `LabDnsResponse`, with `explain=true`. */
+  readonly troubles?: readonly Trouble[];
 }
 
 /** Body of `POST /lab/resolvers`: a container's resolver is opened on a loopback port, for UDP and TCP. */
@@ -366,12 +369,15 @@ export interface LabCut {
   readonly plane?: LabPlane;
   /** It misses only these machines. The gossip finds a way around them. */
   readonly from?: readonly string[];
-  /** The program on the machine that made the cut. Such a cut ends when the machine loses its power. */
+  /** The program on the machine that made the cut. Such a cut ends when the machine loses its power, unless it `lasts`. */
   readonly by?: string;
+  readonly lasts?: boolean;
+  /** It closes only this port of UDP, and doesn't harm a swarm with another `DataPathPort`. */
+  readonly port?: number;
 }
 
 /** Whether a cut is between two machines. */
-export const isBetween = ({ node, from }: LabCut, a: string, b: string): boolean =>
+export const isBetween = ({ node, from }: Pick<LabCut, 'node' | 'from'>, a: string, b: string): boolean =>
   a !== b && (node === a || node === b) && (from?.includes(node === a ? b : a) ?? true);
 
 /** A machine keeps the rules of `iptables` there, until it loses its power. */
@@ -385,6 +391,11 @@ export type LabFaultRequest =
    */
   | { readonly kind: 'node down'; readonly node: string; readonly engine?: 'stopped' | 'killed' }
   | LabCut
+  | LabPacketLimit
+  /** The node's card computes wrong checksums for VXLAN, until `ethtool` takes that work from it. */
+  | { readonly kind: 'checksum offload'; readonly node: string }
+  /** A task's container ends, and a node keeps its records until its engine starts again. Without `node`, all nodes do. */
+  | { readonly kind: 'stale record'; readonly container: string; readonly node?: string }
   /** The groups do not reach one another; nodes in no group stay with the first. */
   | { readonly kind: 'partition'; readonly groups: readonly (readonly string[])[]; readonly plane?: LabPlane }
   /** A share of the packets gets lost: on every way, or on those to and from one node. 1 to 99 percent. */
@@ -451,6 +462,8 @@ export interface LabNode {
   /** Its ID in the swarm, absent outside. */
   readonly ID?: string;
   readonly isManager?: boolean;
+  /** The `DataPathPort` of its swarm, where that isn't the usual one. */
+  readonly dataPathPort?: number;
   /** The simulation began with this machine, and with the swarm that it is in. */
   readonly isInitial?: boolean;
   /** See `LabAddNode`. */

@@ -16,6 +16,7 @@ import type {
   LabHttpRequest,
   LabHttpResponse,
   LabImage,
+  LabLogLine,
   LabNode,
   LabOpenResolver,
   LabPacket,
@@ -106,8 +107,9 @@ export class LabClient {
   }
 
   /** What a container would be answered, without leaving a mark. */
-  lookUp({ from, name, type = 'A' }: LabDnsRequest): Promise<LabDnsLookup> {
-    return this.#call({ method: 'GET', path: `/lab/dns?${new URLSearchParams({ from, name, type })}` });
+  lookUp({ from, name, type = 'A' }: LabDnsRequest, explain = false): Promise<LabDnsLookup> {
+    const query = new URLSearchParams({ from, name, type, ...(explain && { explain: 'true' }) });
+    return this.#call({ method: 'GET', path: `/lab/dns?${query}` });
   }
 
   http(request: LabHttpRequest): Promise<LabHttpResponse> {
@@ -182,6 +184,11 @@ export class LabClient {
   /** The kernel's numbers of the interfaces on this engine's machine, by the IDs of their endpoints. */
   interfaces(): Promise<Readonly<Record<string, number>>> {
     return this.#call({ method: 'GET', path: '/lab/interfaces' });
+  }
+
+  /** The lines of an engine's log about present troubles. */
+  engineLog(node: string): Promise<readonly LabLogLine[]> {
+    return this.#call({ method: 'GET', path: `/lab/nodes/${encodeURIComponent(node)}/log` });
   }
 
   faults(): Promise<readonly LabFault[]> {

@@ -10,7 +10,7 @@ import type {
 import { DaemonError, messageOf } from '../api/errors';
 import { serverAt } from '../formats/machine-servers';
 import { hostOf } from '../network/address';
-import type { NetworkController } from '../network/libnetwork';
+import type { NetworkController, Stay } from '../network/libnetwork';
 import type { Micros, Random, Simulation } from '../sim';
 import { millisecond, second } from '../sim';
 import type { HttpOutcome, HttpRequest } from '../unix';
@@ -470,15 +470,12 @@ export class Daemon implements WireNode {
   }
 
   /** What is behind a published port; without `container` when packets get lost on the way (DISC-71). */
-  published(protocol: 'tcp' | 'udp', port: number, stays?: boolean) {
+  published(protocol: 'tcp' | 'udp', port: number, stays?: Stay) {
     if (!this.#powered) return undefined;
     const own = this.containers.ports.find(protocol, port);
     if (own) {
-      const network = this.networks.find(
-        own.container.sandbox?.gatewayEndpoint
-          ? 'docker_gwbridge'
-          : (own.container.sandbox?.endpoints[0]?.networkID ?? 'bridge'),
-      );
+      const { gatewayEndpoint, endpoints = [] } = own.container.sandbox ?? {};
+      const network = this.networks.find(gatewayEndpoint ? 'docker_gwbridge' : (endpoints[0]?.networkID ?? 'bridge'));
       const client = network?.subnets[0]?.gateway;
       const { container, target, isLocal } = own;
       return { container, port: target, hops: [`${this.hostname}:${port}`], client, isDirect: true, isLocal };
@@ -498,7 +495,7 @@ export class Daemon implements WireNode {
       client && this.wire.tunnels.isTapped
         ? { networkID: ingress.id, sender: this.hostname, own: client, peer: route.containerAddress }
         : undefined;
-    return { container, port: route.targetPort ?? port, hops: route.hops, client, crossing };
+    return { container, port: route.targetPort ?? port, hops: route.hops, client, crossing, route };
   }
 
   #withAttachments(

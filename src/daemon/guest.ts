@@ -123,6 +123,8 @@ export interface Server {
   recall?(memory: Memory): void;
   /** Whether it listens on a port; undefined where the image's description says it. */
   listens?(port: number, client?: string): boolean | undefined;
+  /** Seconds of silence after which it probes a connection, where it doesn't leave that to the kernel. */
+  readonly keepAlive?: number | undefined;
   /** Whether it surely listens for IPv4 alone there. */
   lacksIPv6?(port: number): boolean;
   answer(port: number, request: HttpRequest): HttpReply;

@@ -1,4 +1,5 @@
 import { hostOf } from '../network/address';
+import type { Route, Stay } from '../network/libnetwork';
 import type { Store } from '../swarm/store';
 import type { HttpOutcome, HttpRequest } from '../unix';
 import { RemoteCommands } from '../unix/remote-commands';
@@ -15,7 +16,7 @@ export interface WireNode {
   published(
     protocol: 'tcp' | 'udp',
     port: number,
-    stays?: boolean,
+    stays?: Stay,
   ):
     | {
         readonly container: Container | undefined;
@@ -27,6 +28,7 @@ export interface WireNode {
         readonly isDirect?: boolean;
         /** The way through the ingress network. */
         readonly crossing?: Crossing | undefined;
+        readonly route?: Route;
         /** It is published on loopback alone. */
         readonly isLocal?: boolean;
       }

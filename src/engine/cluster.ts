@@ -138,7 +138,6 @@ export class Cluster {
       this.#engines.get(to)?.touch();
       return (
         this.#hasContainers(to) &&
-        this.faults.reaches(from, to, 'data') &&
         this.fabric.reaches(from, to, this.fabric.controller(from).find(networkID)?.encrypted)
       );
     };
@@ -310,6 +309,7 @@ export class Cluster {
   removeMachine(name: string): void {
     const engine = this.machine(name);
     this.powerOff(engine.name);
+    this.faults.forgetMachine(engine.name);
     this.fabric.removeNode(engine.name);
     this.wire.removeNode(engine.address);
     this.#engines.delete(engine.name);
@@ -322,6 +322,7 @@ export class Cluster {
     this.fabric.heal();
     for (const plane of ['gossip', 'data', 'esp'] as const) {
       for (const node of this.faults.cutOff(plane)) this.fabric.cut(node, plane);
+      for (const [a, b] of this.faults.cutLinks(plane)) this.fabric.setReachable(a, b, false, plane);
       // VXLAN itself is not encrypted.
       const groups = this.faults.groups(plane, plane === 'data' ? undefined : (node) => this.#keys.ringOf(node));
       if (groups.length > 1) this.fabric.partition(groups, plane);

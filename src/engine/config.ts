@@ -55,6 +55,8 @@ export interface ClusterConfig {
   readonly kernelVersion?: string;
   /** How containers find each other: `1.12`, swarm mode, when absent. In earlier eras there are no swarms (TALK-3 … TALK-5). */
   readonly era?: Era;
+  /** The paths between the machines drop overlay packets above so many bytes. No list of faults shows that. */
+  readonly pathMtu?: number;
 }
 
 export const defaultConfig: ClusterConfig = {

@@ -210,6 +210,7 @@ export class MembershipOffice {
   }
 
   #startDaemon(): void {
+    this.#engine.cluster.faults.swarmEntered();
     const engine = this.#engine;
     const { swarm, nodeID } = engine.membership!;
     engine.daemon.attacher = swarm.attacherFor(nodeID);

@@ -1,4 +1,5 @@
 import type { EventMessage, LocalNodeState, NetworkCreateRequest, Profile } from '../api';
+import { vxlanPort } from '../api';
 import type { Daemon } from '../daemon';
 import { splitHostPort } from '../formats/host-port';
 import { raftLogFile } from '../formats/paths';
@@ -247,6 +248,10 @@ export class NodeEngine {
   /** Whether this node's manager takes part in its swarm. */
   get isManager(): boolean {
     return this.managedSwarm !== undefined;
+  }
+
+  get dataPathPort(): number {
+    return this.membership?.swarm.store.cluster?.DataPathPort ?? vxlanPort;
   }
 
   /** Whether its swarm removed this manager while it was off: it goes on as one that finds no leader (CTRL-23). */

@@ -10,6 +10,7 @@ import {
   defaultAddressPool,
   defaultSubnetSize,
 } from '../swarm/allocator';
+import { fullNetwork, networksWithoutBalancer } from '../swarm/allocator/remedies';
 import type { StoredCertificates } from '../swarm/ca';
 import { Certificates, createCluster, joinNode, RootRotation } from '../swarm/ca';
 import type { ControlContext, ControlLoop } from '../swarm/control-loop';
@@ -17,7 +18,7 @@ import type { ControlAPI } from '../swarm/controlapi';
 import { controlAPI, TaskCounts } from '../swarm/controlapi';
 import type { StoredDispatcher } from '../swarm/dispatcher';
 import { Dispatcher } from '../swarm/dispatcher';
-import type { StoredTask } from '../swarm/objects';
+import type { StoredNetwork, StoredTask } from '../swarm/objects';
 import { createOrchestrators } from '../swarm/orchestrator';
 import type { StoredRaft } from '../swarm/raft';
 import { leaveRefusal, Raft, RoleManager } from '../swarm/raft';
@@ -291,12 +292,21 @@ export class Swarm {
     const waits = task.Status.State === 'new' ? this.#allocator.explainNew(task.ID) : undefined;
     if (!explanation) throw new EngineError(404, `task ${task.ID} not found`);
     if (waits === undefined) {
-      // Its node's address comes within moments, or when there is room.
-      const stuck = this.#cluster.sim.now - parseTimestamp(task.Status.Timestamp) > second;
-      const more = stuck ? attachmentRemedies(this.store, task) : [];
+      const more = this.#isStuck(task) ? attachmentRemedies(this.store, task) : [];
       return { ...explanation, remedies: [...explanation.remedies, ...more] };
     }
     return { ...explanation, message: waits, remedies: allocationRemedies(this.store, task, waits) };
+  }
+
+  /** The network whose lack of addresses holds a task back. */
+  fullNetworkOf(task: StoredTask): StoredNetwork | undefined {
+    if (task.Status.State === 'new') return fullNetwork(this.store, this.#allocator.explainNew(task.ID) ?? '');
+    return networksWithoutBalancer(this.store, task).find(() => this.#isStuck(task));
+  }
+
+  /** A node's address comes within moments, or when there is room. */
+  #isStuck({ Status }: StoredTask): boolean {
+    return this.#cluster.sim.now - parseTimestamp(Status.Timestamp) > second;
   }
 
   /** A promoted node gets the folder of raft, and a demoted one loses it. */

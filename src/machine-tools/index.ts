@@ -16,7 +16,7 @@ import { crontab } from './crontab';
 import { engineProgram, withDockerProcesses } from './docker-processes';
 import { firewallCommand } from './firewall/firewall-cmd';
 import { iptables, iptablesSave } from './firewall/iptables';
-import { restoreFilter } from './firewall/packet-filter';
+import { restoreFilter, stopOf } from './firewall/packet-filter';
 import { ufw } from './firewall/ufw';
 import { git } from './git';
 import { Repository } from './git/repository';
@@ -143,5 +143,6 @@ export const machineTools: MachineTools = {
   hides: (name, process) =>
     (/^(?:rc-|setup-apk)/.test(name) && !isAlpine(process.fs)) ||
     (/^(?:dialog|whiptail)$/.test(name) && !terminalOf(process)),
+  stopOf,
   cloneOf: (place, process) => Repository.at(place, process)?.folder,
 };

@@ -1,7 +1,8 @@
 import type { LabNode } from '../api';
+import { readCard } from '../api';
 import { linksOf, portsOf } from '../cli/tools/namespace-links';
 import { enteredBy, namespaceOf } from '../cli/tools/namespaces';
-import { cutsBy, ownMachine, setLink } from '../cli/tools/own-machine';
+import { cutsBy, ownMachine, setCard, setLink } from '../cli/tools/own-machine';
 import { hostOf } from '../network/address';
 import type { Sandbox } from '../network/libnetwork';
 import type { Process, Program } from '../unix';
@@ -26,8 +27,15 @@ const parting =
 function* changed(process: Process, own: LabNode): Run<number | undefined> {
   const line = process.argv.join(' ');
   const [, first, state, way = state, name = first ?? ''] = switching.exec(line) ?? [];
-  if (!enteredBy(process) && (own.hasNat ? name === 'eth1' : usual.test(name)))
-    return yield* setLink(process, way === 'up');
+  const isOwn = (card: string) => !enteredBy(process) && (own.hasNat ? card === 'eth1' : usual.test(card));
+  const [, mtu] = /^(?:ip (?:-\S+ )*l\w* se?t?|ifconfig) (?:.* )?mtu (\d+)/.exec(line) ?? [];
+  const [, offloads] =
+    /^ethtool (?:-K|--offload|--features) .* tx(?:-checksum-ip-generic|-checksumming)? (on|off)\b/.exec(line) ?? [];
+  if ((mtu ?? offloads) && process.argv.some(isOwn)) {
+    yield* setCard(process, mtu ? 'mtu' : 'offloads', (mtu ?? offloads)!);
+    if (!way) return 0;
+  }
+  if (isOwn(name)) return yield* setLink(process, way === 'up');
   const isDockers = own.power === 'on' && / (?:docker0|docker_gwbridge|br-[0-9a-f]{12})(?: |$)/.test(line);
   const isNeeded = isDockers || usual.test(name) || enteredBy(process) || line.split(/[ /]/).includes(own.Address);
   if (parting.test(line) || (isNeeded && (way === 'down' || /^ip (?:-\S+ )*[al]\w* del/.test(line))))
@@ -55,6 +63,7 @@ export function ofMachine(program: Program): Program {
     const cards = moreAddresses.map((address, at) => ({ name: `extra${at}`, address }));
     const endpoints = machineLinks(Address, [...cards, ...bridges], hasNat, name).map((link) => ({
       ...link,
+      mtu: (hostOf(link.address) === Address && readCard(process.fs).mtu) || link.mtu,
       isDown: isDown && hostOf(link.address) === Address,
       isIdle: bridges.find((one) => one.name === link.interfaceName)?.endpoints.length === 0,
     }));

@@ -1,11 +1,25 @@
+import type { LabPacketLimit, NetworkCard } from '../api';
+import { vxlanPort } from '../api';
 import { Links } from './gossip/links';
 import { Loss } from './gossip/loss';
+
+/** The machines below the overlays, by their names. */
+export interface Underlay {
+  /** Whether two machines reach each other's own address. */
+  areConnected(a: string, b: string): boolean;
+  cardOf(node: string): NetworkCard;
+  dataPathPortOf(node: string): number;
+}
 
 /** The ways that packets between containers of different nodes take: VXLAN, and for encrypted networks ESP around it. */
 export class DataPlane {
   readonly vxlan = new Links();
   readonly esp = new Links();
   readonly loss = new Loss();
+  limits: readonly LabPacketLimit[] = [];
+  /** Nodes whose cards compute wrong checksums for VXLAN. */
+  badCards: ReadonlySet<string> = new Set();
+  underlay: Underlay = { areConnected: () => true, cardOf: () => ({}), dataPathPortOf: () => vxlanPort };
 
   reaches(a: number, b: number, encrypted: boolean): boolean {
     return this.vxlan.reaches(a, b) && (!encrypted || this.esp.reaches(a, b));

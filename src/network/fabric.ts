@@ -1,8 +1,9 @@
-import type { Profile } from '../api';
+import type { Profile, Trouble } from '../api';
 import type { Random, Simulation } from '../sim';
 import { hashText } from '../sim/hash';
 import { Controller } from './controller/controller';
 import type { FabricNode, Surroundings } from './controller/surroundings';
+import { OverlayTunnel } from './controller/tunnel';
 import { DataPlane } from './data-plane';
 import type { Era } from './eras/era';
 import type { StoredOldDiscovery } from './eras/old-discovery';
@@ -13,7 +14,8 @@ import type { StoredMembership } from './gossip/membership';
 import { Membership } from './gossip/membership';
 import type { NetworkDbEntry, NotedNetworkNames, StoredNetworkNames } from './gossip/networkdb';
 import { NetworkDb } from './gossip/networkdb';
-import type { NetworkController, SandboxEndpoint } from './libnetwork';
+import type { NetworkController, SandboxEndpoint, Tunnel } from './libnetwork';
+import { destinations } from './loadbalancer/virtual-server';
 import type { HostResolvConf } from './resolver/resolv-conf';
 import type { StoredUpstream } from './resolver/upstream';
 import { Upstream } from './resolver/upstream';
@@ -265,6 +267,50 @@ export class NetworkFabric {
   /** Whether packets between containers get from one node to another, on an encrypted network or on another. */
   reaches(a: string, b: string, encrypted = false): boolean {
     return this.#dataPlane.reaches(this.#number(a), this.#number(b), encrypted);
+  }
+
+  /** The machines below the overlays, and their faults that stop only some packets. */
+  setUnderlay(given: Pick<DataPlane, 'underlay' | 'limits' | 'badCards'>): void {
+    Object.assign(this.#dataPlane, given);
+  }
+
+  /** The link of an overlay from one of its nodes to another node. */
+  tunnel(networkID: string, from: string, to: string): Tunnel | undefined {
+    this.#applyFaults();
+    const { node, controller } = this.#known(from);
+    const network = controller.findNetwork(networkID);
+    if (from === to || network?.driver !== 'overlay') return undefined;
+    return new OverlayTunnel(this.#surroundings, network, node, this.#known(to).node);
+  }
+
+  /** The nodes that have a container of this name on an overlay. */
+  nodesNaming(networkID: string, name: string): readonly string[] {
+    if (!this.#db.networkIDs.includes(networkID)) return [];
+    const entries = [...this.#db.table(networkID).index.containers(name.toLowerCase())];
+    return entries.flatMap(({ head, owner }) => (head.record ? this.#nodes[owner]!.name : []));
+  }
+
+  /** Lets a node, or all nodes, miss the end of a container. False where none of them knows it. */
+  keepStale(containerID: string, node?: string): boolean {
+    return this.#db.keepStale(containerID, node === undefined ? undefined : this.#number(node));
+  }
+
+  get stale(): Pick<NetworkDb, 'hasStale' | 'dropStale'> {
+    return this.#db;
+  }
+
+  /** The ended tasks of a service that a node still has on an overlay. */
+  staleRecords(node: string, networkID: string, serviceID: string): readonly Trouble[] {
+    const number = this.#number(node);
+    if (!this.#db.isMember(networkID, number)) return [];
+    return destinations(this.#db.table(networkID), this.#db.sight(networkID, number), serviceID)
+      .filter(({ record }) => record.staleFrom !== undefined)
+      .map(({ record }) => ({ kind: 'stale-record', node, service: record.serviceName, address: record.endpointIP }));
+  }
+
+  /** A node's name in the gossip. */
+  gossipName(name: string): string {
+    return this.#known(name).node.gossipName;
   }
 
   /** The share of packets between containers that gets lost on the way from one node to another. */

@@ -11,6 +11,7 @@ import type {
   NetworkResource,
   PortConfig,
   SubnetStatus,
+  Trouble,
 } from '../api';
 import { spansNodes } from '../api';
 import type { Micros } from '../sim';
@@ -167,6 +168,19 @@ export interface Lookup {
   readonly took: Micros;
 }
 
+/** The link of an overlay from one node to another. */
+export interface Tunnel {
+  /** The faults that stop all of its packets, or its gossip. */
+  readonly blocks: readonly Trouble[];
+  /** The fault that stops TCP and UDP, and lets pings pass. */
+  readonly badChecksum: Trouble | undefined;
+  /** The fault that stops so many bytes of IP. */
+  drops(way: 'there' | 'back', bytes: () => number): Trouble | undefined;
+}
+
+/** A connection stays with the backend at this address while that one takes connections. True stands for the last one. */
+export type Stay = boolean | string;
+
 /** Where a connection goes, and how it gets there. */
 export interface Route {
   /** Address of the container that is chosen, without prefix. */
@@ -175,6 +189,14 @@ export interface Route {
   readonly targetPort?: number;
   /** False when the chosen node is dead or cut off: the connection hangs. */
   readonly reached: boolean;
+  /** The node finds no container with the address, which the client learns after a few seconds. */
+  readonly isAbsent?: boolean;
+  /** The service whose virtual server chose the container. */
+  readonly service?: string;
+  /** That server has other backends too. */
+  readonly hasOthers?: boolean;
+  /** Absent where the container is on the same node. */
+  readonly tunnel?: Tunnel;
   readonly hops: readonly string[];
 }
 
@@ -186,6 +208,8 @@ export interface Sandbox {
   readonly containerID: string;
   /** What `connect` made, in the order of DISC-38; without the endpoint on docker_gwbridge. */
   readonly endpoints: readonly SandboxEndpoint[];
+  /** Its networks, in the order in which the resolver searches them. */
+  readonly networks: readonly LocalNetwork[];
   /** The endpoint on docker_gwbridge, while the sandbox needs one for its way out. */
   readonly gatewayEndpoint: SandboxEndpoint | undefined;
   /** Its resolver points to names that an answer has already, where the answer is too long otherwise (DISC-18). */
@@ -293,9 +317,9 @@ export interface NetworkController {
   /** Peers, and with `verbose` the services, of an overlay as this node knows them (API-36). */
   overlayDetails(networkID: string, verbose: boolean): Pick<NetworkResource, 'Peers' | 'Services'>;
   /** Where a request to this node's published port goes; undefined when nothing listens (DISC-71, ALLOC-58). */
-  routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: boolean): Route | undefined;
-  /** The next backend for a VIP or address asked for from a sandbox, by round robin (DISC-70, DISC-72). `stays`: the last one again. */
-  routeAddress(sandboxID: string, address: string, stays?: boolean): Route | undefined;
+  routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: Stay): Route | undefined;
+  /** The next backend for a VIP or address asked for from a sandbox, by round robin (DISC-70, DISC-72). */
+  routeAddress(sandboxID: string, address: string, stays?: Stay): Route | undefined;
   /**
    * Takes an endpoint out of a network that an unclean end left there, by the container's ID or name: `docker network
    * disconnect -f`. False when there is none (TALK-3).

@@ -1,8 +1,11 @@
-import type { DnsReply, LabFaultRequest } from '../api';
+import type { DnsReply, LabFaultRequest, LabPlane, Trouble } from '../api';
 import { EngineClient } from '../client/engine-client';
 import type { LabClient, LabResetKind } from '../client/lab-client';
 import { HttpTransport } from '../client/node/http-transport';
 import { EngineApiError } from '../client/transport';
+import { outcomeText } from '../views/model/http-outcome';
+import { t } from '../views/model/l10n';
+import { isByDesign, troubleText } from '../views/model/trouble-text';
 import { UsageError } from './usage';
 
 const usage = `Usage: swarmscope lab --host ADDRESS COMMAND
@@ -14,17 +17,30 @@ Commands:
   poweroff NODE | start NODE           Power a node off or on
   kill NODE                            Kill the engine of a node and its containers
   cut NODE                             Disconnect a node from the network
+  block NODE 4789|7946|2377|esp        Close a port of the swarm on a node, as a firewall does
+  mtu NODE [BYTES]                     Drop overlay packets above BYTES (1400) on the path to a node
+  offload NODE                         Let a node's network card write wrong checksums
+  stale TASK [NODE]                    End a task, while one node or all keep its address
   partition A,B C                      Separate groups of nodes from each other
   heal                                 Remove all faults
   clock                                Show the time and the time of the next event
   clock pause|resume                   Pause or resume the time
   clock step [MILLISECONDS]            Step by this time, or to the next event within an hour
   clock speed N|max                    Set the speed in cluster seconds per second
-  dns FROM NAME [TYPE]                 Ask a container's resolver
+  dns FROM NAME [TYPE]                 Ask a container's resolver, with causes and fixes
+  trace FROM URL [IDLE_SECONDS]        Follow a request, with causes and fixes. FROM is a service, a
+                                       container, a node or "outside"; tcp://HOST:PORT only connects
   dns-upstream on|off                  Turn the upstream DNS servers on or off
   explain TASK                         Explain the node of a task, by its ID or a name such as web.1
   journal                              Print the journal
 `;
+
+const planes = new Map<string, LabPlane>([
+  ['4789', 'data'],
+  ['7946', 'gossip'],
+  ['2377', 'control'],
+  ['esp', 'esp'],
+]);
 
 /** `swarmscope lab`: one act, then done. Node n1 is swarm-1, and so on. */
 export async function lab(args: readonly string[]): Promise<number> {
@@ -94,6 +110,32 @@ async function act(client: LabClient, words: readonly string[]): Promise<void> {
     case 'cut':
       await client.addFault({ kind: 'cut', node: hostname(need('a node')) });
       return;
+    case 'block': {
+      const node = hostname(need('a node'));
+      const plane = planes.get(rest[1]?.toLowerCase().replace(/\/(?:tcp|udp)$/, '') ?? '');
+      if (!plane) throw new UsageError(`lab block: give a node and one of ${[...planes.keys()].join(', ')}`);
+      await client.addFault({ kind: 'cut', node, plane });
+      return;
+    }
+    case 'mtu':
+      await client.addFault({
+        kind: 'large packets',
+        node: hostname(need('a node')),
+        largest: Number(rest[1] ?? 1_400),
+      });
+      return;
+    case 'offload':
+      await client.addFault({ kind: 'checksum offload', node: hostname(need('a node')) });
+      return;
+    case 'stale':
+      await client.addFault({
+        kind: 'stale record',
+        container: need('a task'),
+        ...(rest[1] && { node: hostname(rest[1]) }),
+      });
+      return;
+    case 'trace':
+      return trace(client, rest);
     case 'partition':
       await client.addFault({ kind: 'partition', groups: rest.map((group) => group.split(',').map(hostname)) });
       return;
@@ -164,9 +206,41 @@ async function clock(client: LabClient, [verb, value]: readonly string[]): Promi
 async function dns(client: LabClient, [from, name, type]: readonly string[]): Promise<void> {
   if (name === undefined && (from === 'on' || from === 'off')) return upstream(client, from);
   if (from === undefined || name === undefined) throw new UsageError('lab dns: give a container and a name');
-  const { reply, trace } = await client.dns({ from, name, ...(type === undefined ? {} : { type }) });
+  const { reply, trace, troubles } = await client.dns({ from, name, ...(type === undefined ? {} : { type }) });
   for (const hop of trace) process.stdout.write(`${JSON.stringify(hop)}\n`);
   process.stdout.write(`${replyText(reply)}\n`);
+  explain(troubles);
+}
+
+async function trace(client: LabClient, [from, url, idle]: readonly string[]): Promise<void> {
+  if (from === undefined || url === undefined) throw new UsageError('lab trace: give a container and a URL');
+  if (!/^\d+$/.test(idle ?? '0')) throw new UsageError(`lab trace: '${idle}' isn't a number of seconds`);
+  const whole = url.includes('://') ? url : `http://${url}`;
+  if (!URL.canParse(whole)) throw new UsageError('lab trace: give a URL such as http://web/ or tcp://db:5432');
+  const { protocol, host, hostname: name, port, pathname, search } = new URL(whole);
+  const usual = { 'http:': '80', 'https:': '443' }[protocol];
+  if (!port && !usual) throw new UsageError(`lab trace: give the port of ${name}`);
+  const response = await client.http({
+    url: `http://${name}:${port || usual}${pathname}${search}`,
+    headers: { host },
+    isProbe: !usual,
+    ...(from !== 'outside' && { from: hostname(from) }),
+    ...(protocol === 'https:' && { tls: { name } }),
+    ...(idle && { kept: { idle: Number(idle) } }),
+  });
+  const { dns, address, hops, outcome, troubles } = response;
+  const end = !usual && outcome === 'answer' ? 'connected' : outcomeText(response);
+  process.stdout.write(
+    `${[...(dns && address ? [`${name} is ${address}`] : []), ...hops, `Result: ${end}`].join('\n')}\n`,
+  );
+  explain(troubles);
+}
+
+function explain(troubles: readonly Trouble[] = []): void {
+  for (const trouble of troubles) {
+    const { cause, fix } = troubleText(trouble, t);
+    process.stdout.write(`\n${isByDesign(trouble) ? 'Note' : 'Cause'}: ${cause}\nFix: ${fix}\n`);
+  }
 }
 
 function replyText(reply: DnsReply): string {

@@ -1,4 +1,5 @@
 import type { LabFiles, LabNode, LabWrittenFiles } from '../api';
+import { Connections } from '../network/connections';
 import type { QueryOptions } from '../network/libnetwork';
 import type { Echo, Process } from './process';
 import type { Found } from './programs/dns-client';
@@ -155,9 +156,20 @@ export interface Outside {
   listeners(process: Process): Run<readonly Listener[]>;
 }
 
-/** Asks an HTTP server from wherever the process is. */
-export function* askHttp(process: Process, address: string, port: number, request: HttpRequest): Run<HttpOutcome> {
-  return process.outside
+/** The connections of each process. A derived process has the same `signals`. */
+const connections = new WeakMap<Process['signals'], Connections>();
+
+/** Asks a server from wherever the process is. A sequel uses the connection of the process's last request there. */
+export function* askHttp(process: Process, address: string, port: number, given: HttpRequest): Run<HttpOutcome> {
+  const own = connections.get(process.signals) ?? new Connections();
+  connections.set(process.signals, own);
+  const kept = given.isSequel && own.to(address, port, process.sim.now);
+  const request = kept
+    ? { ...given, kept: { ...kept, idle: Math.min(kept.idle, given.keepAlive || kept.idle) } }
+    : given;
+  const outcome = process.outside
     ? yield* process.outside.http(process, address, port, request)
     : yield* throughProxy(process, request, process.http(address, port, request));
+  own.used(address, port, process.sim.now, outcome.kind === 'answer' ? outcome.backend : undefined);
+  return outcome;
 }

@@ -3,7 +3,6 @@ import { isBetween } from '../../api';
 import { DiskReader, newName } from '../../client/disk-watch';
 import type { EngineClient } from '../../client/engine-client';
 import { serverPorts, storagePorts } from '../../formats/machine-servers';
-import { stopOf } from '../../machine-tools/firewall/packet-filter';
 import { hostOf } from '../../network/address';
 import { ofWorld, siteAddress, wildcardAddress } from '../../network/resolver/upstream';
 import type { Micros } from '../../sim';
@@ -143,12 +142,14 @@ function outcomeOf(answer: LabHttpResponse, engineOf: (hostname: string) => Engi
       tls,
       took,
       held,
+      backend: answer.backend,
       ...(raw !== undefined && { raw }),
     };
   return {
     kind: outcome === 'refused' ? 'refused' : 'unreachable',
     hops,
     cause: answer.cause,
+    broken: answer.broken,
     isProxied: answer.isProxied,
   };
 }
@@ -285,7 +286,7 @@ export function outside(
     const target = machines.find((node) => hasAddress(node, address));
     if (target && !isOn(target)) return { kind: 'unreachable', hops: [], cause: 'absent' };
     if (target && (yield* waitFor(isCut(client, process, target)))) return { kind: 'unreachable', hops: [] };
-    const stop = own && target && !request.isUdp && (yield* stopOf(process, own, target, port, machines));
+    const stop = own && target && !request.isUdp && (yield* tools.stopOf(process, own, target, port, machines));
     if (stop) return { kind: stop === 'DROP' ? 'unreachable' : 'refused', hops: [] };
     const isAbsent = !isHere(address) && !target;
     const holder = isAbsent ? yield* waitFor(standsIn(process, address, port)) : undefined;
@@ -365,7 +366,7 @@ export function outside(
       if (process.argv[0] === 'ab' && way !== last?.way)
         lastWays.set(process, { until: process.sim.now + wayLasts, way });
       const { host, machines, own, target } = way;
-      const { method, headers, body, path, raw, protocol, isProbe, isSequel, isPlain, tls } = request;
+      const { method, headers, body, path, raw, protocol, isProbe, isSequel, isPlain, tls, kept, isOverIPv6 } = request;
       const url = `http://${host}:${port}${path}`;
       // Another address may be a container's. Only the container's own machine reaches it.
       const from = own?.power === 'off' || machines.some((node) => hasAddress(node, host)) ? undefined : own?.Hostname;
@@ -387,6 +388,8 @@ export function outside(
           ...(protocol && { protocol }),
           ...(isProbe && { isProbe }),
           ...(isSequel && { isSequel }),
+          ...(kept && { kept }),
+          ...(isOverIPv6 && { isOverIPv6 }),
           ...(isPlain && { isPlain }),
           ...(tls && { tls }),
           // A tunnel's request begins on the machine at its end.

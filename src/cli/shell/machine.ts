@@ -1,7 +1,9 @@
+import type { LabNode } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import type { HostTimers } from '../../engine/pacer';
 import type { Process, Program } from '../../unix';
 import type { Files } from '../../unix/files';
+import type { Run } from '../../unix/run-command';
 import type { ChosenContext, EngineTls, HostClock, HostProgram } from '../host-process';
 import type { RealNetwork } from '../internet/real-http';
 
@@ -49,6 +51,8 @@ export interface MachineTools {
   hides(name: string, process: Process): boolean;
   /** The folder of the clone that a process is in, if its repository is published at `place`. */
   cloneOf(place: string, process: Process): string | undefined;
+  /** The target with which firewalls stop a connection between two machines; undefined where they let it pass. */
+  stopOf(process: Process, from: LabNode, to: LabNode, port: number, all: readonly LabNode[]): Run<string | undefined>;
 }
 
 /** A file of the shell while a person edits it. */

@@ -1,4 +1,5 @@
-import type { LabCut, LabNode } from '../../api';
+import type { LabCut, LabNode, LabPacketLimit } from '../../api';
+import { cardFiles } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { settingsFile, startedWith } from '../../daemon/engine-settings';
 import { startMark } from '../../formats/paths';
@@ -56,23 +57,27 @@ export function* switchEngine(process: Process, steps: readonly ('stopped' | 'ki
   outsideOf(process).disturbed('machine');
 }
 
-export type Cut = Pick<LabCut, 'plane' | 'from'>;
+/** With `largest`, it stops only larger packets. */
+export type Cut = Pick<LabCut, 'plane' | 'from' | 'port' | 'lasts'> & Partial<Pick<LabPacketLimit, 'largest' | 'way'>>;
 
 /** The cuts that a program of the machine has made. */
 export function* cutsBy(process: Process, by: string): Run<readonly (Cut & { readonly id: string })[]> {
   const faults = yield* waitFor(labOf(process).faults());
-  return faults.flatMap((one) => (one.kind === 'cut' && one.node === process.hostname && one.by === by ? [one] : []));
+  return faults.flatMap((one) => ('by' in one && one.node === process.hostname && one.by === by ? [one] : []));
 }
 
 /** Puts other cuts in their place. */
 export function* setCuts(process: Process, by: string, wanted: readonly Cut[]): Run<void> {
   if (!(yield* ownMachine(process))) return;
   const before = yield* cutsBy(process, by);
-  const textOf = (cuts: readonly Cut[]) => cuts.map(({ plane, from }) => `${plane} ${from}`).join();
+  const textOf = (cuts: readonly Cut[]) =>
+    cuts.map(({ plane, from, port, largest, way }) => [plane, from, port, largest, way].join(' ')).join();
   if (textOf(before) === textOf(wanted)) return;
   // The new ones come first, so that no packet gets through in between.
-  for (const cut of wanted)
-    yield* waitFor(labOf(process).addFault({ kind: 'cut', node: process.hostname, by, ...cut }));
+  for (const { largest, ...cut } of wanted) {
+    const kind = largest ? ({ kind: 'large packets', largest } as const) : ({ kind: 'cut' } as const);
+    yield* waitFor(labOf(process).addFault({ ...kind, node: process.hostname, by, ...cut }));
+  }
   for (const { id } of before) yield* waitFor(labOf(process).removeFault(id));
   outsideOf(process).disturbed('machine');
 }
@@ -80,5 +85,12 @@ export function* setCuts(process: Process, by: string, wanted: readonly Cut[]): 
 /** Takes the machine's own interface down or up. */
 export function* setLink(process: Process, isUp: boolean): Run {
   yield* setCuts(process, 'ip', isUp ? [] : [{}]);
+  return 0;
+}
+
+/** Changes a setting of the machine's network card. */
+export function* setCard(process: Process, setting: keyof typeof cardFiles, value: string): Run {
+  process.fs.write(cardFiles[setting], value);
+  yield* keep(process, process.hostname);
   return 0;
 }

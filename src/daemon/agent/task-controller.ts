@@ -4,8 +4,10 @@ import { messageOf } from '../../api/errors';
 import { fromNanoseconds, millisecond, second } from '../../sim';
 import type { StoredTask } from '../../swarm/objects';
 import { taskName } from '../../swarm/objects';
+import { pullsAnonymously } from '../../swarm/pull-options';
 import type { Container } from '../containers/container';
 import { waitsForHealth } from '../containers/health';
+import type { PullResult } from '../images/image-store';
 import type { AgentContext } from './context';
 import { isNodeLocal, isPredefined } from './task-plan';
 
@@ -229,14 +231,15 @@ export class TaskController {
       this.#create(operation);
       return;
     }
-    operation.cleanUp = this.context.images.pull(image, (result) => {
+    const pulled = (result: PullResult) => {
       // A failed pull is not the end: a local image of that name will do, and its absence is told by create (ORCH-114).
       operation.cleanUp = undefined;
       if (operation.cancelled) return;
       const isLost = 'error' in result && !this.context.images.find(image);
       if (isLost && this.context.profile.tasksTellPullErrors) this.#reject(messageOf(result.error));
       else this.#create(operation);
-    });
+    };
+    operation.cleanUp = this.context.images.pull(image, pulled, undefined, undefined, pullsAnonymously(this.task.Spec));
   }
 
   #create(operation: Operation): void {

@@ -8,6 +8,8 @@ import { usageOf } from './stats';
 
 /** What an engine's socket tells of the services and containers around. */
 export interface Neighbours {
+  /** The oldest version of the API that the engine speaks. */
+  readonly minApiVersion: string;
   /** The swarm's services with their labels, as the node's own engine tells them if it is a manager's, or another manager. */
   services(asked: 'here' | 'a manager'): readonly Labelled[];
   /** All that the managers know, for those who may ask them. */
@@ -57,6 +59,7 @@ export interface Usage extends Labelled {
 
 export function neighboursOf(context: ContainerContext, running: () => readonly Container[]): Neighbours {
   return {
+    minApiVersion: context.profile.minApiVersion,
     services: (asked) =>
       [...(context.wire.swarm(context.hostname, asked)?.all('service') ?? [])].map(({ ID, Spec }) => ({
         name: Spec.Name,

@@ -1,6 +1,9 @@
+import type { Trouble } from '../../api';
 import { assumedText } from '../../api';
 import { hostOf } from '../../network/address';
 import { overlaps } from '../../network/ipam';
+import type { Route, Stay } from '../../network/libnetwork';
+import { noteTroubles } from '../../network/troubles';
 import type { Random } from '../../sim';
 import type { HttpOutcome, HttpRequest } from '../../unix';
 import { httpRequest } from '../../unix';
@@ -17,6 +20,7 @@ import { guestNamed } from '../installed-guests';
 import type { Crossing } from '../tunnels';
 import type { Container } from './container';
 import type { ContainerContext } from './context';
+import { deliver, dropsPing, keepAliveOf, stayOf } from './delivery';
 import { describedAnswer, foreignAnswer } from './described-answer';
 import type { Around } from './listening';
 import { isReady, serverOn } from './listening';
@@ -133,13 +137,12 @@ export class Traffic {
       const machine = answer.kind === 'refused' && onHost && this.context.wire.addressOf(this.context.hostname);
       return machine ? this.toNode(machine, port, request, this.context.hostname) : answer;
     }
-    const found = this.#behind(container, host, request.isSequel);
+    const found = this.#behind(container, host, stayOf(request));
     if (found) {
-      const { container: target, hops, isBalanced } = found;
+      const { container: target, hops, isBalanced, route } = found;
+      const sent = { ...request, client: this.#sourceOf(container, host, isBalanced) };
       return this.#tunnelled(this.#crossing(container, host, found.address), { port, request }, () =>
-        target
-          ? this.answer(target, port, { ...request, client: this.#sourceOf(container, host, isBalanced) }, hops)
-          : { kind: 'unreachable', hops },
+        this.#deliver(route, container, target, port, sent, hops),
       );
     }
     // The address may be on a node that is out of reach.
@@ -149,10 +152,42 @@ export class Traffic {
       return { kind: 'unreachable', cause: 'unrouted', hops: [`no route: ${container.name} has no gateway`] };
     if (near && this.#isOfOverlay(near.networkID, host))
       return { kind: 'refused', hops: [`${host}: connection refused`] };
-    if (near && this.#isFree(near.networkID, host)) return absent(host);
+    if (near && this.#isFree(near.networkID, host)) {
+      noteTroubles(() => this.#hiding(near.networkID, host, request));
+      return absent(host);
+    }
     const { hostname, wire } = this.context;
     const source = wire.addressOf(hostname);
     return onHost ? this.fromHost(host, port, request, source) : this.toNode(host, port, request, hostname, source);
+  }
+
+  /** Takes a request to the container at the end of its route. `sender` is absent outside of the overlays. */
+  #deliver(
+    route: Route | undefined,
+    sender: Container | undefined,
+    target: Container | undefined,
+    port: number,
+    request: HttpRequest,
+    hops: readonly string[],
+  ): HttpOutcome {
+    if (!target || target.status === 'paused')
+      return { kind: 'unreachable', hops, ...(route?.isAbsent && { cause: 'absent' }) };
+    const keepAlive = () =>
+      Math.min(
+        serverOn(target, port, request, this.#around)?.site?.keepAlive ?? keepAliveOf(target),
+        keepAliveOf(sender),
+      );
+    return deliver(route, request, keepAlive, (arrived) => this.answer(target, port, arrived, hops));
+  }
+
+  /** Explains an address in an overlay's subnet that no container has. A proxy mostly has that of an ended task. */
+  #hiding(networkID: string, address: string, { isConfigured, client }: HttpRequest): Trouble | undefined {
+    const { name: network, driver, subnets } = this.context.networks.find(networkID)!;
+    const { subnet } = subnets.find((one) => overlaps(one.subnet, `${address}/32`))!;
+    const mayBeOutside = (!isConfigured && !client) || this.context.wire.node(address) !== undefined;
+    return driver === 'overlay' && mayBeOutside
+      ? { kind: 'subnet-hides-address', network, subnet, address }
+      : undefined;
   }
 
   /** What somebody gets on this machine itself: its bridges lead to each container on them, published or not. */
@@ -176,7 +211,7 @@ export class Traffic {
     return this.answer(container, port, { ...request, client: gateway }, hops);
   }
 
-  /** Whether an address that no container has is in a bridge's or overlay's subnet, and belongs to no gateway, balancer or machine. */
+  /** Whether an address that no container has is in a bridge's or overlay's subnet, and belongs to no gateway or balancer. An overlay hides machines too. */
   #isFree(networkID: string, address: string): boolean {
     const { networks, wire } = this.context;
     const { driver, subnets = [] } = networks.find(networkID) ?? {};
@@ -184,7 +219,7 @@ export class Traffic {
       (driver === 'bridge' || driver === 'overlay') &&
       subnets.some(({ subnet, gateway }) => gateway !== address && overlaps(subnet, `${address}/32`)) &&
       !Object.values(networks.endpoints(networkID)).some(({ IPv4Address }) => hostOf(IPv4Address) === address) &&
-      !wire.node(address)
+      (driver === 'overlay' || !wire.node(address))
     );
   }
 
@@ -218,7 +253,7 @@ export class Traffic {
     if (!node && isPublic(host) && wire.internet(from ?? hostname)) return fromOutside(host, port, request);
     if (!node || (from !== undefined && !wire.connected(from, node.hostname)))
       return { kind: 'unreachable', hops: [`no answer: ${host}`] };
-    const published = node.published(request.isUdp ? 'udp' : 'tcp', port, request.isSequel);
+    const published = node.published(request.isUdp ? 'udp' : 'tcp', port, stayOf(request));
     const { api, metricsPort } = (published ? undefined : node.ownPorts) ?? {};
     if (port === metricsPort) return metricsOf(wire.metrics(node.hostname), request, node.hostname);
     const client = source ?? (from === node.hostname ? '127.0.0.1' : host);
@@ -231,13 +266,25 @@ export class Traffic {
     if (!published) return { kind: 'refused', hops: [`${node.hostname} port ${port}/tcp: nothing is published there`] };
     if (published.isLocal && source !== undefined)
       return { kind: 'refused', hops: [`${node.hostname} port ${port}/tcp: published on loopback alone`] };
-    const { container, hops, crossing } = published;
+    const { container, hops, crossing, route } = published;
+    if (route && request.isOverIPv6) {
+      noteTroubles(() => ({ kind: 'mesh-without-ipv6', port }));
+      return {
+        kind: 'unreachable',
+        broken: 'stalled',
+        hops: [hops[0]!, 'no answer: the routing mesh has no rules for IPv6'],
+      };
+    }
     const sender = published.isDirect && from !== node.hostname ? source : undefined;
+    const sent = {
+      ...request,
+      client: sender ?? published.client ?? source,
+      isOverIPv6: !published.isDirect && request.isOverIPv6,
+    };
     const outcome = this.#tunnelled(crossing, { port: published.port, request }, () =>
-      !container || container.status === 'paused'
-        ? { kind: 'unreachable', hops }
-        : this.answer(container, published.port, { ...request, client: sender ?? published.client ?? source }, hops),
+      this.#deliver(route, undefined, container, published.port, sent, hops),
     );
+    if (route && outcome.kind === 'answer') noteTroubles(() => ({ kind: 'hidden-client', address: published.client! }));
     return outcome.kind === 'refused' && published.isDirect ? { ...outcome, isProxied: true } : outcome;
   }
 
@@ -294,11 +341,11 @@ export class Traffic {
     const near = interfaces.find((one) => one.address !== '' && overlaps(one.address, `${address}/32`));
     if (!near && !onHost && !sandbox.defaultRoute) return 'no route';
     if (near && (hostOf(near.address) === address || this.#isGateway(near.networkID, address))) return ownTtl;
-    const { container: target, isBalanced, isPaused } = this.#behind(container, address) ?? {};
+    const { container: target, isBalanced, isPaused, route } = this.#behind(container, address) ?? {};
     // The kernel answers for a paused container.
     if (isPaused) return ownTtl;
     if (target) {
-      if (this.#loses(container, address)) return 'silence';
+      if (this.#loses(container, address) || dropsPing(route?.tunnel, ping?.size)) return 'silence';
       // The balancer itself answers for a service's address.
       if (ping && near && !isBalanced)
         tell(target.sandbox, { kind: 'ping', peer: hostOf(near.address), isIncoming: true, ping, isAnswered: true });
@@ -343,7 +390,7 @@ export class Traffic {
   #behind(
     container: Container,
     address: string,
-    stays?: boolean,
+    stays?: Stay,
   ):
     | {
         readonly container: Container | undefined;
@@ -352,12 +399,14 @@ export class Traffic {
         readonly address?: string | undefined;
         readonly isBalanced?: boolean;
         readonly isPaused?: boolean;
+        readonly route?: Route | undefined;
       }
     | undefined {
     const { sandbox } = container;
     if (!sandbox) return undefined;
     const route = this.context.networks.routeAddress(sandbox.id, address, stays);
-    if (route && !route.reached) return { container: undefined, hops: route.hops, address: route.containerAddress };
+    if (route && !route.reached)
+      return { container: undefined, hops: route.hops, address: route.containerAddress, route };
     const found = this.context.wire.find(
       sandbox.endpoints.map((one) => one.networkID),
       route?.containerAddress ?? address,
@@ -370,6 +419,7 @@ export class Traffic {
       return { container: undefined, isPaused: true, hops: [...hops, `no answer: ${found.name} is paused`] };
     return {
       container: found,
+      route,
       hops,
       address: route?.containerAddress,
       isBalanced: (route?.containerAddress ?? address) !== address,

@@ -10,7 +10,7 @@ import { cachedSteps } from './build-cache';
 import { containerdPullError } from './containerd-words';
 import type { ImageDefinition } from './definition';
 import type { OwnRegistries } from './own-registry';
-import { logInToOwn, loginImage, pulledFromOwn, pushedToOwn, tagsInOwn } from './own-registry';
+import { anonymousRefusal, logInToOwn, loginImage, pulledFromOwn, pushedToOwn, tagsInOwn } from './own-registry';
 import type { Manifest, Registry } from './registry';
 import { identity } from './registry';
 import type { ImageUser, RemovalStep } from './removal';
@@ -75,6 +75,8 @@ const namesPort = /^[^/]+:\d+\//;
 
 /** The images of one node: what was pulled, under which names (ORCH-114). */
 export class ImageStore {
+  /** Images whose last pull failed for want of a login. */
+  readonly refusedLogins = new Set<string>();
   readonly #images = new Map<string, LocalImage>();
   readonly #names = new Map<string, LocalImage>();
   /** Pulls under way, by familiar name: who asks again waits for the same one. */
@@ -277,6 +279,7 @@ export class ImageStore {
     done: (result: PullResult) => void,
     found: (transfer: PullTransfer) => void = () => {},
     variant?: Architecture,
+    isAnonymous = false,
   ): () => void {
     let listener: ((result: PullResult) => void) | undefined = done;
     const stop = () => {
@@ -291,7 +294,9 @@ export class ImageStore {
       this.#clock.after(0, () => tell({ error: refused }));
       return stop;
     }
-    const key = [familiarName(reference), reference.digest, variant].join(' ');
+    // A pull without a login may fail where one with a login works. Docker Hub has no private images here.
+    const mayBeRefused = isAnonymous && /^[^/]*[.:][^/]*\//.test(familiarName(reference));
+    const key = [familiarName(reference), reference.digest, variant, mayBeRefused].join(' ');
     const underway = this.#pulls.get(key);
     if (underway) {
       underway.push(tell);
@@ -307,6 +312,9 @@ export class ImageStore {
     this.#clock.after(ask, () => {
       let manifest: Manifest;
       try {
+        const refusal = isAnonymous && anonymousRefusal(reference, this.#own);
+        this.refusedLogins[refusal ? 'add' : 'delete'](name);
+        if (refusal) throw refusal;
         manifest = this.resolve(reference);
         if (!variant) this.#checkPlatform(manifest.definition);
       } catch (error) {

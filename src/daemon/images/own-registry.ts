@@ -67,6 +67,22 @@ export function logInToOwn(server: string, account: string, registries: OwnRegis
   throw new DaemonError('system', `login attempt to ${address} failed with status: 401 Unauthorized`);
 }
 
+/** The engine's error for a pull without a login; undefined where no registry in the cluster asks for one. */
+export function anonymousRefusal(reference: Reference, registries: OwnRegistries): DaemonError | undefined {
+  const place = placeOf(reference);
+  if (!place) return undefined;
+  const { host, port, name } = place;
+  const path = `/v2/${name}/manifests/${reference.digest ?? reference.tag ?? 'latest'}`;
+  const headers = { host: `${host}:${port}` };
+  const outcome = registries.ask(host, port, httpRequest(path, { headers, isProbe: true, isSequel: true }));
+  if (outcome?.kind !== 'answer' || outcome.status !== 401) return undefined;
+  if (!isOfRegistry(registries.ask(host, port, { ...greeting(host, port), isSequel: true }))) return undefined;
+  return new DaemonError(
+    'system',
+    `Head "http${outcome.secure ? 's' : ''}://${headers.host}${path}": no basic auth credentials`,
+  );
+}
+
 /** What a registry that runs in the cluster has under a name; undefined where none answers. Throws the engine's pull error. */
 export function pulledFromOwn(reference: Reference, registries: OwnRegistries): Manifest | undefined {
   const place = placeOf(reference);

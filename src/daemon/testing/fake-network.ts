@@ -112,6 +112,7 @@ export class FakeNetwork implements NetworkController {
 }
 
 export class FakeSandbox implements Sandbox {
+  readonly networks = [];
   readonly id: string;
   endpoints: readonly SandboxEndpoint[] = [];
 

@@ -139,7 +139,8 @@ export class ContainerWire {
       const flags: Flags = { ...upstreamFlags(message), aa: found.authoritative ?? false };
       const udpSize = edns && upstreamUdpSize;
       const { answers, authority } = found;
-      const reply = forwardedReply(message, question, { rcode, answers, authority, flags, udpSize, limit });
+      const { compresses } = this.#sandbox!;
+      const reply = forwardedReply(message, question, { rcode, answers, authority, flags, udpSize, limit, compresses });
       return { message: reply, took };
     }
     if (rcode !== 'NOERROR') return { message: emptyReply(message, question, rcode, replyFlags(message, false)), took };

@@ -9,6 +9,8 @@ export interface RecordData {
   readonly head: Uint8Array;
   /** A name that may be compressed, uncompressed here. */
   readonly name: Uint8Array | undefined;
+  /** The names with which `head` begins. Only newer engines compress these. */
+  readonly leading?: readonly Uint8Array[];
 }
 
 const none = new Uint8Array();
@@ -36,7 +38,7 @@ export function recordData(type: string, data: string): RecordData {
     case 'SOA': {
       if (parts.length !== 7) throw new RangeError(`SOA ${data}: give two names and five numbers`);
       const names = parts.slice(0, 2).map(nameBytes);
-      return { type: number, head: concat([...names, ...parts.slice(2).map(long)]), name: undefined };
+      return { type: number, head: concat([...names, ...parts.slice(2).map(long)]), name: undefined, leading: names };
     }
     case 'A':
     case 'AAAA':

@@ -55,6 +55,8 @@ export interface ForwardedReply {
   readonly udpSize: number | undefined;
   /** Octets that may be sent. */
   readonly limit: number;
+  /** The names inside an SOA record are compressed too. */
+  readonly compresses?: boolean | undefined;
 }
 
 /** An upstream's reply: names compressed, and with nothing but TC when it does not fit (DISC-28). */
@@ -64,8 +66,7 @@ export function forwardedReply(query: Uint8Array, question: Question, reply: For
     message.flags(query, { ...reply.flags, tc: !records }, reply.rcode);
     message.question(question, true);
     if (records) {
-      for (const record of reply.answers) message.record(record);
-      for (const record of reply.authority) message.record(record);
+      for (const record of [...reply.answers, ...reply.authority]) message.record(record, reply.compresses);
     }
     message.counts(
       records ? reply.answers.length : 0,
@@ -106,7 +107,7 @@ class Writer {
     this.#short(question.class);
   }
 
-  record({ name, type, ttl, data }: DnsRecord): void {
+  record({ name, type, ttl, data }: DnsRecord, compresses = false): void {
     const rdata = recordData(type, data);
     this.#name(nameBytes(name));
     this.#short(rdata.type);
@@ -115,7 +116,9 @@ class Writer {
     this.#short(ttl & 0xffff);
     this.#short(0);
     const start = this.#bytes.length;
-    for (const octet of rdata.head) this.#bytes.push(octet);
+    const leading = (compresses && rdata.leading) || [];
+    for (const one of leading) this.#name(one);
+    for (const octet of rdata.head.subarray(leading.reduce((sum, one) => sum + one.length, 0))) this.#bytes.push(octet);
     if (rdata.name) this.#name(rdata.name);
     const size = this.#bytes.length - start;
     this.#bytes[start - 2] = size >> 8;

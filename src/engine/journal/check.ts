@@ -59,6 +59,7 @@ const cluster: Checks<ClusterConfig> = {
   images: (text) => maybe(text, isText),
   kernelVersion: (text) => maybe(text, isText),
   era: (era) => maybe(era, isEra),
+  pathMtu: (bytes) => maybe(bytes, Number.isSafeInteger),
 };
 
 /** The first field of a configuration that cannot be used. */

@@ -23,16 +23,40 @@ type Given = Readonly<Record<string, unknown>>;
 export function checkFault(request: unknown, names: FaultNames): LabFaultRequest {
   const given: Given = typeof request === 'object' && request !== null ? (request as Given) : {};
   const node = () => names.node(text(given, 'node'));
+  const scope = () => ({
+    node: node(),
+    ...(given.from !== undefined && { from: [given.from].flat().map((name) => names.node(String(name))) }),
+    ...(given.by !== undefined && { by: text(given, 'by') }),
+  });
   switch (given.kind) {
     case 'node down':
       return { kind: 'node down', node: node(), ...engine(given.engine) };
     case 'cut':
       return {
         kind: 'cut',
-        node: node(),
+        ...scope(),
         ...plane(given),
-        ...(given.from !== undefined && { from: [given.from].flat().map((name) => names.node(String(name))) }),
-        ...(given.by !== undefined && { by: text(given, 'by') }),
+        ...(given.lasts === true && { lasts: true }),
+        ...(given.port !== undefined && { port: number(given, 'port', 1, 65_535) }),
+      };
+    case 'large packets': {
+      const { way } = given;
+      if (way !== undefined && way !== 'in' && way !== 'out')
+        throw new EngineError(400, 'way must be in or out; leave it out for both');
+      return {
+        kind: 'large packets',
+        ...scope(),
+        largest: Math.floor(number(given, 'largest', 200, 65_535)),
+        ...(way && { way }),
+      };
+    }
+    case 'checksum offload':
+      return { kind: 'checksum offload', node: node() };
+    case 'stale record':
+      return {
+        kind: 'stale record',
+        container: names.container(text(given, 'container')),
+        ...(given.node !== undefined && { node: node() }),
       };
     case 'partition':
       return { kind: 'partition', groups: groups(given.groups, names), ...plane(given) };

@@ -1,5 +1,5 @@
-import type { LabFault, LabPlane } from '../../api';
-import { filterFile, isBetween } from '../../api';
+import type { LabCut, LabFault, LabPlane } from '../../api';
+import { cardFiles, filterFile, isBetween, readCard } from '../../api';
 import { familiarName, parseReference } from '../../daemon';
 import type { Cluster } from '../cluster';
 import { EngineError } from '../http';
@@ -50,6 +50,13 @@ export class Faults {
     return [...this.#faults.values()];
   }
 
+  /** The faults without those stale records that their nodes have dropped since. */
+  present(): readonly LabFault[] {
+    return this.list().filter(
+      (one) => one.kind !== 'stale record' || this.#cluster.fabric.stale.hasStale(one.container),
+    );
+  }
+
   /** Breaks something. Throws 400 for what is no fault, 404 for unknown names; nothing is broken then. */
   add(request: unknown): LabFault {
     const cluster = this.#cluster;
@@ -70,6 +77,7 @@ export class Faults {
       this.#crashed.set(fault.id, fault.container);
       return fault;
     }
+    if (fault.kind === 'stale record') this.#endUnheard(fault.container, fault.node);
     this.#faults.set(fault.id, fault);
     if (fault.kind === 'node down') cluster.powerOff(fault.node, fault.engine);
     if (fault.kind === 'unhealthy') this.#find(fault.container).engine.daemon.setUnhealthy(fault.container, true);
@@ -89,6 +97,7 @@ export class Faults {
     if (!fault) throw new EngineError(404, `fault ${id} not found`);
     this.#faults.delete(id);
     if (fault.kind === 'node down') this.#cluster.powerOn(fault.node);
+    if (fault.kind === 'stale record') this.#cluster.fabric.stale.dropStale(fault.container);
     if (fault.kind === 'unhealthy') this.#healed(fault.container);
     this.refresh();
   }
@@ -102,16 +111,17 @@ export class Faults {
 
   /** A machine lost its power: its kernel forgets what programs told it. */
   forgetOwnCuts(node: string): void {
-    const own = this.list().filter((fault) => fault.kind === 'cut' && fault.node === node && fault.by !== undefined);
+    const own = this.list().filter((fault) => 'by' in fault && fault.node === node && !('lasts' in fault));
     for (const { id } of own) this.remove(id);
-    this.#cluster.machine(node).daemon.disk.files.remove(filterFile);
+    for (const file of [filterFile, ...Object.values(cardFiles)])
+      this.#cluster.machine(node).daemon.disk.files.remove(file);
   }
 
   /** Whether two machines reach each other on a plane; without one: by the machines' own cables. */
   reaches(a: string, b: string, plane?: LabPlane): boolean {
     if (a === b || this.#faults.size === 0) return true;
     return this.list().every((fault) => {
-      if (fault.kind === 'cut' && touches(fault.plane, plane)) return !isBetween(fault, a, b);
+      if (fault.kind === 'cut' && this.#closes(fault, plane)) return !isBetween(fault, a, b);
       if (fault.kind === 'partition' && touches(fault.plane, plane))
         return sideOf(fault.groups, a) === sideOf(fault.groups, b);
       return true;
@@ -121,7 +131,35 @@ export class Faults {
   /** The nodes that are cut off from all others on a plane; without one: those whose cable is pulled. */
   cutOff(plane?: LabPlane): readonly string[] {
     return this.list().flatMap((fault) =>
-      fault.kind === 'cut' && !fault.from && touches(fault.plane, plane) ? [fault.node] : [],
+      fault.kind === 'cut' && !fault.from && this.#closes(fault, plane) ? [fault.node] : [],
+    );
+  }
+
+  /** The pairs of machines between which single links of a plane are cut. */
+  cutLinks(plane: LabPlane): readonly (readonly [string, string])[] {
+    const exists = (name: string) => this.#cluster.engines.some((engine) => engine.name === name);
+    return this.list()
+      .flatMap((one) =>
+        one.kind === 'cut' && this.#closes(one, plane)
+          ? (one.from ?? []).map((other) => [one.node, other] as const)
+          : [],
+      )
+      .filter((pair) => pair.every(exists));
+  }
+
+  /** A machine has entered a swarm, whose `DataPathPort` its firewall may leave open. */
+  swarmEntered(): void {
+    if (this.list().some((fault) => 'port' in fault)) this.refresh();
+  }
+
+  /** A machine is gone, and its firewall with it. */
+  forgetMachine(node: string): void {
+    for (const fault of this.list()) if (fault.kind === 'cut' && fault.node === node) this.remove(fault.id);
+  }
+
+  #closes(cut: LabCut, plane: LabPlane | undefined): boolean {
+    return (
+      touches(cut.plane, plane) && (cut.port === undefined || cut.port === this.#cluster.machine(cut.node).dataPathPort)
     );
   }
 
@@ -167,6 +205,8 @@ export class Faults {
     const { fabric, registry, config, engines } = this.#cluster;
     const is = (kind: LabFault['kind']) => faults.some((fault) => fault.kind === kind);
     fabric.upstream.on = !is('upstream dns down');
+    // The recorded machines had their server on a host that stayed up, and that refused at once.
+    fabric.upstream.isUnreachable = !fabric.upstream.on && config.registry !== 'offline';
     registry.down = is('registry down') || config.registry === 'offline' ? registryDown : undefined;
     registry.slowness = 1;
     registry.failures.clear();
@@ -180,7 +220,30 @@ export class Faults {
       if (fault.kind === 'slow node') slow.set(fault.node, (slow.get(fault.node) ?? 1) * fault.factor);
     }
     for (const engine of engines) engine.slowness = slow.get(engine.name) ?? 1;
+    const { pathMtu: largest } = config;
+    const narrow = largest ? engines.map(({ name: node }) => ({ kind: 'large packets', node, largest }) as const) : [];
+    fabric.setUnderlay({
+      underlay: {
+        areConnected: (a, b) => this.reaches(a, b),
+        cardOf: (node) => readCard(this.#cluster.machine(node).daemon.disk.files),
+        dataPathPortOf: (node) => this.#cluster.machine(node).dataPathPort,
+      },
+      limits: [...narrow, ...faults.filter((fault) => fault.kind === 'large packets')],
+      badCards: new Set(faults.flatMap((fault) => (fault.kind === 'checksum offload' ? fault.node : []))),
+    });
     this.#cluster.reachabilityChanged();
+  }
+
+  /** Ends a task, while nodes keep its records. Throws 409. */
+  #endUnheard(reference: string, node: string | undefined): void {
+    const { engine, container } = this.#find(reference);
+    if (!container.task || !container.isUp) throw new EngineError(409, `${container.name} isn't a running task`);
+    if (!this.#cluster.fabric.keepStale(container.id, node))
+      throw new EngineError(
+        409,
+        `${node ?? 'the swarm'} has no record of ${container.name}: only the nodes of its overlay networks have one`,
+      );
+    engine.daemon.crash(container.id, 137);
   }
 
   /** Throws 404. */

@@ -1,28 +1,40 @@
-import type { LabHttpRequest, LabHttpResponse } from '../../api';
+import type { DnsHop, KeptConnection, LabHttpRequest, LabHttpResponse, Trouble } from '../../api';
 import { databaseProtocols } from '../../api/lab-http';
 import type { Container, HttpOutcome, HttpRequest, Target } from '../../daemon';
 import { isAddress, parseUrl } from '../../daemon';
+import { noteTroubles, traced } from '../../network/troubles';
+import { candidatesOf, known } from '../../unix/programs/dns-client';
+import { isIPv6 } from '../../unix/programs/http-client';
 import type { RouteContext } from '../http';
 import { EngineError } from '../http';
 import type { NodeEngine } from '../node-engine';
 import { ok } from '../routes/answers';
 import { findContainer } from './find-container';
+import { nameTroubles, portTroubles, troublesField } from './troubles';
 
 /** `POST /lab/http`: one HTTP request from a container, a node or outside, with the way that it took (DISC-70, DISC-71). */
 export function http({ engine, json }: RouteContext<NodeEngine>) {
-  const asked = json<LabHttpRequest>();
+  const [response, all] = traced(() => send(engine, json<LabHttpRequest>()));
+  // An address that the swarm's own records gave isn't one of the LAN.
+  const isOfSwarm = response.dns?.some(({ hop }) => hop === 'record');
+  const isAsked = (one: Trouble) => one.kind === 'subnet-hides-address' && one.address === response.address;
+  const troubles = isOfSwarm ? all.filter((one) => !isAsked(one)) : all;
+  return ok({ ...response, ...troublesField(troubles) });
+}
+
+function send(engine: NodeEngine, asked: LabHttpRequest): LabHttpResponse {
   const target = readUrl(asked.url);
   const request = readRequest(asked, target);
-  if (asked.from === undefined || asked.from === '') return ok(fromNode(engine, target, request, undefined));
+  if (asked.from === undefined || asked.from === '') return fromNode(engine, target, request, undefined);
   if (typeof asked.from !== 'string') throw new EngineError(400, 'from must be a container, a task or a node');
   const found = findContainer(engine.cluster, asked.from);
-  if (found) return ok(fromContainer(found.engine, found.container, target, request));
+  if (found) return fromContainer(found.engine, found.container, target, request);
   const node = engine.cluster.engines.find(
     ({ name, membership }) => name === asked.from || membership?.nodeID === asked.from,
   );
   if (!node) throw new EngineError(404, `No such container or node: ${asked.from}`);
   if (node.power === 'off') throw new EngineError(409, `node ${node.name} has no power`);
-  return ok(fromNode(engine, target, request, node));
+  return fromNode(engine, target, request, node);
 }
 
 /** As curl reads it, as far as the simulation speaks it. Throws 400. */
@@ -33,8 +45,27 @@ function readUrl(url: unknown): Target {
   return target;
 }
 
+function readKept(kept: KeptConnection): KeptConnection {
+  const { idle, backend } = Object(kept);
+  if (typeof idle !== 'number' || idle < 0) throw new EngineError(400, 'kept.idle must be a number of seconds');
+  return { idle, ...(typeof backend === 'string' && { backend }) };
+}
+
 function readRequest(
-  { method, headers, body, raw, protocol: named, isProbe, isSequel, isPlain, tls, client }: LabHttpRequest,
+  {
+    method,
+    headers,
+    body,
+    raw,
+    protocol: named,
+    isProbe,
+    isSequel,
+    isPlain,
+    tls,
+    client,
+    kept,
+    isOverIPv6,
+  }: LabHttpRequest,
   { authority, path }: Target,
 ): HttpRequest {
   if (method !== undefined && (typeof method !== 'string' || !/^[A-Za-z]{1,20}$/.test(method)))
@@ -57,6 +88,8 @@ function readRequest(
     ...(protocol && { protocol }),
     ...(isProbe === true && { isProbe, isSurvey: true }),
     ...(isSequel === true && { isSequel }),
+    ...(kept !== undefined && { kept: readKept(kept) }),
+    ...((isOverIPv6 === true || isIPv6({ authority })) && { isOverIPv6: true }),
     ...(isPlain === true && { isPlain }),
     ...(typeof tls?.name === 'string' && { tls: { name: tls.name, hasHttp2: tls.hasHttp2 === true } }),
     ...(typeof client === 'string' && isAddress(client) && { client }),
@@ -74,9 +107,8 @@ function fromContainer(
   if (isAddress(target.host) || target.host === 'localhost') {
     return show(target.host, containers.http(container, target.host, target.port, request));
   }
-  const answer = container.sandbox?.resolve(target.host, 'A');
-  const address = answer?.reply.answers.find((record) => record.type === 'A')?.data;
-  const dns = answer?.trace ?? [];
+  const { address, dns, name } = resolved(container, target.host);
+  if (dns.length > 0) noteTroubles(() => nameTroubles({ engine, container }, name, address !== undefined, true));
   if (address === undefined)
     return {
       outcome: 'unresolved',
@@ -84,6 +116,21 @@ function fromContainer(
       hops: [`${container.name} on ${engine.name}`, `${target.host} has no address`],
     };
   return { ...show(address, containers.http(container, address, target.port, request)), dns };
+}
+
+/** Looks a host up as the container's C library does: in /etc/hosts, and then with its search domains. */
+function resolved(container: Container, host: string) {
+  const process = container.serverProcess();
+  const listed = process && known(process, host);
+  if (listed) return { name: host, address: listed.addresses[0], dns: [] };
+  let dns: readonly DnsHop[] = [];
+  for (const name of process ? candidatesOf(process, host) : [host]) {
+    const answer = container.sandbox?.resolve(name, 'A');
+    const address = answer?.reply.answers.find((record) => record.type === 'A')?.data;
+    if (address !== undefined || name === host) dns = answer?.trace ?? [];
+    if (address !== undefined) return { name, address, dns };
+  }
+  return { name: host, address: undefined, dns };
 }
 
 function fromNode(
@@ -97,13 +144,22 @@ function fromNode(
   if (!isAddress(address))
     return { outcome: 'unresolved', hops: [from?.name ?? 'outside', `${target.host} has no address`] };
   const outcome = (from ?? engine).daemon.containers.httpToNode(address, target.port, request, from?.name);
+  const door = outcome.kind === 'refused' && engine.cluster.engines.find((one) => one.address === address);
+  if (door) noteTroubles(() => portTroubles(door, target.port));
   return show(address, { ...outcome, hops: [from?.name ?? 'outside', ...outcome.hops] });
 }
 
 function show(address: string, outcome: HttpOutcome): LabHttpResponse {
   if (outcome.kind !== 'answer') {
-    const { kind, hops, cause, isProxied } = outcome;
-    return { outcome: kind, address, hops, ...(cause && { cause }), ...(isProxied && { isProxied }) };
+    const { kind, hops, cause, isProxied, broken } = outcome;
+    return {
+      outcome: kind,
+      address,
+      hops,
+      ...(cause && { cause }),
+      ...(broken && { broken }),
+      ...(isProxied && { isProxied }),
+    };
   }
   const { status, headers, spellings, body, hops, secure, tls, raw, took, held, proxy } = outcome;
   return {
@@ -115,6 +171,7 @@ function show(address: string, outcome: HttpOutcome): LabHttpResponse {
     hops,
     ...(proxy && status === 200 && { engine: proxy.node }),
     ...(spellings?.length && { spellings }),
+    ...(outcome.backend && { backend: outcome.backend }),
     ...(secure && { secure }),
     ...(tls && { tls }),
     ...(took !== undefined && { took }),

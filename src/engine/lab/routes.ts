@@ -1,4 +1,5 @@
 import type { LabAddNode, LabContainer, LabDnsLookup, LabDnsRequest, LabImage, LabNode } from '../../api';
+import { vxlanPort } from '../../api';
 import { doesUnknownWork, isPassing, isStarting } from '../../daemon/containers/unknown-work';
 import { bootMark, notesFile, vagrantNameFile } from '../../formats/paths';
 import { parseReference } from '../../formats/reference';
@@ -17,6 +18,7 @@ import { lookup } from '../routes/lookup';
 import { changes } from './changes';
 import { clockRoutes, outside } from './clock';
 import { dockerFolderRoutes } from './docker-folder';
+import { engineLog } from './engine-log';
 import { findContainer } from './find-container';
 import { http } from './http';
 import { machineFileRoutes } from './machine-files';
@@ -25,6 +27,7 @@ import { packetRoute } from './packets';
 import { remoteCommandRoutes } from './remote-commands';
 import { resolverRoutes } from './resolvers';
 import { timelineRoutes } from './timeline';
+import { nameTroubles, troublesField } from './troubles';
 import { upstreamRoutes } from './upstream';
 
 /** What only a simulation has: time, faults, explanations. Any node's engine answers for the whole cluster. */
@@ -61,8 +64,9 @@ export const labRoutes: readonly NodeRoute[] = [
     const { fabric } = engine.cluster;
     return ok({ node: name, entries: fabric.networkdb(name), failed: fabric.failed(name) });
   }),
+  reads('GET', '/lab/nodes/{id}/log', ({ engine, params }) => ok(engineLog(engine.cluster.machine(params.id!)))),
   reads('GET', '/lab/interfaces', ({ engine }) => ok(engine.daemon.networks.interfaceNumbers())),
-  reads('GET', '/lab/faults', ({ engine }) => ok(engine.cluster.faults.list())),
+  reads('GET', '/lab/faults', ({ engine }) => ok(engine.cluster.faults.present())),
   writes('POST', '/lab/faults', ({ engine, json }) => created(engine.cluster.faults.add(json<unknown>()))),
   writes('DELETE', '/lab/faults/{id}', ({ engine, params }) => {
     engine.cluster.faults.remove(params.id!);
@@ -109,6 +113,7 @@ function showNode(engine: NodeEngine, isInitial: boolean): LabNode {
     ...(host !== undefined && { host }),
     ...(engine.membership ? { ID: engine.membership.nodeID } : {}),
     ...(engine.isManager && { isManager: true }),
+    ...(engine.dataPathPort !== vxlanPort && { dataPathPort: engine.dataPathPort }),
     ...(isInitial && { isInitial }),
     ...(engine.machine.hasNat && { hasNat: true }),
     power: engine.power,
@@ -139,11 +144,12 @@ function power({ engine, params, json }: RouteContext<NodeEngine>) {
 function dns({ engine, json }: RouteContext<NodeEngine>) {
   const { from, name, type } = json<LabDnsRequest>();
   if (typeof from !== 'string' || typeof name !== 'string') throw new EngineError(400, 'give from and name');
-  const sandbox = findContainer(engine.cluster, from)?.container.sandbox;
+  const asker = findContainer(engine.cluster, from);
+  const sandbox = asker?.container.sandbox;
   if (!sandbox) throw new EngineError(404, `No such container: ${from}`);
   // The trace is made when it is read.
   const { reply, trace } = sandbox.ask(name, type ?? 'A');
-  return ok({ reply, trace });
+  return ok({ reply, trace, ...troublesField(nameTroubles(asker, name, reply.answers.length > 0)) });
 }
 
 function lookUp({ engine, query }: RouteContext<NodeEngine>) {
@@ -151,7 +157,8 @@ function lookUp({ engine, query }: RouteContext<NodeEngine>) {
   // The resolver sees names with their final dot.
   const name = query.get('name')?.replace(/\.?$/, '.');
   if (!from || name === undefined) throw new EngineError(400, 'give from and name');
-  const sandbox = findContainer(engine.cluster, from)?.container.sandbox;
+  const asker = findContainer(engine.cluster, from);
+  const sandbox = asker?.container.sandbox;
   if (!sandbox) throw new EngineError(404, `No such container: ${from}`);
   const { rcode, answers } = sandbox.lookup(name, query.get('type') ?? 'A', { hosts: true });
   const steadyUntil = sandbox.steadyUntil();
@@ -160,6 +167,7 @@ function lookUp({ engine, query }: RouteContext<NodeEngine>) {
     answers,
     now: engine.cluster.sim.timestamp,
     ...(Number.isFinite(steadyUntil) && { steadyUntil: timestamp(steadyUntil) }),
+    ...(query.get('explain') === 'true' && troublesField(nameTroubles(asker, query.get('name')!, answers.length > 0))),
   } satisfies LabDnsLookup);
 }
 

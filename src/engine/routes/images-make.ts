@@ -211,7 +211,7 @@ function load(context: ContainerContext): EngineResponse {
 }
 
 /** Gives the header that the engine sends to a registry for a client that logged in. The client sends its account, or a token, in JSON and Base64. */
-function authorizationOf(headers: Readonly<Record<string, string>> = {}): string | undefined {
+export function authorizationOf(headers: Readonly<Record<string, string>> = {}): string | undefined {
   try {
     const text = headers['x-registry-auth'] ?? '';
     const account: Readonly<Record<string, string>> = JSON.parse(

@@ -1,6 +1,7 @@
 import type { ServiceSpec } from '../../api';
 import { listFilters } from '../../api';
 import type { StoredService } from '../../swarm/objects';
+import { pullsAnonymously, withPullOptions } from '../../swarm/pull-options';
 import { convertServiceSpec } from '../convert/service';
 import { serviceFor } from '../convert/service-version';
 import type { RouteContext } from '../http';
@@ -10,15 +11,16 @@ import { projectService } from '../projection/service';
 import { acceptOnly, anyOf, anyPrefix, matchLabels, parseFilters, readFlag } from '../router/filters';
 import type { NodeRoute } from './answers';
 import { created, done, ok, reads, readVersion, writes } from './answers';
+import { authorizationOf } from './images-make';
 import { lookup } from './lookup';
 
 export const serviceRoutes: readonly NodeRoute[] = [
   reads('GET', '/services', list),
-  writes('POST', '/services/create', ({ engine, json, apiVersion }) => {
+  writes('POST', '/services/create', ({ engine, json, apiVersion, request }) => {
     const given = serviceFor(json<ServiceSpec>('service'), apiVersion, engine.profile);
     const swarm = engine.manager();
     const spec = convertServiceSpec(given, swarm.store, engine.network, swarm.random, engine.profile.name);
-    const service = swarm.control.createService(spec);
+    const service = swarm.control.createService(withLogin(spec, !authorizationOf(request.headers)));
     return created({ ID: service.ID, ...(engine.profile.showsMore ? { Warnings: null } : {}) });
   }),
   reads('GET', '/services/{id}', ({ engine, params, query }) => {
@@ -62,7 +64,7 @@ function modeOf({ Spec: { Mode } }: StoredService): string {
   return Mode?.GlobalJob ? 'global-job' : 'replicated';
 }
 
-function update({ engine, params, query, json, apiVersion }: RouteContext<NodeEngine>) {
+function update({ engine, params, query, json, apiVersion, request }: RouteContext<NodeEngine>) {
   const given = serviceFor(json<ServiceSpec>('service'), apiVersion, engine.profile);
   const version = readVersion(query, 'service');
   const swarm = engine.manager();
@@ -79,6 +81,17 @@ function update({ engine, params, query, json, apiVersion }: RouteContext<NodeEn
   if (rollback !== '' && rollback !== 'none' && rollback !== 'previous') {
     throw new EngineError(500, `unrecognized rollback option ${rollback}`);
   }
-  swarm.control.updateService(service.ID, version, spec, { rollback: rollback === 'previous' });
+  // An update without the header keeps the login that the service has.
+  const before = (from === 'previous-spec' ? service.PreviousSpec! : service.Spec).TaskTemplate;
+  const isAnonymous = request.headers?.['x-registry-auth']
+    ? !authorizationOf(request.headers)
+    : pullsAnonymously(before);
+  swarm.control.updateService(service.ID, version, withLogin(spec, isAnonymous), {
+    rollback: rollback === 'previous',
+  });
   return ok({ Warnings: null });
+}
+
+function withLogin(spec: ServiceSpec, isAnonymous: boolean): ServiceSpec {
+  return { ...spec, TaskTemplate: withPullOptions(spec.TaskTemplate, isAnonymous) };
 }

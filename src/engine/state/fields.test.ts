@@ -63,7 +63,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   'daemon/containers/execs.ts Execs': ['#execs', 'containers random events after profile'],
   'daemon/images/image-store.ts ImageStore': [
     '#images #names',
-    '#pulls architecture #clock #random #events #containerd #own registry',
+    'refusedLogins #pulls architecture #clock #random #events #containerd #own registry',
   ],
   // The rest follows from the configuration and the faults.
   'daemon/images/registry.ts Registry': [
@@ -85,8 +85,8 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
     // What was under way begins again.
     '#operation #stopping #removed context',
   ],
-  'daemon/servers/consul.ts Consul': ['#pairs #changed #peers #servers #index #isLed', 'process'],
-  'daemon/servers/flow-proxy.ts FlowProxy': ['#services', 'process'],
+  'guests/proxies/consul/consul.ts Consul': ['#pairs #changed #peers #servers #index #isLed', 'process'],
+  'guests/proxies/docker-flow/proxy.ts FlowProxy': ['#services', 'process'],
   'unix/files/file-system.ts FileSystem': [
     '#mounts #own #folders #facts #ownLinks',
     '#base #tree #made onChange beforeChange live writer #given #now #born #firstLinks #readOnly',
@@ -100,7 +100,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   'network/gossip/loss.ts Loss': ['#changes', ''],
   // Faults say what is cut.
   'network/gossip/links.ts Links': ['', '#cut #groups #broken'],
-  'network/data-plane.ts DataPlane': ['loss', 'vxlan esp'],
+  'network/data-plane.ts DataPlane': ['loss', 'vxlan esp limits badCards underlay'],
   'network/records/endpoint-table.ts EndpointTable': [
     'entries #bindings #leftovers #log #readers #sequence',
     '#index #aliased #unindexed #dropped',
@@ -128,7 +128,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   'network/eras/key-value-store.ts KeyValueStore': ['#networks #running #cut #since', 'url #address #sim #ipam'],
   'network/resolver/upstream.ts Upstream': [
     'servers mode latency authoritative #names',
-    'on #parents #unreachableFrom',
+    'on isUnreachable #parents #unreachableFrom',
   ],
 };
 

@@ -264,6 +264,7 @@ export class Restorer {
       ingressPorts,
       serviceDisabled,
       ...(endpointIP6 !== undefined && { endpointIP6 }),
+      ...(own.staleFrom !== undefined && { staleFrom: own.staleFrom }),
     };
   }
 

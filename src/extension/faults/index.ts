@@ -26,6 +26,25 @@ const cut: Ask = async (app, input) => {
   return node && plane && { kind: 'cut', node: node.name, ...(plane.plane && { plane: plane.plane }) };
 };
 
+const closePort: Ask = async (app, input) => {
+  const node = await target(app, 'node', input);
+  const { plane } = (node && (await askPlane(t('Traffic that {0} loses', node.name), ['data', 'gossip', 'esp']))) || {};
+  return node && plane && { kind: 'cut', node: node.name, plane };
+};
+
+const dropLargePackets: Ask = async (app, input) => {
+  const node = await target(app, 'node', input);
+  const largest =
+    node &&
+    (await askNumber(t('Packets that get lost'), [1_450, 1_400, 1_280], (bytes) => t('Above {0} bytes', bytes)));
+  return node && largest ? { kind: 'large packets', node: node.name, largest } : undefined;
+};
+
+const breakChecksums: Ask = async (app, input) => {
+  const node = await target(app, 'node', input);
+  return node && { kind: 'checksum offload', node: node.name };
+};
+
 const slowNode: Ask = async (app, input) => {
   const node = await target(app, 'node', input);
   const factor = node && (await askNumber(t('Speed of {0}', node.name), [2, 5, 10, 60], times));
@@ -64,7 +83,7 @@ const failPull: Ask = async (app) => {
 };
 
 const ofContainer =
-  (kind: 'crash' | 'unhealthy'): Ask =>
+  (kind: 'crash' | 'unhealthy' | 'stale record'): Ask =>
   async (app, { row }) => {
     const container = row?.containerID ?? (await askContainer(app))?.id;
     return container === undefined ? undefined : { kind, container };
@@ -72,6 +91,10 @@ const ofContainer =
 
 const asks: Readonly<Record<string, { readonly kind: LabFault['kind']; readonly ask: Ask }>> = {
   cutNode: { kind: 'cut', ask: cut },
+  closePort: { kind: 'cut', ask: closePort },
+  dropLargePackets: { kind: 'large packets', ask: dropLargePackets },
+  breakChecksums: { kind: 'checksum offload', ask: breakChecksums },
+  leaveStaleRecord: { kind: 'stale record', ask: ofContainer('stale record') },
   slowNode: { kind: 'slow node', ask: slowNode },
   losePackets: { kind: 'packet loss', ask: losePackets },
   splitCluster: { kind: 'partition', ask: split },
@@ -168,6 +191,14 @@ function askTitle(id: string): string {
   switch (id) {
     case 'cutNode':
       return t('Cut a node off…');
+    case 'closePort':
+      return t('Close a port in a node’s firewall…');
+    case 'dropLargePackets':
+      return t('Drop large packets (MTU)…');
+    case 'breakChecksums':
+      return t('Break a node’s checksum offload…');
+    case 'leaveStaleRecord':
+      return t('End a task and keep its address…');
     case 'slowNode':
       return t('Slow a node down…');
     case 'losePackets':

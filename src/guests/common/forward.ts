@@ -1,5 +1,5 @@
 import type { HttpReply } from '../../daemon/guest';
-import type { HttpRequest, Process } from '../../unix';
+import type { HttpOutcome, HttpRequest } from '../../unix';
 
 /** A server behind a proxy: its name in the settings, and where it is. */
 interface Place {
@@ -15,7 +15,7 @@ export function passedHeaders({ connection: _, 'keep-alive': __, ...rest }: Read
 
 /** The answer of the first server that gives one, or `failure`, with the way that the request went. `finish` changes a server's answer. */
 export function passOn<Server extends Place>(
-  process: Process,
+  process: { readonly hostname: string; http(address: string, port: number, request: HttpRequest): HttpOutcome },
   proxy: string,
   places: readonly Server[],
   request: HttpRequest,

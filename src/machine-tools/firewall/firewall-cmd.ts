@@ -3,7 +3,7 @@ import { unitMark } from '../../formats/paths';
 import type { Program } from '../../unix';
 
 /** The note for a rule that would hold back packets of a swarm. */
-export const unheeded = (name: string): string =>
+const unheeded = (name: string): string =>
   `# ${name} holds nothing back in the simulation. To cut a machine off, use: iptables -A INPUT -j DROP\n`;
 
 const zoneFile = '/etc/firewalld/public';

@@ -1,5 +1,5 @@
 import type { LabNode, LabPlane } from '../../api';
-import { filterFile } from '../../api';
+import { filterFile, vxlanPort } from '../../api';
 import { hasAddress, isCalled } from '../../cli/shell/engines';
 import { waitFor } from '../../cli/shell/wait-for';
 import { diskOf } from '../../cli/tools/disks';
@@ -10,6 +10,7 @@ import type { Process } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
 import { readAll } from '../../unix/input';
 import type { Run } from '../../unix/run-command';
+import { ufwChain } from './ufw/chains';
 
 /** The table `filter` of a machine, without Docker's own rules. */
 interface Filter {
@@ -20,6 +21,18 @@ interface Filter {
 export const filterOf = ({ fs }: Pick<Process, 'fs'>): Filter =>
   JSON.parse(fs.read(filterFile) ?? '{"chains":{"INPUT":[],"OUTPUT":[]},"policies":{}}');
 
+/** The rules of ufw, behind those of the user that let packets pass. */
+function ufwFilterOf(machine: Pick<Process, 'fs'>): Filter {
+  const chainOf = (name: 'INPUT' | 'OUTPUT') => [
+    ...(filterOf(machine).chains[name] ?? []).filter((rule) => rule.includes('-j ACCEPT')),
+    ...ufwChain(machine, name),
+  ];
+  return { chains: { INPUT: chainOf('INPUT'), OUTPUT: chainOf('OUTPUT') }, policies: {} };
+}
+
+/** Bytes of a packet that opens a connection or carries a ping, at most. */
+const smallPacket = 200;
+
 /** Chains for the packets of containers. They keep the user's rules, which have no effect. */
 const forwarding = /^(?:FORWARD|DOCKER-USER)$/;
 
@@ -29,6 +42,9 @@ interface Packet {
   readonly to: LabNode;
   readonly sport: number;
   readonly dport: number;
+  /** It belongs to a connection that both sides have used. */
+  readonly isEstablished?: boolean;
+  readonly length?: number;
 }
 
 /** Whether a packet meets a condition of a rule; undefined for a condition that the simulation can't tell. */
@@ -38,18 +54,22 @@ function meets(option: string, value: string, packet: Packet, machines: readonly
     some((one) =>
       one.includes('/') ? overlaps(one, `${node.Address}/32`) : hasAddress(node, one) || isCalled(node, one),
     );
-  const hasPort = (port: number) =>
-    some((range) => Number(range.split(':')[0]) <= port && port <= Number(range.split(':').at(-1)));
+  const isInRange = (number: number) =>
+    some((range) => Number(range.split(':')[0]) <= number && number <= Number(range.split(':').at(-1) || 65_535));
   // A script may name the addresses of its author's nodes.
   if (option === '-s' || option === '-d')
     return machines.some(isAt) ? isAt(option === '-s' ? packet.from : packet.to) : undefined;
   if (option === '-p') return ['all', packet.protocol].includes(value.toLowerCase().replace(/^50$/, 'esp'));
-  if (/^--[ds]ports?$/.test(option)) return hasPort(option[2] === 'd' ? packet.dport : packet.sport);
-  if (option === '-i' || option === '-o') return value !== 'lo' && (/^e(?:th|n)/.test(value) || undefined);
+  if (/^--[ds]ports?$/.test(option)) return isInRange(option[2] === 'd' ? packet.dport : packet.sport);
+  if (option === '--length') return isInRange(packet.length ?? smallPacket);
+  if (/^--(?:ct)?state$/.test(option))
+    return some((one) => one.toUpperCase() === (packet.isEstablished ? 'ESTABLISHED' : 'NEW'));
+  if (option === '-i' || option === '-o')
+    return !/^(?:lo$|docker|br-|veth)/.test(value) && (/^e(?:th|n)/.test(value) || undefined);
   return /^(?:-m|-j|--comment|--reject-with)$/.test(option) || undefined;
 }
 
-/** The target that a chain has for a packet. In doubt the packet passes: a rule for established connections lets all through. */
+/** The target that a chain has for a packet. In doubt the packet passes. */
 function targetOf(filter: Filter, chain: string, packet: Packet, machines: readonly LabNode[]): string | undefined {
   for (const rule of filter.chains[chain] ?? []) {
     const [, target = ''] = /-j (\S+)/.exec(rule) ?? [];
@@ -79,38 +99,64 @@ export function* stopOf(
 ): Run<string | undefined> {
   if (from === to || ![2_377, 7_946].includes(dport)) return undefined;
   const packet = { protocol: 'tcp', from, to, sport: 49_152, dport };
-  const far = filterOf({ fs: (yield* diskOf(process, to.Hostname)).files });
-  const targets = [targetOf(filterOf(process), 'OUTPUT', packet, machines), targetOf(far, 'INPUT', packet, machines)];
+  const far = { fs: (yield* diskOf(process, to.Hostname)).files };
+  const targets = [filterOf, ufwFilterOf].flatMap((rulesOf) => [
+    targetOf(rulesOf(process), 'OUTPUT', packet, machines),
+    targetOf(rulesOf(far), 'INPUT', packet, machines),
+  ]);
   return targets.find((target) => target === 'DROP' || target === 'REJECT');
 }
 
 /** The cuts that a machine's rules make between it and the other machines. */
 function cutsOf(filter: Filter, own: LabNode, machines: readonly LabNode[]): Cut[] {
   const others = machines.filter(({ Hostname }) => Hostname !== own.Hostname);
-  const drops = (protocol: string, from: LabNode, to: LabNode, sport: number, dport: number): boolean =>
-    /DROP|REJECT/.test(
-      targetOf(filter, to === own ? 'INPUT' : 'OUTPUT', { protocol, from, to, sport, dport }, machines) ?? '',
-    );
   const any = 49_152;
-  const fails = (from: LabNode, to: LabNode, port: number) =>
-    drops('tcp', from, to, any, port) || drops('tcp', to, from, port, any);
-  const planes: Record<LabPlane | 'cable', (from: LabNode, to: LabNode) => boolean> = {
-    control: (from, to) => to.isManager === true && fails(from, to, 2_377),
-    gossip: (from, to) => fails(from, to, 7_946) && drops('udp', from, to, 7_946, 7_946),
-    data: (from, to) => drops('udp', from, to, any, 4_789),
-    esp: (from, to) => drops('esp', from, to, 0, 0),
-    cable: (from, to) => ['icmp', 'tcp', 'udp'].every((protocol) => drops(protocol, from, to, any, any)),
+  const port = own.dataPathPort ?? vxlanPort;
+  const drops = (protocol: string, from: LabNode, to: LabNode, more: Partial<Packet>): boolean => {
+    const packet = { protocol, from, to, sport: any, dport: any, ...more };
+    return /DROP|REJECT/.test(targetOf(filter, to === own ? 'INPUT' : 'OUTPUT', packet, machines) ?? '');
   };
+  const fails = (from: LabNode, to: LabNode, dport: number, isEstablished = false) =>
+    drops('tcp', from, to, { dport, isEstablished }) || drops('tcp', to, from, { sport: dport, isEstablished: true });
+  const planes: Record<LabPlane | 'cable', (from: LabNode, to: LabNode) => boolean> = {
+    // A node's session with its manager is open already.
+    control: (from, to) => to.isManager === true && fails(from, to, 2_377, true),
+    gossip: (from, to) => fails(from, to, 7_946) && drops('udp', from, to, { sport: 7_946, dport: 7_946 }),
+    // An answer in VXLAN comes from another port, so no packet counts as established.
+    data: (from, to) => drops('udp', from, to, { dport: port }),
+    esp: (from, to) => drops('esp', from, to, { sport: 0, dport: 0 }),
+    cable: (from, to) => ['icmp', 'tcp', 'udp'].every((protocol) => drops(protocol, from, to, { isEstablished: true })),
+  };
+  const scopeOf = (cut: readonly LabNode[]) =>
+    others.every((one) => cut.includes(one) || (own.ID && !one.ID))
+      ? {}
+      : { from: cut.map(({ Hostname }) => Hostname) };
   const parted = (plane: keyof typeof planes) =>
     others.filter((one) => planes[plane](own, one) || planes[plane](one, own));
   // A machine that lets the swarm's ports through keeps its cable.
   const whole = parted('cable').filter((one) => parted('gossip').includes(one) && parted('data').includes(one));
-  return ([undefined, 'control', 'gossip', 'data', 'esp'] as const).flatMap((plane) => {
+  const cuts = ([undefined, 'control', 'gossip', 'data', 'esp'] as const).flatMap((plane) => {
     const cut = plane ? parted(plane) : whole;
     if (cut.length === (plane ? whole.length : 0)) return [];
-    const isAll = others.every((one) => cut.includes(one) || (own.ID && !one.ID));
-    return [{ ...(plane && { plane }), ...(!isAll && { from: cut.map(({ Hostname }) => Hostname) }) }];
+    return [{ ...(plane && { plane }), ...(plane === 'data' && { port }), ...scopeOf(cut) }];
   });
+  // The verdict on a packet's length changes only at a number that a rule names.
+  const lengths = [
+    ...Object.values(filter.chains)
+      .join(' ')
+      .matchAll(/--length (\d*):?(\d*)/g),
+  ]
+    .flatMap(([, low, high]) => [Number(low), Number(high) + 1])
+    .filter((length) => length > smallPacket && length < 65_536)
+    .sort((a, b) => a - b);
+  const open = lengths.length > 0 ? others.filter((one) => !planes.data(own, one) && !planes.data(one, own)) : [];
+  const limits = (['in', 'out'] as const).flatMap((way) => {
+    const limited = (length: number) =>
+      open.filter((one) => drops('udp', way === 'in' ? one : own, way === 'in' ? own : one, { dport: port, length }));
+    const first = lengths.find((length) => limited(length).length > 0);
+    return first === undefined ? [] : [{ largest: first - 1, way, ...scopeOf(limited(first)) }];
+  });
+  return [...cuts, ...limits];
 }
 
 const short: Readonly<Record<string, string>> = {
@@ -151,7 +197,7 @@ export function* changeFilter(process: Process): Run {
     }
     if (verb === 'D') rules.splice(at, 1);
   }
-  return yield* setFilter(process, filter, own);
+  return yield* setFilter(process, filter);
 }
 
 /** `iptables-restore [-n] [FILE]` sets all rules of the table `filter` at once. The engine's own stay as they are. */
@@ -180,11 +226,24 @@ export function* restoreFilter(process: Process): Run {
     if (verb === '-A') chains[chain]!.push(rest.join(' '));
     if (verb === '-I') chains[chain]!.splice(place - 1, 0, rest.join(' '));
   }
-  return yield* setFilter(process, filter, own);
+  return yield* setFilter(process, filter);
 }
 
-function* setFilter(process: Process, filter: Filter, own: LabNode): Run {
+function* setFilter(process: Process, filter: Filter): Run {
   process.fs.write(filterFile, JSON.stringify(filter));
-  yield* setCuts(process, 'iptables', cutsOf(filter, own, yield* waitFor(labOf(process).nodes())));
+  yield* applyFilter(process);
   return 0;
+}
+
+/** Makes the rules of iptables and ufw stop the swarm's packets. ufw loads its rules again at each boot. */
+export function* applyFilter(process: Process): Run<void> {
+  const own = yield* ownMachine(process);
+  if (!own) return;
+  const machines = yield* waitFor(labOf(process).nodes());
+  yield* setCuts(process, 'iptables', cutsOf(filterOf(process), own, machines));
+  yield* setCuts(
+    process,
+    'ufw',
+    cutsOf(ufwFilterOf(process), own, machines).map((cut) => ({ ...cut, lasts: true })),
+  );
 }

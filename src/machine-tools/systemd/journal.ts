@@ -1,4 +1,6 @@
+import { waitFor } from '../../cli/shell/wait-for';
 import { ofEngine } from '../../cli/tools/engine-log';
+import { labOf, ownMachine } from '../../cli/tools/own-machine';
 import { parseTimestamp } from '../../sim';
 import type { Process, Program } from '../../unix';
 import { Records } from '../../unix/awk/records';
@@ -17,6 +19,15 @@ export function engineJournal(process: Process, isBare = false): string[] {
   const iso = formattedTime(started, '%Y-%m-%dT%H:%M:%S.%NZ');
   const head = logHead(started, process.hostname);
   return ofEngine.map(([from, text]) => (isBare ? '' : `${head} ${from}: `) + text.replace('TIME', iso));
+}
+
+/** The engine's lines about its present troubles. */
+function* troubleLines(process: Process, isBare: boolean): Run<readonly string[]> {
+  const own = yield* ownMachine(process);
+  return (own ? yield* waitFor(labOf(process).engineLog(own.Hostname)) : []).map(({ time, level, text }) => {
+    const head = isBare ? '' : `${logHead(parseTimestamp(time), process.hostname)} dockerd[${enginePid}]: `;
+    return `${head}time="${time}" level=${level} ${text}`;
+  });
 }
 
 /** The lines of a container with the log driver `journald`, while it is there. `isBare`: without time and writer. */
@@ -58,6 +69,7 @@ export const journalctl: Program = function* (process) {
   const wantsInfo = /^(?:info|debug|[67])$/.test(options.value('p') ?? 'info');
   const lines =
     wantsInfo && (unit ?? 'docker') === 'docker' ? engineJournal(process, options.value('o') === 'cat') : [];
+  if (lines.length > 0) lines.push(...(yield* troubleLines(process, options.value('o') === 'cat')));
   const container = options.operands
     .map((word) => /^CONTAINER_(?:NAME|ID(?:_FULL)?)=(.+)/.exec(word)?.[1])
     .find(Boolean);
@@ -68,7 +80,7 @@ export const journalctl: Program = function* (process) {
   const count = Number(options.value('n') ?? lines.length);
   const shown = count > 0 ? lines.slice(-count) : [];
   if (unit === 'docker' && own.length === 0)
-    process.stderr('# The simulated engine logs its start alone, and nothing about gossip, raft or tasks\n');
+    process.stderr('# The simulated engine logs only its start, and its present troubles with gossip and addresses\n');
   if (options.has('r')) shown.reverse();
   process.stdout(lines.length === 0 ? '-- No entries --\n' : shown.map((line) => `${line}\n`).join(''));
   return 0;

@@ -10,6 +10,7 @@ import type {
   Sandbox,
   SandboxEndpoint,
   SandboxOptions,
+  Stay,
 } from '../libnetwork';
 import { isOfOneNode, NetworkError } from '../libnetwork';
 import type { StoredMarks } from '../loadbalancer/firewall-marks';
@@ -240,11 +241,11 @@ export class Controller implements NetworkController, SandboxHost {
     return this.#overlays.details(networkID, verbose);
   }
 
-  routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: boolean): Route | undefined {
+  routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: Stay): Route | undefined {
     return this.#overlays.routePort(protocol, port, stays);
   }
 
-  routeAddress(sandboxID: string, address: string, stays?: boolean): Route | undefined {
+  routeAddress(sandboxID: string, address: string, stays?: Stay): Route | undefined {
     for (const sandbox of this.#sandboxes.values()) {
       if (sandbox.id !== sandboxID) continue;
       for (const network of sandbox.networks) {

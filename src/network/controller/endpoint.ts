@@ -91,8 +91,12 @@ const espHeader = 26;
 
 export function mtuOf({ scope, options, encrypted }: Pick<LocalNetwork, 'scope' | 'options' | 'encrypted'>): number {
   const mtu = Number(options['com.docker.network.driver.mtu']) || 1_500;
-  return scope === 'local' ? mtu : mtu - vxlanHeader - (encrypted ? espHeader : 0);
+  return scope === 'local' ? mtu : mtu - overheadOf({ encrypted });
 }
+
+/** The bytes that an overlay adds to each packet. */
+export const overheadOf = ({ encrypted }: Pick<LocalNetwork, 'encrypted'>): number =>
+  vxlanHeader + (encrypted ? espHeader : 0);
 
 /** What the names of interfaces on a network begin with. */
 export function interfacePrefix({ options }: LocalNetwork): string {

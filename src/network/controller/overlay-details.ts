@@ -32,9 +32,9 @@ export function servicesOf(
         LocalLBIndex: first.serviceID === '' ? 0 : markOf(first.serviceID),
         Tasks: group.map(({ entry, record }) => ({
           Name: record.name,
-          EndpointID: entry.key,
+          EndpointID: entry.key.replace(/@.*/, ''),
           EndpointIP: record.endpointIP,
-          Info: { 'Host IP': addressOf(entry.owner) },
+          Info: { 'Host IP': addressOf(record.staleFrom ?? entry.owner) },
         })),
       };
       return [name, info];

@@ -3,7 +3,7 @@ import type { Micros, Timer } from '../../sim';
 import { second } from '../../sim';
 import { hostOf } from '../address';
 import { overlap, overlaps } from '../ipam';
-import type { LocalNetwork, Route, WantedSubnet } from '../libnetwork';
+import type { LocalNetwork, Route, Stay, WantedSubnet } from '../libnetwork';
 import type { StoredMarks } from '../loadbalancer/firewall-marks';
 import { FirewallMarks } from '../loadbalancer/firewall-marks';
 import type { EndpointRecord } from '../records/endpoint-record';
@@ -174,7 +174,7 @@ export class Overlays {
   }
 
   /** Where the routing mesh takes what comes to a published port. */
-  routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: boolean): Route | undefined {
+  routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: Stay): Route | undefined {
     const ingress = this.#ingress();
     if (!ingress || !(this.#ingressGateway ?? this.#wayOut(ingress.network))) return undefined;
     return this.router.port(ingress.network, hostOf(ingress.balancer.address), protocol, port, stays);

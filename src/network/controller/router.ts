@@ -1,7 +1,9 @@
-import type { LocalNetwork, Route } from '../libnetwork';
+import type { LocalNetwork, Route, Stay } from '../libnetwork';
 import type { FirewallMarks } from '../loadbalancer/firewall-marks';
 import { destinations, RoundRobin, serviceOfPort, serviceOfVip } from '../loadbalancer/virtual-server';
+import { noteTroubles } from '../troubles';
 import type { FabricNode, Surroundings } from './surroundings';
+import { OverlayTunnel } from './tunnel';
 
 /** Where connections of one node go on overlays: by virtual servers, and by the ingress routing mesh (DISC-70 … DISC-73). */
 export class Router {
@@ -17,7 +19,7 @@ export class Router {
   }
 
   /** A request to a published port of this node (ALLOC-58, DISC-71). Local backends are not preferred. */
-  port(network: LocalNetwork, balancer: string, protocol: string, port: number, stays?: boolean): Route | undefined {
+  port(network: LocalNetwork, balancer: string, protocol: string, port: number, stays?: Stay): Route | undefined {
     const { table, sight } = this.#view(network);
     const service = serviceOfPort(table, sight, protocol, port);
     if (!service) return undefined;
@@ -30,7 +32,7 @@ export class Router {
   }
 
   /** A connection from a container on this node: to a VIP by round robin, to a container's address straight. */
-  overlayAddress(network: LocalNetwork, from: string, address: string, stays?: boolean): Route | undefined {
+  overlayAddress(network: LocalNetwork, from: string, address: string, stays?: Stay): Route | undefined {
     const { table, sight } = this.#view(network);
     const way = [`${from} on ${this.#node.name}`];
     const service = serviceOfVip(table, sight, address);
@@ -54,15 +56,28 @@ export class Router {
     serviceID: string,
     address: string,
     way: readonly string[],
-    stays?: boolean,
+    stays?: Stay,
   ): Route | undefined {
     const { table, sight } = this.#view(network);
-    const chosen = this.pointers.next(network.id, serviceID, destinations(table, sight, serviceID), stays);
+    const backends = destinations(table, sight, serviceID);
+    const chosen = this.pointers.next(network.id, serviceID, backends, stays);
     if (!chosen) return undefined;
-    const { endpointIP } = chosen.record;
+    const { endpointIP, serviceName: service, name, staleFrom } = chosen.record;
     const mark = this.#marks.markOf(network.id, serviceID);
     const server = `IPVS on ${this.#node.name}: ${address}, mark ${mark}, round robin, to ${endpointIP}`;
-    return this.#arrive(network, chosen.entry.owner, endpointIP, [...way, server], chosen.record.name);
+    const hops = [...way, server];
+    if (staleFrom === undefined)
+      return {
+        ...this.#arrive(network, chosen.entry.owner, endpointIP, hops, name),
+        service,
+        hasOthers: backends.length > 1,
+      };
+    noteTroubles(() => ({ kind: 'stale-record', node: this.#node.name, service, address: endpointIP }));
+    // Another task may have got the address since.
+    const heir = this.#surroundings.locate(network.id, endpointIP);
+    if (heir) return { ...this.#arrive(network, heir.node, endpointIP, hops), service };
+    hops.push('no answer: no container has this address');
+    return { containerAddress: endpointIP, reached: false, isAbsent: true, hops };
   }
 
   /** Over the bridge of the overlay, or in a VXLAN packet to the node of the address. */
@@ -73,10 +88,14 @@ export class Router {
     if (target === this.#node.number) {
       return { containerAddress: address, reached: true, hops: [...way, `overlay ${network.name}, same node`, end] };
     }
-    const reached = membership.isAlive(target) && dataPlane.reaches(this.#node.number, target, network.encrypted);
-    const tunnel = `${network.encrypted ? 'ESP, ' : ''}VXLAN ${network.name}: ${this.#node.address} to ${there.address}`;
+    const tunnel = new OverlayTunnel(this.#surroundings, network, this.#node, there);
+    const isAbsent = network.scope === 'swarm' && tunnel.lacksPeer;
+    const reached =
+      !isAbsent && membership.isAlive(target) && dataPlane.reaches(this.#node.number, target, network.encrypted);
+    if (!reached) noteTroubles(() => tunnel.blocks);
+    const packet = `${network.encrypted ? 'ESP, ' : ''}VXLAN ${network.name}: ${this.#node.address} to ${there.address}`;
     const last = reached ? end : `no answer: ${there.name} is not reachable from ${this.#node.name}`;
-    return { containerAddress: address, reached, hops: [...way, tunnel, last] };
+    return { containerAddress: address, reached, isAbsent, tunnel, hops: [...way, packet, last] };
   }
 
   #view(network: LocalNetwork) {

@@ -209,6 +209,36 @@ export class NetworkDb {
     network.recent.push({ entry, version: entry.head });
   }
 
+  /** Gives a node, or all nodes, copies of a container's entries that no deletion reaches (DISC-79). False where none has one. */
+  keepStale(containerID: string, only: number | undefined): boolean {
+    const now = this.#now();
+    let isKept = false;
+    for (const [network, entry] of this.#entriesOf(containerID, false))
+      for (const member of network.members.values()) {
+        const seen = member.node === (only ?? member.node) && this.#see(network, member, entry, now);
+        if (!seen) continue;
+        this.write(network.id, `${entry.key}@${member.node}`, member.node, { ...seen.record, staleFrom: entry.owner });
+        isKept = true;
+      }
+    return isKept;
+  }
+
+  hasStale(containerID: string): boolean {
+    return this.#entriesOf(containerID, true).length > 0;
+  }
+
+  dropStale(containerID: string): void {
+    for (const [{ id }, { key, owner }] of this.#entriesOf(containerID, true)) this.write(id, key, owner, undefined);
+  }
+
+  #entriesOf(containerID: string, isStale: boolean): (readonly [NetworkState, TableEntry])[] {
+    const fits = ({ head: { record } }: TableEntry) =>
+      record?.containerID === containerID && (record.staleFrom !== undefined) === isStale;
+    return [...this.#all()].flatMap((network) =>
+      [...network.table.entries.values()].filter(fits).map((entry) => [network, entry] as const),
+    );
+  }
+
   /** How a node sees a network's table at present; entries of networks that it did not join stay unseen. */
   sight(networkID: string, node: number): Sight {
     const network = this.#network(networkID);
@@ -345,6 +375,7 @@ export class NetworkDb {
       if (since > now) continue;
       if (!version.record) return undefined;
       let record = version.record;
+      if (record.staleFrom !== undefined && entry.owner !== member.node) return undefined;
       let bulk = entry.owner !== member.node && version.at <= member.joinedAt;
       if (!this.#membership.undisturbed && entry.owner !== member.node) {
         if (this.#membership.deadSince(member.node, entry.owner, now) !== undefined) return undefined;

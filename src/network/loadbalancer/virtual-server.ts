@@ -1,3 +1,4 @@
+import type { Stay } from '../libnetwork';
 import type { Seen, Sight } from '../records/endpoint-record';
 import type { EndpointTable } from '../records/endpoint-table';
 
@@ -24,12 +25,14 @@ export class RoundRobin {
     for (const [key, destination] of last) this.#last.set(key, destination);
   }
 
-  /** The destination after the last one; the first when that one is gone or there was none. `stays`: the last one again. */
-  next(networkID: string, serviceID: string, list: readonly Seen[], stays = false): Seen | undefined {
+  /** The destination after the last one; the first when that one is gone or there was none. */
+  next(networkID: string, serviceID: string, list: readonly Seen[], stays: Stay = false): Seen | undefined {
+    const kept = stays && list.find(({ record }) => record.endpointIP === stays);
+    if (kept) return kept;
     const key = `${networkID} ${serviceID}`;
     const last = this.#last.get(key);
     const place = last === undefined ? -1 : list.findIndex((seen) => seen.entry.key === last);
-    const chosen = list[stays && place >= 0 ? place : (place + 1) % list.length];
+    const chosen = list[stays === true && place >= 0 ? place : (place + 1) % list.length];
     if (chosen) this.#last.set(key, chosen.entry.key);
     return chosen;
   }

@@ -22,6 +22,8 @@ export interface EndpointRecord {
   readonly ingressPorts: readonly PortConfig[];
   /** Shutting down: no names, weight 0 (DISC-61). */
   readonly serviceDisabled: boolean;
+  /** The task ran on the node of this number, and has gone. The entry's owner missed that, and no other node has the entry (DISC-79). */
+  readonly staleFrom?: number;
 }
 
 /** One write of an entry by its owner. `record` is absent in a tombstone. */

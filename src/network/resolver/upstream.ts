@@ -108,6 +108,8 @@ export class Upstream {
   #names = new Map<string, UpstreamEntry>();
   /** Names that exist only because others end in them: NOERROR without records. */
   #parents = new Set<string>();
+  /** Questions get lost on their way, so the resolver waits for each server in vain (DISC-25). */
+  isUnreachable = false;
   readonly #unreachableFrom = new Set<string>();
 
   constructor(servers: readonly string[] = [usualServer]) {
@@ -152,6 +154,7 @@ export class Upstream {
 
   /** What one server says to a question from a node. */
   ask(node: string, server: string, name: string, type: string): Exchange {
+    if (this.isUnreachable) return lost;
     if (!this.on || this.mode === 'off' || this.#unreachableFrom.has(node)) return { answer: undefined, took: 0 };
     const isThere = this.servers.includes(server) || (this.servers.join() === usualServer && ofWorld.test(server));
     if (this.mode === 'silent' || !isThere) return lost;

@@ -25,6 +25,7 @@ export interface LessonCluster {
   readonly managers: number;
   readonly profile: ProfileName;
   readonly seed: number;
+  readonly pathMtu?: number;
 }
 
 export interface LessonStep {

@@ -138,7 +138,7 @@ const newSection = (title: string, line: number): Section => ({
 const isShell = (token: Token): boolean => 'lang' in token && /^(sh|bash|shell)\b/.test(String(token.lang));
 
 function readCluster(value: Value): LessonCluster {
-  value.entries(...Object.keys(defaultCluster));
+  value.entries(...Object.keys(defaultCluster), 'pathMtu');
   const or = <T>(key: string, read: (one: Value) => T, otherwise: T) =>
     value.at(key).isPresent ? read(value.at(key)) : otherwise;
   const nodes = or('nodes', (one) => one.whole(1, 100), defaultCluster.nodes);
@@ -147,5 +147,6 @@ function readCluster(value: Value): LessonCluster {
     managers: or('managers', (one) => one.whole(1, nodes), defaultCluster.managers),
     profile: or('profile', (one) => one.oneOf(...profileNames), defaultCluster.profile),
     seed: or('seed', (one) => one.whole(), defaultCluster.seed),
+    ...or('pathMtu', (one): Partial<LessonCluster> => ({ pathMtu: one.whole(576) }), {}),
   };
 }

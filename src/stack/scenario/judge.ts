@@ -1,4 +1,4 @@
-import type { Service, Task } from '../../api';
+import type { Service, Task, Trouble } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { isRefusal } from '../../client/transport';
 import { stackLabel } from '../convert/namespace';
@@ -92,12 +92,12 @@ async function judgeUpdate(trial: Asked, { service, state }: Of<'update'>) {
   return `the update of ${service} is ${UpdateStatus.State}: ${UpdateStatus.Message}`;
 }
 
-async function judgeResolves(trial: Asked, { from, name, to, addresses }: Of<'resolves'>) {
+async function judgeResolves(trial: Asked, { from, name, to, addresses, cause }: Of<'resolves'>) {
   const askers = await runningTasks(trial, await findService(trial, from));
   if (askers.length === 0) return `no task of ${from} runs that could ask`;
   const wanted = to === undefined || to === 'nothing' ? undefined : await addressesOf(trial, to);
   for (const { ID } of askers) {
-    const { rcode, answers } = await trial.client.lab.lookUp({ from: ID, name });
+    const { rcode, answers, troubles } = await trial.client.lab.lookUp({ from: ID, name }, cause !== undefined);
     const found = answers.filter(({ type }) => type === 'A').map(({ data }) => data);
     const told = found.length > 0 ? found.join(', ') : rcode === 'NOERROR' ? 'nothing' : rcode;
     const isRight =
@@ -108,6 +108,8 @@ async function judgeResolves(trial: Asked, { from, name, to, addresses }: Of<'re
       return `from ${from}, ${name} resolves to ${told}${wanted ? `, and not to ${[...wanted].join(', ')}` : ''}`;
     const wrongNumber = addresses && compare(found.length, addresses, `from ${from}, ${name} resolves to ${told}`);
     if (wrongNumber) return wrongNumber;
+    const other = cause && otherCause(cause, troubles);
+    if (other) return `from ${from}, ${name} ${other}`;
   }
   return undefined;
 }
@@ -123,18 +125,38 @@ async function addressesOf(trial: Asked, to: string): Promise<Set<string>> {
   return new Set([...virtual, ...own].map((address) => address.replace(/\/.*/, '')));
 }
 
-async function judgeRequest(trial: Asked, { from, url, status }: Of<'request'>) {
+const kindsOf = (troubles: readonly Trouble[] = []): string[] => [...new Set(troubles.map(({ kind }) => kind))];
+
+/** Says which causes a trace has, where they aren't as expected. */
+function otherCause(cause: string, troubles: readonly Trouble[] | undefined): string | undefined {
+  const kinds = troubles?.length ? kindsOf(troubles) : ['none'];
+  return kinds.includes(cause) ? undefined : `has the cause ${kinds.join(', ')}, expected ${cause}`;
+}
+
+async function judgeRequest(trial: Asked, { from, url, status, fails, idle, cause }: Of<'request'>) {
   const askers = from === undefined ? [undefined] : await runningTasks(trial, await findService(trial, from));
   if (askers.length === 0) return `no task of ${from} runs that could ask`;
   for (const asker of askers) {
-    const answer = await trial.client.lab.http({ url, ...(asker ? { from: asker.ID } : {}) });
+    const answer = await trial.client.lab.http({
+      url,
+      ...(asker ? { from: asker.ID } : {}),
+      ...(idle && { kept: { idle: idle / 1_000 } }),
+    });
     // A database is reached, but has no status.
     const got = answer.raw === undefined ? answer.status : undefined;
-    if (answer.outcome === 'answer' && (status === undefined ? (got ?? 0) < 400 : got === status)) continue;
+    const isAnswered = answer.outcome === 'answer';
     const where = from === undefined ? '' : `from ${from}, `;
-    if (answer.outcome === 'answer') return `${where}${url} is answered with ${got ?? 'something other than HTTP'}`;
+    if (fails ? !isAnswered : isAnswered && (status === undefined ? (got ?? 0) < 400 : got === status)) {
+      const other = cause && otherCause(cause, answer.troubles);
+      if (other) return `${where}${url} ${other}`;
+      continue;
+    }
+    // The routing mesh hides every client, which matters only where a server refuses it.
+    const kinds = kindsOf(answer.troubles).filter((kind) => kind !== 'hidden-client' || got === 403);
+    const why = kinds.length > 0 ? ` (cause: ${kinds.join(', ')})` : '';
+    if (isAnswered) return `${where}${url} is answered with ${got ?? 'something other than HTTP'}${why}`;
     const last = answer.hops.at(-1);
-    return `${where}${url} is ${answer.outcome}${last ? `: ${last}` : ''}`;
+    return `${where}${url} is ${answer.outcome}${last ? `: ${last}` : ''}${why}`;
   }
   return undefined;
 }

@@ -64,6 +64,13 @@ export async function perform(trial: TrialCluster, action: Acting, files: StackF
         await client.lab.addFault({ kind: 'cut', node, ...(action.plane ? { plane: action.plane } : {}) });
       }
       return;
+    case 'break':
+      await client.lab.addFault(action.fault);
+      return;
+    case 'stale':
+      for (const container of await containersOf(trial, action.task))
+        await client.lab.addFault({ kind: 'stale record', container, ...(action.node && { node: action.node }) });
+      return;
     case 'heal':
       for (const { id } of await client.lab.faults()) await client.lab.removeFault(id);
       return;
@@ -84,17 +91,20 @@ async function change(trial: TrialCluster, name: string, edit: (spec: ServiceSpe
   await trial.client.services.update(ID, Version.Index, edit(Spec));
 }
 
-/** `web.2` is one task, `web` all that run. */
 async function crash(trial: TrialCluster, target: string): Promise<void> {
+  for (const container of await containersOf(trial, target))
+    await trial.client.lab.addFault({ kind: 'crash', container });
+}
+
+/** `web.2` is one task, `web` all that run. */
+async function containersOf(trial: TrialCluster, target: string): Promise<string[]> {
   const [, name = target, slot] = /^(.*)\.(\d+)$/.exec(target) ?? [];
   const { ID } = await findService(trial, name);
   const tasks = (await trial.client.tasks.list({ service: [ID] })).filter(
     (task) => task.Status.State === 'running' && (slot === undefined || task.Slot === Number(slot)),
   );
   if (tasks.length === 0) throw new Error(`no task of ${target} runs`);
-  for (const { Status } of tasks) {
-    await trial.client.lab.addFault({ kind: 'crash', container: Status.ContainerStatus!.ContainerID });
-  }
+  return tasks.map(({ Status }) => Status.ContainerStatus!.ContainerID);
 }
 
 function changed(spec: ServiceSpec, { image, env, force, order, parallelism, delay }: ServiceChange): ServiceSpec {

@@ -11,6 +11,8 @@ const states = [
   'rollback_completed',
 ] as const;
 
+const causeOf = (item: Value) => item.at('cause').isPresent && { cause: item.at('cause').text() };
+
 /** Each kind of expectation by its key, and how it is written. */
 const kinds: Readonly<Record<string, (value: Value) => Expectation[]>> = {
   running: (value) =>
@@ -33,7 +35,7 @@ const kinds: Readonly<Record<string, (value: Value) => Expectation[]>> = {
       .map(([service, state]) => ({ check: 'update', service, state: state.oneOf(...states), place: state.place })),
   resolves: (value) =>
     value.items().map((item) => {
-      item.entries('from', 'name', 'to', 'addresses');
+      item.entries('from', 'name', 'to', 'addresses', 'cause');
       const to = item.at('to');
       const addresses = item.at('addresses');
       return {
@@ -42,13 +44,14 @@ const kinds: Readonly<Record<string, (value: Value) => Expectation[]>> = {
         name: item.at('name').text(),
         ...(to.isPresent ? { to: to.text() } : {}),
         ...(addresses.isPresent ? { addresses: addresses.amount() } : {}),
+        ...causeOf(item),
         place: item.place,
       };
     }),
   request: (value) =>
     value.items().map((item) => {
       if (!item.isMap) return { check: 'request', url: item.text(), place: item.place };
-      item.entries('from', 'url', 'status');
+      item.entries('from', 'url', 'status', 'fails', 'idle', 'cause');
       const from = item.at('from');
       const status = item.at('status');
       return {
@@ -56,6 +59,9 @@ const kinds: Readonly<Record<string, (value: Value) => Expectation[]>> = {
         url: item.at('url').text(),
         ...(from.isPresent ? { from: from.text() } : {}),
         ...(status.isPresent ? { status: status.whole(100) } : {}),
+        ...(item.at('fails').flag() && { fails: true }),
+        ...(item.at('idle').isPresent && { idle: item.at('idle').duration() }),
+        ...causeOf(item),
         place: item.place,
       };
     }),

@@ -71,6 +71,18 @@ const actions: Readonly<Record<string, (value: Value, stacks: NamedStacks) => Ac
       ...(plane.isPresent ? { plane: plane.oneOf('control', 'gossip', 'data', 'esp') } : {}),
     };
   },
+  mtu: (value) => {
+    value.entries('node', 'bytes');
+    const [node, largest] = [value.at('node').text(), value.at('bytes').whole(200, 65_535)];
+    return { do: 'break', fault: { kind: 'large packets', node, largest } };
+  },
+  offload: (value) => ({ do: 'break', fault: { kind: 'checksum offload', node: value.text() } }),
+  stale: (value) => {
+    if (!value.isMap) return { do: 'stale', task: value.text() };
+    value.entries('task', 'node');
+    const node = value.at('node');
+    return { do: 'stale', task: value.at('task').text(), ...(node.isPresent && { node: node.text() }) };
+  },
   heal: () => ({ do: 'heal' }),
   wait: (value) => ({ do: 'wait', milliseconds: value.duration() }),
   expect: (value) => ({ do: 'expect', expectations: readExpectations(value) }),

@@ -1,4 +1,4 @@
-import type { LabPlane, ProfileName, UpdateState } from '../../api';
+import type { LabFaultRequest, LabPlane, ProfileName, UpdateState } from '../../api';
 import type { ClusterView } from '../checks';
 
 /** Offsets into the text of the scenario file. */
@@ -64,6 +64,9 @@ export type Action =
   | { readonly do: 'kill'; readonly targets: readonly string[] }
   | { readonly do: 'start'; readonly nodes: readonly string[] }
   | { readonly do: 'cut'; readonly nodes: readonly string[]; readonly plane?: LabPlane }
+  | { readonly do: 'break'; readonly fault: LabFaultRequest }
+  /** As `kill` for tasks, while a node or all nodes keep their records. */
+  | { readonly do: 'stale'; readonly task: string; readonly node?: string }
   | { readonly do: 'heal' }
   | { readonly do: 'wait'; readonly milliseconds: number }
   | { readonly do: 'expect'; readonly expectations: readonly Expectation[] };
@@ -85,6 +88,9 @@ export interface Amount {
   readonly number: number;
 }
 
+/** The `kind` of a trouble that the trace must have, or `none`. */
+type Cause = string;
+
 export type Expectation = { readonly place: Place } & (
   | { readonly check: 'running'; readonly service: string; readonly amount: Amount }
   /** On how many nodes a service's tasks run. */
@@ -102,9 +108,20 @@ export type Expectation = { readonly place: Place } & (
       readonly name: string;
       readonly to?: string;
       readonly addresses?: Amount;
+      readonly cause?: Cause;
     }
   /** From every running task of `from`, or from outside of the cluster. `status`: anything below 400 when absent. */
-  | { readonly check: 'request'; readonly from?: string; readonly url: string; readonly status?: number }
+  | {
+      readonly check: 'request';
+      readonly from?: string;
+      readonly url: string;
+      readonly status?: number;
+      /** It gets no answer. */
+      readonly fails?: boolean;
+      /** Milliseconds for which its connection was silent before it. */
+      readonly idle?: number;
+      readonly cause?: Cause;
+    }
   /** All running tasks of a service use an image, a secret, a config, a network or a volume of this name. */
   | { readonly check: 'uses'; readonly service: string; readonly name: string }
   | { readonly check: 'node'; readonly node: string; readonly state: (typeof nodeStates)[number] }

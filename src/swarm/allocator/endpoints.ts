@@ -124,7 +124,9 @@ export class EndpointAllocations {
       return wanted ? this.#networks.takeAddress(networkID, wanted) : this.#networks.newAddress(networkID, serviceID);
     } catch (error) {
       const { message } = error as Error;
-      throw message === 'could not find an available IP' ? new Error(`${message} while allocating VIP`) : error;
+      throw message === 'could not find an available IP'
+        ? new Error(`${message} while allocating VIP on network ${networkID}`)
+        : error;
     }
   }
 }

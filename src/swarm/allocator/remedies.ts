@@ -12,6 +12,14 @@ function moreAddresses(network: StoredNetwork): string[] {
   ];
 }
 
+/** The network that has no free address, where that is the allocator's `reason`. */
+export function fullNetwork(store: Store, reason: string): StoredNetwork | undefined {
+  if (!reason.includes('available IP')) return undefined;
+  return [...store.all('network')].find(
+    ({ ID, Spec }) => reason.includes(`network ${Spec.Name}:`) || reason.includes(ID),
+  );
+}
+
 /** What would let a task go on that waits for networks, addresses or ports; `reason` is what the allocator says (ALLOC-24). */
 export function allocationRemedies(store: Store, task: StoredTask, reason: string): string[] {
   const service = store.get('service', task.ServiceID ?? '');
@@ -24,10 +32,8 @@ export function allocationRemedies(store: Store, task: StoredTask, reason: strin
       .filter(({ Allocated, Predefined }) => !Allocated && !Predefined)
       .map(({ Spec }) => `make the network ${Spec.Name} again with a subnet that no other network has`);
   }
-  if (reason.includes('available IP')) {
-    const named = networks.filter(({ Spec }) => reason.includes(`network ${Spec.Name}:`));
-    return (named.length > 0 ? named : networks.filter(({ Spec }) => !Spec.Ingress)).flatMap(moreAddresses);
-  }
+  const full = fullNetwork(store, reason);
+  if (full) return moreAddresses(full);
   if (reason.includes('requested bit is already allocated')) {
     return ['publish another port, or remove the service that has it'];
   }
@@ -39,10 +45,15 @@ export function allocationRemedies(store: Store, task: StoredTask, reason: strin
 
 /** What would help a task that waits on its node until the node's load balancer has an address (ORCH-114). */
 export function attachmentRemedies(store: Store, task: StoredTask): string[] {
+  return networksWithoutBalancer(store, task).flatMap(moreAddresses);
+}
+
+/** The networks on which the node of a waiting task has no address. */
+export function networksWithoutBalancer(store: Store, task: StoredTask): StoredNetwork[] {
   if (task.Status.State !== 'preparing') return [];
   const held = new Set(store.get('node', task.NodeID ?? '')?.Attachments?.map(({ NetworkID }) => NetworkID));
   return (task.NetworksAttachments ?? []).flatMap(({ Network, Addresses }) => {
     const network = store.get('network', Network.ID);
-    return network && Addresses?.length && !held.has(Network.ID) ? moreAddresses(network) : [];
+    return network && Addresses?.length && !held.has(Network.ID) ? network : [];
   });
 }

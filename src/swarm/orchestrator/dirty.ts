@@ -1,5 +1,6 @@
 import type { EndpointSpec, TaskSpec } from '../../api';
 import type { StoredNode, StoredService, StoredTask } from '../objects';
+import { pullsAnonymously, withPullOptions } from '../pull-options';
 import { meetsConstraints } from './node-validity';
 import type { Slot } from './slot';
 import { sameSpec } from './spec-equality';
@@ -8,6 +9,8 @@ interface Comparison {
   readonly same: boolean;
   /** The task specs differ in `Placement` and in nothing else. */
   readonly onlyPlacement: boolean;
+  /** They differ in `PullOptions` and in nothing else. */
+  readonly onlyLogin: boolean;
 }
 
 /**
@@ -27,9 +30,10 @@ export class DirtyCheck {
   isTaskDirty(task: StoredTask, node: StoredNode | undefined): boolean {
     const service = this.#service;
     if (task.SpecVersion && task.SpecVersion.Index === service.SpecVersion.Index) return false;
-    const { same, onlyPlacement } = this.#compare(task.Spec);
+    const { same, onlyPlacement, onlyLogin } = this.#compare(task.Spec);
     if (onlyPlacement && node && meetsConstraints(service.Spec, node)) return false;
-    return !same || (task.Endpoint !== undefined && !this.#sameEndpoint(task.Endpoint.Spec));
+    const hasPulled = onlyLogin && ['ready', 'starting', 'running'].includes(task.Status.State);
+    return !(same || hasPulled) || (task.Endpoint !== undefined && !this.#sameEndpoint(task.Endpoint.Spec));
   }
 
   /** A slot with more than one live task is dirty, or whose only one is (ORCH-81). */
@@ -45,7 +49,8 @@ export class DirtyCheck {
       const wanted = this.#service.Spec.TaskTemplate;
       const same = sameSpec(spec, wanted);
       const onlyPlacement = !same && sameSpec({ ...spec, Placement: wanted.Placement }, wanted);
-      comparison = { same, onlyPlacement };
+      const onlyLogin = !same && sameSpec(withPullOptions(spec, pullsAnonymously(wanted)), wanted);
+      comparison = { same, onlyPlacement, onlyLogin };
       this.#taskSpecs.set(spec, comparison);
     }
     return comparison;

@@ -1,13 +1,12 @@
 import type { Unreached } from '../../api';
 import type { Micros } from '../../sim';
 import { second } from '../../sim';
-import { isGnu } from '../gnu';
 import { moreInput } from '../input';
 import { askHttp } from '../outside';
 import type { Process } from '../process';
 import { sleep } from '../process';
 import type { Run } from '../run-command';
-import { addressesOf } from './dns-client';
+import { addressesOf, hasMusl } from './dns-client';
 import type { HttpOutcome } from './http';
 import { httpRequest } from './http';
 import { answerText, parseRequest } from './http-client';
@@ -37,7 +36,7 @@ export const errorNumbers = { refused: 111, absent: 113, unrouted: 101, timeout:
 
 /** A failure in the words of the process's C library. */
 export function failureText(process: Process, failure: Failure): string {
-  const isMusl = !isGnu(process) && process.fs.exists('/etc/alpine-release');
+  const isMusl = hasMusl(process);
   if (failure === 'unrouted') return `Network ${isMusl ? '' : 'is '}unreachable`;
   if (failure === 'absent') return isMusl ? 'Host is unreachable' : 'No route to host';
   return failure === 'refused' ? 'Connection refused' : `${isMusl ? 'Operation' : 'Connection'} timed out`;

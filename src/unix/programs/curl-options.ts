@@ -52,6 +52,7 @@ export interface CurlRequest extends Cookies {
   /** The last option that names a version of HTTP, as `http1.1`. */
   protocol?: string;
   noAlpn?: boolean;
+  ipv6?: boolean;
   /** Microseconds from the start of one transfer to that of the next. */
   spacing?: number;
   /** The files of `-o`, one for each URL. */
@@ -142,6 +143,7 @@ const switches = {
   'create-dirs': 'createDirs',
   'fail-early': 'failEarly',
   'no-alpn': 'noAlpn',
+  ipv6: 'ipv6',
 } as const;
 
 /** Options whose value is kept as it is. */
@@ -214,7 +216,7 @@ const valued = new Set(
 /** Options without a value that change nothing here. */
 const ignored = new Set(
   (
-    'ipv4 ipv6 no-buffer compressed no-keepalive tcp-nodelay ' +
+    'ipv4 no-buffer compressed no-keepalive tcp-nodelay ' +
     'path-as-is junk-session-cookies remote-header-name disable parallel no-sessionid ' +
     'ssl-no-revoke tlsv1 tlsv1.0 tlsv1.1 tlsv1.2 tlsv1.3 raw styled-output no-styled-output list-only netrc netrc-optional ' +
     'remote-time basic anyauth ssl ssl-reqd tcp-fastopen parallel-immediate remove-on-error'

@@ -24,6 +24,7 @@ import {
   base64,
   byteLength,
   headerIn,
+  isIPv6,
   parseHeader,
   parseUrl,
   redirectedUrl,
@@ -44,6 +45,14 @@ const version = '8.12.1';
 const roundTrip = millisecond;
 /** How long a kernel asks again for a connection that nobody answers. */
 const kernelTimeout = 134 * second;
+
+/** Seconds for which a kernel sends lost packets of an open connection again. */
+const stalledFor = 924;
+
+const timedOut = (waited: Micros): Failure => ({
+  code: 28,
+  text: `Operation timed out after ${Math.floor(waited / millisecond)} milliseconds with 0 bytes received`,
+});
 
 /** The options of one `curl`, its connections, and the place of the present URL among those given. */
 type Session = CurlRequest & { readonly kept: KeptConnections; readonly index: number };
@@ -151,6 +160,7 @@ function* requestOnce(
       authorities: authoritiesOf(process, options),
       connectTime: options.connectTimeout,
     },
+    ...((isIPv6(target) || (options.ipv6 && target.host === 'localhost')) && { isOverIPv6: true }),
     ...(shown && { isSequel: true }),
     ...(options.maxTime && { maxTime: options.maxTime }),
     ...(isPrinted(options) && !options.include && method === 'GET' && engineStream.test(path) && { isLive: true }),
@@ -160,6 +170,11 @@ function* requestOnce(
     : yield* kept.ask(process, target, address, request);
   if (outcome.kind === 'refused' && outcome.isProxied && address.startsWith('127.'))
     return { code: isPlain ? 56 : 35, text: 'Recv failure: Connection reset by peer' };
+  if (outcome.kind === 'unreachable' && outcome.broken) {
+    tell(`* Connected to ${target.host} (${address}) port ${target.port}\n`);
+    yield sleep(sim, Math.round((options.maxTime || stalledFor) * second));
+    return timedOut(sim.now - begun);
+  }
   if (outcome.kind !== 'answer') {
     const limit = Math.min(
       options.maxTime ?? Number.POSITIVE_INFINITY,
@@ -195,10 +210,7 @@ function* requestOnce(
   if (body) tell(`* upload completely sent off: ${byteLength(body)} bytes\n`);
   const late = yield* awaited(process, outcome, options.maxTime);
   if (late?.raw === '') return emptyReply;
-  if (!late) {
-    const waited = Math.floor((sim.now - begun) / millisecond);
-    return { code: 28, text: `Operation timed out after ${waited} milliseconds with 0 bytes received` };
-  }
+  if (!late) return timedOut(sim.now - begun);
   yield sleep(sim, roundTrip);
   keepCookies(process, options, headers.host, late.headers['set-cookie']);
   const answer = answerHeaders(process, late).filter(([name]) => !isHttp2 || !ofConnection.test(name));

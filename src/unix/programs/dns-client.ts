@@ -1,8 +1,9 @@
-import type { DnsHop, DnsReply } from '../../api';
+import type { DnsHop, DnsReply, Trouble } from '../../api';
 import type { QueryOptions } from '../../network/libnetwork';
 import type { Micros } from '../../sim';
 import { millisecond, second } from '../../sim';
 import { isCaptured, tell } from '../capture';
+import { isGnu } from '../gnu';
 import type { Process } from '../process';
 import { sleep } from '../process';
 import type { Run } from '../run-command';
@@ -131,10 +132,29 @@ export function searchList(process: Process, name: string): string[] {
   if (name.endsWith('.')) return [name];
   const text = process.fs.read('/etc/resolv.conf') ?? '';
   const search = /^search\s+(.+)$/m.exec(text)?.[1]?.trim().split(/\s+/) ?? [];
-  const ndots = Number(/ndots:(\d+)/.exec(text)?.[1] ?? 1);
-  const dots = name.split('.').length - 1;
   const searched = search.map((domain) => `${name}.${domain}`);
-  return dots >= ndots ? [name, ...searched] : [...searched, name];
+  return hasEnoughDots(process, name) ? [name, ...searched] : [...searched, name];
+}
+
+const ndotsOf = ({ fs }: Process): number =>
+  Number(/^options.*ndots:(\d+)/m.exec(fs.read('/etc/resolv.conf') ?? '')?.[1] ?? 1);
+const hasEnoughDots = (process: Process, name: string): boolean => name.split('.').length > ndotsOf(process);
+
+/** Whether the process has Alpine's C library. */
+export const hasMusl = (process: Process): boolean => !isGnu(process) && process.fs.exists('/etc/alpine-release');
+
+/** The names that getaddrinfo tries. musl tries no search domain for a name with `ndots` dots or more (DISC-8). */
+export function candidatesOf(process: Process, name: string): string[] {
+  const all = searchList(process, name);
+  return all.length > 1 && hasMusl(process) && hasEnoughDots(process, name) ? [name] : all;
+}
+
+/** Explains a name that glibc would find in a search domain, and musl doesn't. */
+export function skippedSearch(process: Process, name: string): Trouble[] {
+  const fullName = searchList(process, name)
+    .slice(candidatesOf(process, name).length)
+    .find((one) => process.sandbox?.lookup(one.replace(/\.?$/, '.'), 'A').answers.length);
+  return fullName ? [{ kind: 'search-skipped', name, fullName, ndots: ndotsOf(process) }] : [];
 }
 
 /** Asks and waits until the answer is there; undefined when none came in time. */
@@ -153,7 +173,7 @@ export function* asked(
 }
 
 /** What needs no question: addresses themselves, `localhost`, names in /etc/hosts with all that stands on their line. */
-function known(process: Process, name: string): HostEntry | undefined {
+export function known(process: Process, name: string): HostEntry | undefined {
   if (isAddress(name)) return { names: [name], addresses: [name] };
   if (name === 'localhost') return { names: [name], addresses: ['127.0.0.1'] };
   const wanted = name.toLowerCase();
@@ -179,7 +199,7 @@ export interface HostEntry {
 export function hostAddresses(process: Process, name: string): string[] {
   const listed = known(process, name);
   if (listed) return [...listed.addresses];
-  for (const candidate of searchList(process, name)) {
+  for (const candidate of candidatesOf(process, name)) {
     const addresses = whole(process, candidate)?.reply.answers.filter((record) => record.type === 'A') ?? [];
     if (addresses.length > 0) return addresses.map((record) => record.data);
   }
@@ -219,7 +239,7 @@ export function* hostOf(process: Process, name: string): Run<HostEntry> {
   if (listed) return listed;
   const none = { names: [name], addresses: [] };
   if (!process.sandbox && !process.outside) return { ...none, unanswered: true };
-  const candidates = searchList(process, name);
+  const candidates = candidatesOf(process, name);
   const { timeout, attempts } = patienceOf(process);
   let unanswered = false;
   for (let candidate = candidates.shift(); candidate !== undefined; candidate = candidates.shift()) {

@@ -20,6 +20,7 @@ import {
   base64,
   byteLength,
   headerIn,
+  isIPv6,
   parseHeader,
   parseUrl,
   redirectedUrl,
@@ -185,7 +186,8 @@ class Download {
       }
       const limit = Number(options.value('T')) || 900;
       const terms = { isInsecure: options.has('['), authorities: options.value(']'), idleTime: limit };
-      const request = { ...this.#request(target), terms, ...(shown && { isSequel: true }) };
+      const isOverIPv6 = isIPv6(target) || (options.has('6') && target.host === 'localhost');
+      const request = { ...this.#request(target), terms, isOverIPv6, ...(shown && { isSequel: true }) };
       const outcome = yield* this.session.kept.ask(process, target, address, request);
       if (outcome.kind === 'answer') {
         if (!open) this.#tell('connected.\n');

@@ -39,6 +39,9 @@ export function parseUrl(text: string): Target | undefined {
   };
 }
 
+/** Whether a URL names the loopback address of IPv6. */
+export const isIPv6 = ({ authority }: Pick<Target, 'authority'>): boolean => authority.startsWith('[::1]');
+
 /** The URL that the header `Location` of an answer leads to. */
 export function redirectedUrl({ scheme, authority, path }: Target, location: string): string {
   if (/^[a-z]+:\/\//i.test(location)) return location;

@@ -1,4 +1,4 @@
-import type { LabHolder, SocketProxy, TlsAnswer, TlsOffer, Unreached } from '../../api';
+import type { Broken, KeptConnection, LabHolder, SocketProxy, TlsAnswer, TlsOffer, Unreached } from '../../api';
 import { assumedText } from '../../api';
 import type { DatabaseProtocol } from '../../api/lab-http';
 import type { Micros } from '../../sim';
@@ -22,6 +22,10 @@ export interface HttpRequest {
   readonly check?: { readonly container: string; log(stream: 'stdout' | 'stderr', line: string): void } | undefined;
   /** It uses the connection that its client has just opened, so a balancer leads it to the same task. */
   readonly isSequel?: boolean | undefined;
+  /** Its client probes a connection after so many seconds of silence. */
+  readonly keepAlive?: number | undefined;
+  /** The open connection that carries it. Its server doesn't get this. */
+  readonly kept?: KeptConnection | undefined;
   /** Its client surely speaks no TLS. A proxy that opens its own connection doesn't pass this on. */
   readonly isPlain?: boolean | undefined;
   /** Its client starts TLS. Such a proxy doesn't pass this on either. */
@@ -99,6 +103,9 @@ export type HttpOutcome =
       /** The server's program waited so long before it answered; endless where the client has given up already. */
       readonly took?: Micros;
       readonly held?: Holder | undefined;
+      /** The address of the task that a virtual server chose. */
+      readonly backend?: string | undefined;
+      readonly hasOthers?: boolean | undefined;
       /** Nobody described the server: that it answers is known, and not what. */
       readonly assumed?: boolean;
       /** The server is a proxy for an engine's socket. */
@@ -112,6 +119,7 @@ export type HttpOutcome =
       readonly kind: 'refused' | 'unreachable';
       readonly hops: readonly string[];
       readonly cause?: Unreached | undefined;
+      readonly broken?: Broken | undefined;
       /** The port is a container's published one. On loopback, docker-proxy accepts the connection before the container refuses it. */
       readonly isProxied?: boolean | undefined;
     };

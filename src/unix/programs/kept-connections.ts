@@ -24,7 +24,9 @@ export class KeptConnections {
 
   *ask(process: Process, place: Place, address: string, request: HttpRequest): Run<HttpOutcome> {
     const isSequel = this.addressOf(place) === address;
-    const outcome = yield* askHttp(process, address, place.port, isSequel ? { ...request, isSequel } : request);
+    let outcome = yield* askHttp(process, address, place.port, isSequel ? { ...request, isSequel } : request);
+    // A client of HTTP connects again when it finds its idle connection closed.
+    if (outcome.kind === 'refused' && outcome.broken) outcome = yield* askHttp(process, address, place.port, request);
     if (staysOpen(request, outcome)) this.#addresses.set(`${place.host}:${place.port}`, address);
     else this.#addresses.delete(`${place.host}:${place.port}`);
     return outcome;

@@ -2,8 +2,10 @@ import type { Trouble } from '../../api';
 import type { Translate } from './l10n';
 
 /** Whether a healthy swarm does this too, so that it harms only some applications. */
-export const isByDesign = ({ kind }: Trouble): boolean =>
-  kind === 'hidden-client' || kind === 'idle-timeout' || kind === 'kept-connection';
+export const isByDesign = (trouble: Trouble): boolean =>
+  trouble.kind === 'idle-timeout'
+    ? !trouble.isDropped
+    : trouble.kind === 'hidden-client' || trouble.kind === 'kept-connection';
 
 /** The cause of a trouble and its fix, as plain text. */
 export function troubleText(trouble: Trouble, t: Translate): { readonly cause: string; readonly fix: string } {
@@ -85,7 +87,7 @@ export function troubleText(trouble: Trouble, t: Translate): { readonly cause: s
           trouble.address,
           trouble.backend,
         ),
-        fix: t('Let {0} balance between the tasks itself: {1}', trouble.proxy, trouble.setting),
+        fix: t('To spread the requests, change the settings of {0}: {1}', trouble.proxy, trouble.setting),
       };
     case 'outdated-task-list':
       return {

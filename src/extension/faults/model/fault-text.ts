@@ -55,6 +55,15 @@ export function faultText(fault: LabFault, containerName: (id: string) => string
         label: fault.node ? t('{0} loses packets', fault.node) : t('Packets get lost'),
         detail: [`${fault.percent} %`, plane].filter(Boolean).join(' · '),
       };
+    case 'large packets':
+      return {
+        label: t('The path to {0} drops large packets', fault.node),
+        detail: t('Above {0} bytes', fault.largest),
+      };
+    case 'checksum offload':
+      return { label: t('{0} has a faulty checksum offload', fault.node), detail: t('Ping works, TCP doesn’t') };
+    case 'stale record':
+      return { label: t('The address of {0} outlives it', containerName(fault.container)), detail: fault.node ?? '' };
     case 'slow node':
       return { label: t('{0} is slow', fault.node), detail: t('{0} times as slow', fault.factor) };
     case 'slow pulls':
@@ -86,7 +95,11 @@ export function faultIcon(kind: LabFault['kind']): string {
     case 'partition':
       return 'debug-disconnect';
     case 'packet loss':
+    case 'large packets':
+    case 'checksum offload':
       return 'pulse';
+    case 'stale record':
+      return 'history';
     case 'slow node':
     case 'slow pulls':
       return 'watch';

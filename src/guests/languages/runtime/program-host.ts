@@ -272,7 +272,7 @@ export class ProgramHost implements ProgramWorld {
   }
 
   /** Sends a query to a database. Without its `kind`, the program only tries the port. */
-  #server({ host, port, kind, path, headers, body }: Given): object {
+  #server({ host, port, kind, path, headers, body, idle }: Given): object {
     const [address] = host === 'localhost' ? ['127.0.0.1'] : hostAddresses(this.process, String(host));
     if (address === undefined) return { failure: 'unknown' };
     const texts = Object.fromEntries(Object.entries(Object(headers)).map(([name, text]) => [name, String(text)]));
@@ -281,8 +281,13 @@ export class ProgramHost implements ProgramWorld {
     const request = protocol ? databaseQuery(protocol, given) : httpRequest('/');
     // A client keeps its connection, and so its task.
     const place = `${address}:${port}`;
-    const outcome = this.process.http(address, Number(port), { ...request, isSequel: this.#connected.delete(place) });
-    if (outcome.kind !== 'answer') return { failure: 'refused' };
+    const kept = { idle: Number(idle) || 0 };
+    const outcome = this.process.http(address, Number(port), {
+      ...request,
+      kept,
+      isSequel: this.#connected.delete(place),
+    });
+    if (outcome.kind !== 'answer') return { failure: outcome.broken === 'reset' ? 'reset' : 'refused' };
     this.#connected.add(place);
     return { type: outcome.headers['content-type'] ?? '', body: outcome.body };
   }

@@ -15,6 +15,7 @@ import { passedHeaders, passOn } from '../../common/forward';
 import { ofGo, parsePath, withoutHandshake } from '../../common/http';
 import { Turns } from '../../common/round-robin';
 import { askedHost, askedPath, below, headersOfFile, typeOf } from '../../common/site';
+import { KeepAlive } from '../../common/upstreams';
 import type { CaddySite, Directive } from './caddyfile';
 import { partsOf, readCaddyfiles, unknownDirective } from './caddyfile';
 import { caddyfileOf } from './labels';
@@ -162,6 +163,7 @@ export const caddyTrouble = (process: Process): string | undefined =>
 /** Caddy with the Caddyfile that its container has, or with the labels around it. */
 export class Caddy implements Server {
   readonly #turns = new Turns();
+  #kept: KeepAlive | undefined;
   /** The settings that it read last. */
   #text: string | undefined;
 
@@ -397,8 +399,14 @@ export class Caddy implements Server {
         (text) => filled(text.replace('{upstream_hostport}', upstream), request, this.process.hostname),
       );
     const failure: Reply = { ...ofGo(502, '', { ...own, ...set }), isError: true };
+    this.#kept ??= new KeepAlive(this.process, {
+      proxy: 'Caddy',
+      idleLimit: 120,
+      setting: 'transport http { keepalive off }',
+    });
+    const closes = lines.some(({ block }) => block?.some(({ words }) => words.join(' ') === 'keepalive off'));
     return passOn(
-      this.process,
+      closes ? this.process : { hostname: this.process.hostname, http: this.#kept.http.bind(this.#kept) },
       'caddy',
       order,
       { ...request, headers: changed(forwarded, 'header_up') },

@@ -1,6 +1,8 @@
 // The servers of HAProxy's backends, and their addresses.
+
 import type { Process } from '../../../unix';
 import { hostAddresses } from '../../../unix';
+import { noteCachedAddress } from '../../common/upstreams';
 import type { Line, Section } from './rules';
 
 interface Server {
@@ -69,6 +71,7 @@ export class Addresses {
         '';
       taken.add(`${address}:${slot.port}`);
       if (address) this.#kept.set(keyOf(slot), address);
+      if (address && !follows) noteCachedAddress(process, 'HAProxy', slot.host, address, 'server … resolvers docker');
       // Without `resolvers` it had an address at its start, though a stored swarm doesn't tell which.
       const hadOne = !isSpare && (!follows || this.#kept.has(keyOf(slot)));
       return { ...slot, address, isStale: hadOne && !found.includes(address) };

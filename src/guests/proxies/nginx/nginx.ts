@@ -7,12 +7,14 @@ import { passedHeaders } from '../../common/forward';
 import { withoutHandshake } from '../../common/http';
 import { Turns } from '../../common/round-robin';
 import { askedHost, below, headersOfFile, isOfRootAlone, typeOf } from '../../common/site';
+import { KeepAlive, noteCachedAddress } from '../../common/upstreams';
 import { fastcgi } from '../../languages/php/server';
 import { Access } from './access';
 import type { Directive } from './conf';
 import { all, ConfigurationError, commandLine, readConfiguration, valueIn } from './conf';
 import { Failures } from './failures';
 import { checkFolders, realRoot } from './folders';
+import { keepAliveTerms, keepsAlive, resolving } from './keep-alive';
 import { isOpenTo, listensForHttp2, mayHaveIPv6, serversAt } from './listen';
 import { logAnswer, logError, refuseUrl } from './log';
 import { checkHttp } from './mistakes';
@@ -53,6 +55,7 @@ export class Nginx implements Server {
   readonly #pidFile: string | undefined;
   readonly #isExtended: boolean;
   readonly #access: Access;
+  readonly #kept: KeepAlive;
   readonly #turns = new Turns();
   readonly #failures = new Failures();
   readonly #told = new Set<string>();
@@ -76,6 +79,7 @@ export class Nginx implements Server {
         isAdded: () => this.#isExtended,
       });
     const main = readConfiguration(process.fs, mainFile, { isAdded: () => this.#isExtended });
+    this.#kept = new KeepAlive(process, keepAliveTerms);
     this.#access = new Access(process);
     if (all(main, 'events').length === 0) throw new Error('no "events" section in configuration');
     const inside = (name: string) => all(main, name).flatMap(({ block }) => block ?? []);
@@ -545,6 +549,7 @@ export class Nginx implements Server {
     const fill = (key: string) => expanded(key, question, this.process);
     const servers = this.#backends(authority, usualPorts[scheme] ?? 80, fill, isVariable);
     if (servers.length === 0) logError(this.process, question, 'no live upstreams while connecting to upstream');
+    const keeps = keepsAlive(this.#upstream(authority), setting(question.scope ?? [], 'proxy_http_version')?.[0], sent);
     for (const { host, address, port } of servers) {
       if (host === 'unix') return throughSocket(this.process, scheme, sent, hops);
       if (address === undefined) {
@@ -553,7 +558,12 @@ export class Nginx implements Server {
         continue;
       }
       hops.push(`${me}: passes it on to ${host} at ${address}, port ${port}`);
-      const outcome = this.process.http(address, port, { ...sent, isConfigured: true, isPlain: scheme === 'http' });
+      noteCachedAddress(this.process, 'nginx', host, address, resolving(host, port));
+      const outcome = (keeps ? this.#kept : this.process).http(address, port, {
+        ...sent,
+        isConfigured: true,
+        isPlain: scheme === 'http',
+      });
       hops.push(...outcome.hops);
       this.#failures.note(authority, { address, port }, outcome.kind !== 'answer', this.process.sim.now);
       noteUpstream(question, `${address}:${port}`, outcome.kind === 'answer' ? outcome : { status: 502 });
@@ -561,6 +571,10 @@ export class Nginx implements Server {
         question.isPassed = true;
         const { server: _, date: __, ...rest } = passedHeaders(outcome.headers);
         return { status: outcome.status, headers: rest, spellings: outcome.spellings, body: outcome.body };
+      }
+      if (outcome.kind === 'unreachable' && outcome.broken) {
+        logError(this.process, question, 'upstream timed out (110: Connection timed out) while reading upstream');
+        return page(504);
       }
       const why = outcome.kind === 'refused' ? '111: Connection refused' : '113: Host is unreachable';
       const place = `upstream: "${scheme}://${address}:${port}${scheme === 'fastcgi' ? '' : sent.path}"`;

@@ -20,7 +20,7 @@ const server: GuestServer = {
     if (part !== 'logs') return usual;
     const file = settingsPath(process, /--configfile[= ](\S+)/i.exec(process.argv.join(' '))?.[1]);
     const site = new Traefik(process, neighbours, image);
-    const more = site.startLines + (container.definition.anyTool ? '' : site.folderLine);
+    const more = site.startLines + site.refusalLines + (container.definition.anyTool ? '' : site.folderLine);
     return (file === undefined ? usual : usual.replace('from flags.', () => `from file: ${file}`)) + more;
   },
 };

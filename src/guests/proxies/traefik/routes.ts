@@ -1,8 +1,8 @@
 // Routers, middlewares and services of Traefik, from labels and files.
+
 import { proxyPasses } from '../../../api';
 import type { Labelled, Neighbours } from '../../../daemon/containers/neighbours';
 import { hostOf } from '../../../network/address';
-import type { Store } from '../../../swarm/store';
 import type { Process } from '../../../unix';
 import { hostAddresses } from '../../../unix';
 import { checkRequest } from '../../common/site';
@@ -13,6 +13,9 @@ import type { Rule, Syntax } from './rule';
 import { defaultRule, meetsConstraints, normalized, ofVersion1, readRule, serviceName } from './rule';
 import type { Options, Setup } from './setup';
 import { has, isOn, ownLabels } from './setup';
+import type { Host } from './tasks';
+import { hostsInSwarm } from './tasks';
+import { apiRefusal } from './version';
 
 export type Protocol = 'http' | 'tcp';
 
@@ -35,7 +38,8 @@ export interface Router {
 export interface Service {
   readonly options: Options;
   readonly urls: readonly string[];
-  /** Its tasks run, and share no network with Traefik. */
+  readonly hosts?: readonly Host[];
+  /** Its tasks run, and have no address that Traefik could use. */
   readonly isOutOfReach?: boolean;
 }
 
@@ -82,24 +86,6 @@ function addressOf(process: Process, neighbours: Neighbours, name: string, wante
   ].slice(0, 1);
 }
 
-/** The addresses of a service's tasks, or its virtual one. It has none where the network that is `wanted` is its own, and not Traefik's. */
-function addressesInSwarm(process: Process, store: Store, name: string, wanted?: string, isVirtual = false) {
-  const service = wanted || isVirtual ? [...store.all('service')].find(({ Spec }) => Spec.Name === name) : undefined;
-  const [task] = service
-    ? [...store.tasksOfService(service.ID).values()].filter((one) => one.Status.State === 'running')
-    : [];
-  const named = task?.NetworksAttachments?.find(({ Network }) => Network.Spec.Name === wanted)?.Network.ID;
-  const shared = (process.sandbox?.endpoints ?? [])
-    .filter(({ networkID, networkName }) => (named ? networkID === named : networkName !== 'ingress'))
-    .map(({ networkID }) => networkID);
-  if (named && shared.length === 0) return [];
-  const virtual = service?.Endpoint?.VirtualIPs?.find(({ NetworkID }) => shared.includes(NetworkID));
-  if (isVirtual && virtual?.Addr) return [hostOf(virtual.Addr)];
-  const there = named ? hostAddresses(process, `tasks.${name}.${wanted}`) : [];
-  // DNS shuffles the tasks, and Traefik takes them in turn.
-  return (there.length > 0 ? there : hostAddresses(process, `tasks.${name}`)).toSorted();
-}
-
 /** Whether there is an engine at a TCP address, and no proxy before it refuses one of these paths. */
 function mayRead(process: Process, endpoint: string, paths: readonly string[]): boolean {
   const [, host, port = 2375] = /^(?:http|tcp):\/\/([^:/]+)(?::(\d+))?/.exec(endpoint) ?? [];
@@ -109,6 +95,9 @@ function mayRead(process: Process, endpoint: string, paths: readonly string[]): 
   const proxy = outcome.kind === 'answer' ? outcome.proxy : undefined;
   return !proxy || paths.every((path) => proxyPasses(proxy, 'GET', path));
 }
+
+/** The beginning of the labels that choose a service's network and balancer. */
+export const labelPrefix = ({ version }: Setup): string => `traefik.${version > 302 ? 'swarm' : 'docker'}`;
 
 type Provider = '@docker' | '@swarm';
 
@@ -242,6 +231,10 @@ function addLabelled(
   const [isTcp, providerName] = [protocol === 'tcp', engine.slice(1)];
   const setting = (name: string) =>
     settings.get(`providers.${providerName}.${name}`) ?? settings.get(`docker.${name}`) ?? '';
+  if (apiRefusal(setup.image, neighbours.minApiVersion)) return;
+  const [, amount, unit = ''] =
+    /^([\d.]+)(m?s|m|h)?$/.exec(setting('refreshseconds') || setting('swarmmoderefreshseconds')) ?? [];
+  const seconds = Number(amount) * ({ ms: 0.001, m: 60, h: 3_600 }[unit] ?? 1) || 15;
   const { seen, store } = seenBy(process, neighbours, engine, setting);
   for (const { name, labels: written, port: exposed, runs, isUnwell } of seen) {
     const usual = normalized(serviceName(name, written));
@@ -258,9 +251,9 @@ function addLabelled(
     const extra = (key: string) => (engine === '@swarm' && label(`swarm.${key}`)) || label(`docker.${key}`);
     const network = extra('network') || setting('network') || undefined;
     const isVirtual = /^true$/i.test(extra('lbswarm') ?? ofFirst('backend.loadbalancer.swarm') ?? '');
-    let hosts: readonly string[] = [];
-    if (store) hosts = addressesInSwarm(process, store, name, network, isVirtual);
-    else if (!isUnwell) hosts = addressOf(process, neighbours, name, network);
+    let hosts: readonly Host[] = [];
+    if (store) hosts = hostsInSwarm(process, store, name, { network, isVirtual, seconds, prefix: labelPrefix(setup) });
+    else if (!isUnwell) hosts = addressOf(process, neighbours, name, network).map((address) => ({ address }));
     const isOutOfReach = hosts.length === 0 && !isUnwell && (runs?.() ?? true);
     if (hosts.length === 0 && !isOutOfReach && setting('allowemptyservices') !== 'true') continue;
     const own = usual + engine;
@@ -284,10 +277,19 @@ function addLabelled(
       const port = portOf(options);
       const scheme = isTcp ? '' : `${options.get('loadbalancer.server.scheme') ?? 'http'}://`;
       // Containers with the same name of a service share its requests.
-      const urls = [...(found.services.get(service)?.urls ?? []), ...hosts.map((host) => `${scheme}${host}:${port}`)];
+      const urls = [
+        ...(found.services.get(service)?.urls ?? []),
+        ...hosts.map((host) => `${scheme}${host.address}:${port}`),
+      ];
       const url = options.get('loadbalancer.server.url');
       if (url) found.addService(service, name, { options, urls: [url] });
-      else if (port > 0) found.addService(service, name, { options, urls, isOutOfReach });
+      else if (port > 0)
+        found.addService(service, name, {
+          options,
+          urls,
+          isOutOfReach,
+          hosts: [...(found.services.get(service)?.hosts ?? []), ...hosts],
+        });
     }
     const given = found.groups(labels, 'routers', engine);
     const isUnclear = isKnown && named.size > 1;

@@ -20,6 +20,7 @@ export interface Setup {
   readonly isRead: boolean;
   /** They are those of version 2 or 3, and name providers. Other settings may stand in a file that only the image's makers have. */
   readonly isKnown: boolean;
+  readonly image: string;
   /** 211 stands for 2.11. */
   readonly version: number;
   /** The form of rules; undefined where both forms count. */
@@ -87,7 +88,7 @@ export function setupOf(process: Process, image: string): Setup {
   if (isNeeded && !entryPoints.has('traefik')) entryPoints.set('traefik', 8_080);
   const isOld = (version ?? 0) < 300 || options.get('core.defaultrulesyntax') === 'v2';
   const syntax = (version ?? 0) < 200 ? undefined : isOld ? 'v2' : 'v3';
-  return { options, isRead: inFile !== undefined, isKnown, version: version ?? 211, syntax, entryPoints };
+  return { image, options, isRead: inFile !== undefined, isKnown, version: version ?? 211, syntax, entryPoints };
 }
 
 /** The routers and middlewares that Traefik makes for itself, as labels. */

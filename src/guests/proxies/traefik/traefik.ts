@@ -3,6 +3,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Neighbours } from '../../../daemon/containers/neighbours';
 import type { HttpReply, Server } from '../../../daemon/guest';
+import { noteTroubles } from '../../../network/troubles';
 import { timestamp } from '../../../sim';
 import type { HttpRequest, Process } from '../../../unix';
 import { hostAddresses } from '../../../unix';
@@ -13,6 +14,7 @@ import { Turns } from '../../common/round-robin';
 import { askedHost, checkRequest } from '../../common/site';
 import type { ToolReply } from '../../common/tools';
 import { toolAnswer, toolRequest } from '../../common/tools';
+import { KeepAlive } from '../../common/upstreams';
 import { apiPage, providersPage } from './api';
 import { certificatesOf } from './certificates';
 import { listOf } from './fields';
@@ -22,11 +24,11 @@ import { isAmong, TraefikLog } from './log';
 import type { Passage } from './middlewares';
 import { Middlewares, plain, redirect, urlWith } from './middlewares';
 import type { Protocol, Router, Routes, Service } from './routes';
-import { faultOf, qualified, routesOf, unchained } from './routes';
+import { faultOf, labelPrefix, qualified, routesOf, unchained } from './routes';
 import { isFrom } from './rule';
 import type { Options, Setup } from './setup';
 import { has, isOn, setupOf } from './setup';
-import { releaseOf, startLines } from './version';
+import { apiRefusal, releaseOf, startLines } from './version';
 
 /** The settings of an entry point and of the providers for Docker, in versions 2 and 3. */
 const fields =
@@ -68,6 +70,7 @@ export class Traefik implements Server {
   readonly #shares = new Turns();
   readonly #middlewares: Middlewares;
   readonly #log: TraefikLog;
+  readonly #servers: KeepAlive;
 
   constructor(
     private readonly process: Process,
@@ -77,6 +80,8 @@ export class Traefik implements Server {
     this.#setup = setupOf(process, image);
     this.#options = this.#setup.options;
     this.#middlewares = new Middlewares(process, this.#setup.version);
+    const setting = `${labelPrefix(this.#setup)}.lbswarm=false`;
+    this.#servers = new KeepAlive(process, { proxy: 'Traefik', idleLimit: 90, setting });
     this.#log = new TraefikLog(process, this.#setup);
   }
 
@@ -158,6 +163,21 @@ export class Traefik implements Server {
     const fault = !this.#options.has('log.filepath') && folderFault(this.process, this.#options, this.#setup.version);
     const line = fault && this.#log.errorLine(fault, '{{time %Y-%m-%dT%H:%M:%SZ}}');
     return line ? `${line}\n` : '';
+  }
+
+  /** The lines of its start when the engine refuses its version of the API. */
+  get refusalLines(): string {
+    const error = apiRefusal(this.image, this.neighbours.minApiVersion);
+    if (!error || this.#options.has('log.filepath')) return '';
+    const failed = 'Failed to retrieve information of the docker client and server host';
+    const message = this.#setup.version < 300 ? `${failed}: ${error}` : failed;
+    return ['docker', 'swarm']
+      .filter((one) => this.#has(`providers.${one}`) || this.#has(one))
+      .flatMap(
+        (providerName) => this.#log.errorLine({ message, error, providerName }, '{{time %Y-%m-%dT%H:%M:%SZ}}') ?? [],
+      )
+      .map((line) => `${line}\n`)
+      .join('');
   }
 
   get hasSwarmMode(): boolean {
@@ -422,15 +442,16 @@ export class Traefik implements Server {
     const [address = server.host] = hostAddresses(this.process, server.host);
     if (options.get('loadbalancer.passhostheader') === 'false') request.headers.host = server.authority;
     hops.push(`${place}, ${address} port ${server.port}`);
-    const outcome = this.process.http(address, server.port, {
+    const outcome = this.#servers.http(address, server.port, {
       ...request,
       headers: withoutEmpty(request.headers),
       isPlain: undefined,
       tls: undefined,
     });
     hops.push(...outcome.hops);
+    if (outcome.kind !== 'answer') noteTroubles(() => service.hosts?.find((one) => one.address === address)?.trouble);
     if (outcome.kind !== 'answer' && attempts > 1) return this.#serve(wanted, routes, passage, way, attempts - 1);
-    if (outcome.kind !== 'answer') return plain(outcome.kind === 'refused' ? 502 : 504);
+    if (outcome.kind !== 'answer') return plain(outcome.kind === 'refused' || outcome.cause ? 502 : 504);
     if (cookie && !held) {
       const others = outcome.headers['set-cookie'];
       added['set-cookie'] = `${pairOf(url)}; ${marksOf(options)}${others ? `, ${others}` : ''}`;

@@ -17,6 +17,15 @@ export function releaseOf(image: string) {
   return { version: tag.split('.').length === 3 ? tag : newest, codename, go };
 }
 
+/** The engine's refusal of the API version 1.24, which releases before 2.11.31 and 3.6.1 ask for. A short tag means its newest release. */
+export function apiRefusal(image: string, minApiVersion: string): string | undefined {
+  const [, major, minor = 99, patch = 99] = /\btraefik:v?(\d+)(?:\.(\d+))?(?:\.(\d+))?/.exec(image) ?? [];
+  const release = Number(major) * 10_000 + Number(minor) * 100 + Number(patch);
+  return release < (major === '3' ? 30_601 : 21_131) && Number(minApiVersion.split('.')[1]) > 24
+    ? `Error response from daemon: client version 1.24 is too old. Minimum supported API version is ${minApiVersion}, please upgrade your client to a newer version`
+    : undefined;
+}
+
 /** `traefik version`. */
 export function traefikVersion(
   { created, behaviour }: ImageDefinition,

@@ -78,6 +78,7 @@ export function firstState(process: Process): State {
 
 /** MongoDB: documents on its volume, users, and replica sets whose members have the same ones. */
 export class Mongodb implements Server {
+  readonly keepAlive = 300;
   constructor(private readonly process: Process) {}
 
   /** The official image's script wants root's name and password together, and the server wants a safe key for its set. */

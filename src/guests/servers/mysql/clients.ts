@@ -1,6 +1,6 @@
 import { askedPackagesFile } from '../../../formats/paths';
 import { normalizePath } from '../../../unix/files/file-system';
-import { readAll, readPassword } from '../../../unix/input';
+import { readPassword } from '../../../unix/input';
 import type { OptionSpec } from '../../../unix/options';
 import { readOptions } from '../../../unix/options';
 import type { Process, Program } from '../../../unix/process';
@@ -8,7 +8,7 @@ import { writeFile } from '../../../unix/programs/tee';
 import { lacks } from '../../../unix/programs/without';
 import type { Run } from '../../../unix/run-command';
 import type { SqlAnswer, SqlPlace, SqlResult, SqlValue } from '../sql/client';
-import { askDump, askSql, NoServer, typedStatement } from '../sql/client';
+import { askDump, askSql, LostConnection, NoServer, runPiped, typedStatement } from '../sql/client';
 
 const spec = {
   flags: 'tNsBfvCwEHXAbcGinqrU',
@@ -128,7 +128,9 @@ function* guarded(process: Process, { place }: Wanted, work: () => Run): Run {
           : place.overSocket
             ? "ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)"
             : `ERROR 2003 (HY000): Can't connect to MySQL server on '${place.host}:${place.port}' (111)`;
-    process.stderr(`${why}\n`);
+    process.stderr(
+      `${error instanceof LostConnection ? 'ERROR 2013 (HY000): Lost connection to MySQL server during query' : why}\n`,
+    );
     return 1;
   }
 }
@@ -213,7 +215,7 @@ export const mysql: Program = function* (process) {
   return yield* guarded(process, wanted, function* () {
     const given = options.value('e');
     if (given !== undefined) return yield* run(given, false);
-    if (!(process.isTerminal?.(0) ?? process.tty)) return yield* run(yield* readAll(process), false);
+    if (!(process.isTerminal?.(0) ?? process.tty)) return yield* runPiped(process, (text) => run(text, false));
     const { results } = yield* askSql<SqlAnswer>(process, place, 'SELECT @@version, @@version_comment');
     const version = results[0]?.rows?.[0]?.join(' ') ?? '';
     const server = version.includes('MariaDB') ? 'MariaDB' : 'MySQL';

@@ -6,7 +6,7 @@ import type { Process, Program } from '../../../unix/process';
 import { lacks } from '../../../unix/programs/without';
 import type { Run } from '../../../unix/run-command';
 import type { SqlAnswer, SqlPlace, SqlResult, SqlValue } from '../sql/client';
-import { askSql, asText, NoServer, typedStatement, withCopies } from '../sql/client';
+import { askSql, asText, LostConnection, NoServer, runPiped, typedStatement, withCopies } from '../sql/client';
 
 const spec = {
   flags: 'tAqlwWXa1Cenbx',
@@ -151,7 +151,8 @@ export function wantedOf(
       keptPassword(process, [host ?? 'localhost', `${port}`, database, user]),
     ...(host === undefined && { socket: 'yes' }),
   };
-  return { options, place: { host: host ?? '127.0.0.1', port, headers, overSocket: host === undefined } };
+  const keepAlive = Number(/\bkeepalives_idle=(\d+)/.exec(given)?.[1] ?? 0);
+  return { options, place: { keepAlive, host: host ?? '127.0.0.1', port, headers, overSocket: host === undefined } };
 }
 
 export function* guarded(process: Process, { place }: Wanted, work: () => Run): Run {
@@ -164,6 +165,10 @@ export function* guarded(process: Process, { place }: Wanted, work: () => Run): 
         ? '\n\tIs the server running on that host and accepting TCP/IP connections?'
         : '';
     const tool = process.argv[0]!.replace(/^.*\//, '');
+    if (error instanceof LostConnection && tool === 'psql') {
+      process.stderr(`${error.message}\nconnection to server was lost\n`);
+      return 2;
+    }
     const { address = place.host } = error;
     const name = place.overSocket
       ? 'on socket "/var/run/postgresql/.s.PGSQL.5432"'
@@ -312,10 +317,12 @@ export const psql: Program = function* (process) {
     }
     return 0;
   };
-  const script = function* (file: string, isNamed = true): Run {
+  const script = function* (file: string): Run {
     const text = yield* read(file);
-    if (!text?.startsWith('PGDMP'))
-      return text === undefined ? 1 : yield* lines(text, isNamed ? file.replace(/^-$/, '<stdin>') : undefined);
+    return text === undefined ? 1 : yield* plainScript(text, file.replace(/^-$/, '<stdin>'));
+  };
+  const plainScript = function* (text: string, file?: string): Run {
+    if (!text.startsWith('PGDMP')) return yield* lines(text, file);
     process.stdout(
       'The input is a PostgreSQL custom-format dump.\nUse the pg_restore command-line client to restore this dump to a database.\n\n',
     );
@@ -350,7 +357,7 @@ export const psql: Program = function* (process) {
         else yield* lines(text);
       }
     }
-    let status = jobs.length === 0 ? yield* script('-', false) : 0;
+    let status = jobs.length === 0 ? yield* runPiped(process, plainScript) : 0;
     for (const [name, given = ''] of jobs) {
       const text = given.trim();
       if (status !== 0 && stops()) break;

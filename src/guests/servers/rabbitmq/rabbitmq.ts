@@ -8,6 +8,7 @@ import type { Message } from './node';
 import { RabbitNode } from './node';
 
 export class Rabbitmq extends RabbitNode implements Server {
+  readonly keepAlive = 60;
   listens(port: number): false | undefined {
     return port === 15_672 && this.state.stopped ? false : undefined;
   }

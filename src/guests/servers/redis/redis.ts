@@ -59,6 +59,7 @@ const denied = {
 
 /** Redis with the commands that people type to see whether data stays: it saves them on its volume. */
 export class Redis implements Server {
+  readonly keepAlive = 300;
   readonly #keys = new RedisKeys();
   readonly #options = new Map<string, readonly string[]>();
   /** The settings that `CONFIG SET` has changed. */

@@ -1,9 +1,12 @@
+import { second } from '../../../sim';
+import { moreInput } from '../../../unix/input';
 import { readAtPrompt } from '../../../unix/line-editor/prompt';
 import { askHttp } from '../../../unix/outside';
 import type { Process } from '../../../unix/process';
-import { connect, kernelTimeout } from '../../../unix/programs/connection';
+import { sleep } from '../../../unix/process';
+import { failureOf } from '../../../unix/programs/connection';
 import { addressesOf } from '../../../unix/programs/dns-client';
-import { databaseQuery } from '../../../unix/programs/http';
+import { databaseQuery, httpRequest } from '../../../unix/programs/http';
 import type { Run } from '../../../unix/run-command';
 
 export type SqlValue = string | number | boolean | null;
@@ -61,6 +64,8 @@ export interface SqlPlace {
   readonly port: number;
   /** Whether the client takes the server's socket file, which a container doesn't share with its machine. */
   readonly overSocket: boolean;
+  /** The client probes its connection after so many seconds of silence. */
+  readonly keepAlive?: number;
   readonly headers: Readonly<Record<string, string>>;
 }
 
@@ -74,26 +79,80 @@ export class NoServer extends Error {
   }
 }
 
+/** A connection that was open has failed. */
+export class LostConnection extends NoServer {}
+
 /** Clients that have their connection: all their statements reach one task of a service. */
 const connected = new WeakSet<Process>();
 
 /** Asks a database server. Throws `NoServer` when none is there, or when it lets nobody in of that name and password. */
 export function* askSql<Answer>(process: Process, place: SqlPlace, body: string, path = '/'): Run<Answer> {
-  const { host, port, headers } = place;
+  const { host, port, headers, keepAlive } = place;
   if (place.overSocket && process.outside) throw new NoServer('Connection refused');
-  const tried = yield* connect(process, host, port, kernelTimeout, connected.has(process));
-  if (tried.kind === 'unknown') throw new NoServer('Unknown host');
-  if (tried.kind !== 'open') throw new NoServer('Connection refused', tried.address);
+  const [address] = yield* addressesOf(process, host);
+  if (address === undefined) throw new NoServer('Unknown host');
+  const tried = yield* askHttp(
+    process,
+    address,
+    port,
+    httpRequest('/', { isProbe: true, isSequel: connected.has(process), keepAlive }),
+  );
+  if (tried.kind !== 'answer') throw yield* unanswered(process, tried, address);
   connected.add(process);
-  const [address = host] = yield* addressesOf(process, host);
   const outcome = yield* askHttp(process, address, port, databaseQuery('sql', { path, headers, body, isSequel: true }));
-  if (outcome.kind === 'answer' && outcome.raw === '')
-    throw new NoServer('server closed the connection unexpectedly', address);
-  if (outcome.kind !== 'answer' || outcome.headers['content-type'] !== 'application/sql')
+  if (outcome.kind !== 'answer') throw yield* unanswered(process, outcome, address);
+  if (outcome.raw === '') throw new NoServer('server closed the connection unexpectedly', address);
+  if (outcome.headers['content-type'] !== 'application/sql')
     throw new NoServer('the simulation knows no tables of this server', address);
   const answer = JSON.parse(outcome.body);
   if (outcome.status !== 200) throw new NoServer(String(answer), address);
   return answer as Answer;
+}
+
+function* unanswered(process: Process, outcome: Parameters<typeof failureOf>[1], address: string): Run<NoServer> {
+  const failure = yield* failureOf(process, outcome);
+  if (!outcome.broken) return new NoServer('Connection refused', address);
+  return new LostConnection(
+    failure === 'refused'
+      ? 'server closed the connection unexpectedly'
+      : 'could not receive data from server: Connection timed out',
+    address,
+  );
+}
+
+/** Whether a text has only whole, plain statements. */
+const isWhole = (text: string): boolean =>
+  /;\s*$/.test(text) && !/['"`$\\]|\/\*|--|\b(?:stdin|delimiter)\b/i.test(text.replace(/'[^'\\]*'|"[^"\\]*"/g, ''));
+
+/** Runs piped statements, each time that the input pauses behind whole ones, and at its end. A status other than 0 ends that. */
+export function* runPiped({ stdin, sim }: Process, run: (text: string) => Run): Run {
+  let text = stdin.take();
+  while (!stdin.ended) {
+    yield (resume) => {
+      const stop = () => {
+        for (const one of stops) one();
+      };
+      const stops = [sleep(sim, second), moreInput(stdin)].map((wait) =>
+        wait(() => {
+          stop();
+          resume();
+        }),
+      );
+      return stop;
+    };
+    const more = stdin.take();
+    text += more;
+    if (more !== '' || stdin.ended) continue;
+    if (isWhole(text)) {
+      const status = yield* run(text);
+      if (status !== 0) return status;
+      text = stdin.take();
+      if (text !== '' || stdin.ended) continue;
+    }
+    yield moreInput(stdin);
+    text += stdin.take();
+  }
+  return yield* run(text + stdin.take());
 }
 
 /** The statements that make a server's tables again, or why there are none. */

@@ -79,6 +79,11 @@ export class Database implements Server {
     return derive(this.process, { argv: this.argv });
   }
 
+  get keepAlive(): number | undefined {
+    const [, amount, unit] = /^(\d+) ?(min|h)?/.exec(postgresSetting(this.#started, 'tcp_keepalives_idle') ?? '') ?? [];
+    return Number(amount) * (unit === 'h' ? 3_600 : unit ? 60 : 1) || undefined;
+  }
+
   get #folder(): string {
     return dataFolder(this.dialect, this.process);
   }

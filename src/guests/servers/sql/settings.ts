@@ -37,7 +37,7 @@ export function postgresSetting(
 ): string | undefined {
   const flag = (one: string) =>
     argv
-      .map((word) => /^(?:--)?([\w-]+)=(.*)/s.exec(word))
+      .map((word) => /^(?:--|-c ?)?([\w-]+)=(.*)/s.exec(word))
       .findLast((found) => found?.[1]?.replaceAll('-', '_') === one)?.[2];
   const file = flag('config_file') ?? `${dataFolder('postgres', { env, fs })}/postgresql.conf`;
   const lines = (fs.read(file) ?? '').matchAll(/^\s*(\w+)\s*=?\s*(?:'(.*?)'|([^\s#]+))/gm);

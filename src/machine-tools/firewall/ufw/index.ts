@@ -4,20 +4,14 @@ import type { Process, Program } from '../../../unix';
 import { hasPerson, readAnswer } from '../../../unix/input';
 import { readOptions } from '../../../unix/options';
 import type { Run } from '../../../unix/run-command';
-import { unheeded } from '../firewall-cmd';
+import { applyFilter } from '../packet-filter';
+import { defaultsFile, isEnabled, rulesFiles, stateFile as state, targets } from './chains';
 import type { Rule } from './rule';
 import { byFamily, commandOf, readRule, refuse, rulesIn, rulesText, UfwError } from './rule';
 import { table, withKnownProfile, writtenProfiles } from './status';
 
-/** The files in which ufw keeps whether it is on, and its rules. */
-const state = '/etc/ufw/ufw.conf';
-const rulesFiles = { 4: '/etc/ufw/user.rules', 6: '/etc/ufw/user6.rules' };
-
-const defaultsFile = '/etc/default/ufw';
-
-/** The names that this file has for the ways of packets, and for what happens to them. */
+/** The names that the file of policies has for the ways of packets. */
 const ways: Readonly<Record<string, string>> = { incoming: 'INPUT', outgoing: 'OUTPUT', routed: 'FORWARD' };
-const targets: Readonly<Record<string, string>> = { allow: 'ACCEPT', deny: 'DROP', reject: 'REJECT' };
 
 /** The lines that `status verbose` adds. */
 function defaultsOf({ fs }: Process): string {
@@ -33,9 +27,6 @@ function defaultsOf({ fs }: Process): string {
 type Lists = Readonly<Record<4 | 6, Rule[]>>;
 
 const hasSix = ({ fs }: Process): boolean => !/^IPV6="?no/m.test(fs.read(defaultsFile) ?? '');
-
-/** Whether a rule is about all packets, or those of one of these ports. */
-const covers = ({ to }: Rule, ports: RegExp): boolean => to.port + to.app === '' || ports.test(to.port);
 
 /** Whether two rules are about the same packets. */
 function isAlike(one: Rule, other: Rule): boolean {
@@ -63,8 +54,6 @@ function change(process: Process, lists: Lists, given: readonly string[], isOn: 
   const isOfOwn = rules.some(([family]) => next && lists[family].includes(next));
   if (number === '0') refuse("Cannot insert rule at position '0'");
   if (verb === 'insert' && !isOfOwn) refuse(`Invalid position '${number}'`);
-  if (verb !== 'delete' && /^(?:deny|reject)$/.test(whole.action) && covers(whole, /2377|7946|4789/))
-    process.stderr(unheeded('ufw'));
   const done = (what: string) => (isOn ? `Rule ${what}` : 'Rules updated');
   const outcome = (list: Rule[], rule: Rule): string => {
     if (verb === 'delete') return remove(list, rule) ? done('deleted') : 'Could not delete non-existent rule';
@@ -107,10 +96,10 @@ function warningOf(process: Process, verb: string): string | undefined {
 }
 
 function* run(process: Process): Run {
-  const { fs, stdout, stderr, argv } = process;
+  const { fs, stdout, argv } = process;
   const { operands } = readOptions(argv.slice(1), { long: { force: 'f', 'dry-run': 'n' }, flags: 'fn' });
   const [verb = '', ...rest] = operands;
-  const isOn = /^ENABLED=yes$/m.test(fs.read(state) ?? '');
+  const isOn = isEnabled(process);
   const read = (family: 4 | 6) => rulesIn(fs.read(rulesFiles[family]) ?? '');
   const lists = { 4: read(4), 6: hasSix(process) ? read(6) : [] };
   const keep = (path: string, text: string): void => {
@@ -130,9 +119,6 @@ function* run(process: Process): Run {
     case 'disable':
       set('ENABLED', verb === 'enable' ? 'yes' : 'no');
       stdout(`Firewall ${verb === 'enable' ? 'is active and enabled' : 'stopped and disabled'} on system startup\n`);
-      // Containers on other nodes don't get through without this port.
-      if (verb === 'enable' && !lists[4].some((rule) => rule.action === 'allow' && covers(rule, /4789/)))
-        stderr(unheeded('ufw'));
       return 0;
     case 'reload':
       stdout(isOn ? 'Firewall reloaded\n' : 'Firewall not enabled (skipping reload)\n');
@@ -184,10 +170,12 @@ function* run(process: Process): Run {
   return 0;
 }
 
-/** `ufw`: keeps rules and shows them. It holds nothing back: a real one lets the swarm's open connections live on. */
+/** `ufw`: keeps rules and shows them. They stop the gossip and the overlays; the nodes' open sessions with managers live on. */
 export const ufw: Program = function* (process) {
   try {
-    return yield* run(process);
+    const status = yield* run(process);
+    yield* applyFilter(process);
+    return status;
   } catch (error) {
     if (!(error instanceof UfwError)) throw error;
     process.stderr(`ERROR: ${error.message}\n`);

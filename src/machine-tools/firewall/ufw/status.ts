@@ -9,14 +9,15 @@ const ofPackages = {
 };
 
 /** The ports of the profiles that a script wrote, by their names. */
-export function writtenProfiles({ fs }: Process): Map<string, string> {
+export function writtenProfiles({ fs }: Pick<Process, 'fs'>): Map<string, string> {
   const folder = '/etc/ufw/applications.d';
   const text = (fs.isFolder(folder) ? fs.list(folder) : []).map((name) => fs.read(`${folder}/${name}`)).join('\n');
   const sections = [...text.matchAll(/^\[(.*)\]((?:\n(?!\[).*)*)/gm)];
   return new Map(sections.map(([, name, lines]) => [name!, /^ports *= *(\S+)/m.exec(lines!)?.[1] ?? '']));
 }
 
-const profilesOf = (process: Process) => new Map([...Object.entries(ofPackages), ...writtenProfiles(process)]);
+const profilesOf = (process: Pick<Process, 'fs'>) =>
+  new Map([...Object.entries(ofPackages), ...writtenProfiles(process)]);
 
 /** A rule with its profile's own spelling. An unknown name stays, as a package may have brought it. */
 export function withKnownProfile(process: Process, rule: Rule): Rule {
@@ -25,7 +26,7 @@ export function withKnownProfile(process: Process, rule: Rule): Rule {
 }
 
 /** A rule with a profile stands for one rule for each entry of its ports. */
-function withPorts(process: Process, rule: Rule): readonly Rule[] {
+export function withPorts(process: Pick<Process, 'fs'>, rule: Rule): readonly Rule[] {
   const side = rule.to.app ? 'to' : 'from';
   const ports = profilesOf(process).get(rule[side].app);
   if (!ports) return [rule];

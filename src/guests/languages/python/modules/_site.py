@@ -83,9 +83,9 @@ def ask(kind, value=None):
     return json.loads(_host.ask(kind, json._own.dumps(value)))
 
 
-def ask_server(kind, host, port, headers, body, path="/"):
+def ask_server(kind, host, port, headers, body, path="/", idle=0):
     """Asks a server that isn't a web server. Gives why it can't be asked, or its answer."""
-    told = ask("server", {"host": host, "port": port, "kind": kind, "path": path, "headers": headers, "body": body})
+    told = ask("server", {"host": host, "port": port, "kind": kind, "path": path, "headers": headers, "body": body, "idle": idle})
     if told.get("failure"):
         return told["failure"], None
     if told["type"] != "application/" + kind:

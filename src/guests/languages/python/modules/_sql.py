@@ -1,5 +1,6 @@
 """Clients of the databases in the simulation, as Python's packages have them."""
 import datetime
+import time
 
 from _site import Failure, Unknown, ask_server
 
@@ -100,6 +101,9 @@ class Cursor:
 class Connection:
     cursor_factory = None
     closed = 0
+    # The time of its last statement, and the seconds of silence after which it sends a probe.
+    used = None
+    keep_alive = 7200
 
     def __init__(self, port, user, password, database, host, unreached):
         self.unreached = unreached
@@ -108,7 +112,11 @@ class Connection:
         self.ask("")
 
     def ask(self, text):
-        failure, answer = ask_server("sql", self.place[0], self.place[1], self.headers, text)
+        idle = min(time.time() - self.used, self.keep_alive) if self.used else 0
+        failure, answer = ask_server("sql", self.place[0], self.place[1], self.headers, text, "/", idle)
+        if failure == "reset":
+            raise OperationalError("server closed the connection unexpectedly")
+        self.used = time.time()
         if failure:
             raise OperationalError(self.unreached(failure == "unknown", *self.place))
         if isinstance(answer, str):

@@ -38,5 +38,7 @@ def connect(dsn=None, **options):
         if not re.match("FATAL|fe_sendauth", str(error)):
             raise
         raise OperationalError(_failed(settings.get("host", "localhost"), settings.get("port", 5432), error))
+    in_dsn = re.search("keepalives_idle=(\\d+)", dsn or "")
+    connection.keep_alive = int(in_dsn.group(1) if in_dsn else options.get("keepalives_idle", 0)) or 7200
     connection.cursor_factory = options.get("cursor_factory")
     return connection

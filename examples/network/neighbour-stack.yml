@@ -1,0 +1,4 @@
+services:
+  store: {image: "nginx:1.27"}
+networks:
+  default: {name: shop_default, external: true}

@@ -1,0 +1,69 @@
+// Requests and pings of all clients pass here, where the network may lose them after their route was found.
+import type { Broken, Trouble } from '../../api';
+import { ipvsTimeout } from '../../network/connections';
+import type { Route, Stay, Tunnel } from '../../network/libnetwork';
+import { noteTroubles } from '../../network/troubles';
+import type { HttpOutcome, HttpRequest } from '../../unix';
+import { byteLength } from '../../unix/files/file-facts';
+import { tlsHello } from '../../unix/programs/http';
+import type { Container } from './container';
+
+/** Bytes of the headers of IP and TCP, and of IP and ICMP. */
+const [tcpHeaders, pingHeaders] = [52, 28];
+
+export const stayOf = ({ kept, isSequel }: HttpRequest): Stay | undefined => kept?.backend ?? isSequel;
+
+/** Seconds of silence after which a container's kernel sends a probe. */
+export function keepAliveOf(container: Container | undefined): number {
+  return Number(Object(container?.hostConfig.Sysctls)['net.ipv4.tcp_keepalive_time'] ?? 7_200);
+}
+
+const sizeOf = ({ headers, body, raw }: Pick<HttpRequest, 'headers' | 'body' | 'raw'>): number =>
+  tcpHeaders + byteLength(raw ?? Object.entries(headers).join('\r\n') + body);
+
+/** Takes a request along its route, and the answer back. `keepAlive` gives the seconds of silence after which either side probes. */
+export function deliver(
+  route: Route | undefined,
+  { kept, ...request }: HttpRequest,
+  keepAlive: () => number,
+  answer: (request: HttpRequest) => HttpOutcome,
+): HttpOutcome {
+  if (!route) return answer(request);
+  const { tunnel, service, containerAddress: backend } = route;
+  const fail = (trouble: Trouble, why: string, broken?: Broken, hops = route.hops.slice(0, -1)): HttpOutcome => {
+    noteTroubles(() => trouble);
+    return { kind: broken === 'reset' ? 'refused' : 'unreachable', broken, hops: [...hops, why] };
+  };
+  const expiry = () =>
+    service !== undefined &&
+    keepAlive() >= ipvsTimeout &&
+    ({ kind: 'idle-timeout', service, seconds: ipvsTimeout } as const);
+  const forgotten = kept && kept.idle >= ipvsTimeout && expiry();
+  if (forgotten)
+    return fail(
+      { ...forgotten, isDropped: true },
+      'connection reset: IPVS has forgotten it',
+      'reset',
+      route.hops.slice(0, 1),
+    );
+  const garbled = tunnel?.badChecksum;
+  if (garbled) return fail(garbled, 'no answer: the packets have wrong checksums');
+  const unsent = tunnel?.drops('there', () => sizeOf(request) + request.path.length);
+  if (unsent) return fail(unsent, 'no answer: large packets of the request get lost', 'stalled');
+  const outcome = answer(request);
+  if (outcome.kind !== 'answer') return outcome;
+  // A server's certificates fill a packet. A check of a port reads no answer.
+  const hasCertificates = request.tls !== undefined || request.method === tlsHello;
+  const isBrief = request.isProbe || request.method === 'HEAD';
+  const lost = tunnel?.drops('back', () =>
+    hasCertificates ? Number.POSITIVE_INFINITY : isBrief ? tcpHeaders : sizeOf(outcome),
+  );
+  if (lost) return fail(lost, 'no answer: large packets of the answer get lost', 'stalled', [...outcome.hops]);
+  // Web servers close idle connections themselves, long before IPVS does.
+  if (outcome.raw !== undefined || request.isSurvey) noteTroubles(expiry);
+  return service === undefined ? outcome : { ...outcome, backend, hasOthers: route.hasOthers };
+}
+
+/** Whether a ping with so many bytes of data, or its answer, is too large for the path. */
+export const dropsPing = (tunnel: Tunnel | undefined, size = 0): boolean =>
+  (['there', 'back'] as const).some((way) => tunnel?.drops(way, () => size + pingHeaders));

@@ -1,0 +1,20 @@
+// A request passes routers, proxies and servers within one event. Each of them notes here the troubles that it causes.
+import type { Trouble } from '../api';
+
+let noted: Trouble[] | undefined;
+
+/** Adds troubles to the present trace. `find` runs only while a trace is made, and must not change the simulation. */
+export function noteTroubles(find: () => Trouble | readonly Trouble[] | undefined | false): void {
+  noted?.push(...[find() || []].flat());
+}
+
+/** Runs `work`, and returns its result with the troubles that it met. */
+export function traced<Result>(work: () => Result): readonly [Result, readonly Trouble[]] {
+  const outer = noted;
+  noted = [];
+  try {
+    return [work(), noted];
+  } finally {
+    noted = outer;
+  }
+}
