@@ -1,28 +1,21 @@
-import type {
-  Architecture,
-  EndpointSettings,
-  EnginePlugin,
-  GenericResource,
-  Labels,
-  NodeDescription,
-  Profile,
-} from '../api';
-import { DaemonError, messageOf } from '../api/errors';
+import type { Architecture, EnginePlugin, GenericResource, Labels, NodeDescription, Profile } from '../api';
 import { serverAt } from '../formats/machine-servers';
 import { hostOf } from '../network/address';
 import type { NetworkController, Stay } from '../network/libnetwork';
 import type { Micros, Random, Simulation } from '../sim';
-import { millisecond, second } from '../sim';
+import { millisecond } from '../sim';
 import type { HttpOutcome, HttpRequest } from '../unix';
 import type { JoinOptions, StoredAgent } from './agent/agent';
 import { TaskAgent } from './agent/agent';
+import type { Attachment } from './attachments';
+import { Attachments } from './attachments';
 import type { Container } from './containers/container';
 import type { Counters } from './containers/containers';
 import { Containers } from './containers/containers';
 import { Execs } from './containers/execs';
 import type { LogLine, LogQuery } from './containers/log-buffer';
 import { readLog } from './containers/log-files';
-import { Networking, targetOf, wantedNetworks } from './containers/networking';
+import { Networking } from './containers/networking';
 import { StdinHub } from './containers/stdin';
 import { bridgeSettings, engineSettings, genericResourcesOf } from './engine-settings';
 import type { Recorded } from './events/event-log';
@@ -86,11 +79,6 @@ export interface DaemonOptions {
   readonly renamed?: (hostname: string, moreAddresses: readonly string[]) => void;
 }
 
-interface Attachment {
-  readonly taskID: string;
-  readonly networkID: string;
-}
-
 /** An engine as it is stored, without its images, volumes, networks, containers and tasks. */
 export interface StoredDaemon extends Counters {
   readonly hostFiles: StoredDisk;
@@ -103,8 +91,6 @@ export interface StoredDaemon extends Counters {
   /** Plugins that users installed. */
   readonly installed?: readonly ManagedPlugin[];
 }
-
-const attachLimit = 20 * second;
 
 /** One simulated dockerd: images, containers, volumes, events, and the agent of its node. */
 export class Daemon implements WireNode {
@@ -134,6 +120,7 @@ export class Daemon implements WireNode {
   slowness = 1;
   /** Set by the cluster while the node is in a swarm. */
   attacher: NetworkAttacher | undefined;
+  readonly attachments = new Attachments(this);
   /** The engine's labels. */
   readonly labels: Labels;
   readonly #genericResources: readonly GenericResource[];
@@ -146,8 +133,6 @@ export class Daemon implements WireNode {
   #powered = true;
   /** Counts power cuts: timers of before do nothing. */
   #epoch = 0;
-  /** Attachment tasks of plain containers, by container ID. */
-  readonly #attached = new Map<string, readonly Attachment[]>();
 
   constructor(options: DaemonOptions) {
     this.sim = options.sim;
@@ -237,8 +222,8 @@ export class Daemon implements WireNode {
         this.networks.routePort(protocol, port) !== undefined ||
         this.agent.hasPort(protocol, port) ||
         (protocol === 'tcp' && serverAt(this.disk.files, port) !== undefined),
-      withAttachments: (container, then) => this.#withAttachments(container, then),
-      detachAll: (container) => this.#detachAll(container),
+      withAttachments: (container, then) => this.attachments.withAttachments(container, then),
+      detachAll: (container) => this.attachments.detachAll(container),
       taskExited: (container) => this.agent.taskExited(container),
       healthChanged: (container, status) => this.agent.healthChanged(container, status),
       endExecs: (container) => this.execs.endAll(container),
@@ -256,7 +241,7 @@ export class Daemon implements WireNode {
       events: this.events,
       address: this.address,
       describe: () => this.describe(),
-      registered: () => this.#detachEnded(),
+      registered: () => this.attachments.detachEnded(),
       changing: this.#changing,
       after: (delay, run) => this.after(delay, run),
       work: (delay, run) => this.work(delay, run),
@@ -314,7 +299,7 @@ export class Daemon implements WireNode {
     return {
       hostFiles: this.disk.state,
       unhealthy: [...this.unhealthy],
-      attached: Object.fromEntries(this.#attached),
+      attached: Object.fromEntries(this.attachments.attached),
       ...this.containers.counters,
       events: this.events.kept,
       ...(agent && { agent }),
@@ -329,7 +314,7 @@ export class Daemon implements WireNode {
     this.disk.restore(stored.hostFiles);
     this.networks.usePools(bridgeSettings(this.disk.files).pools);
     for (const id of stored.unhealthy) this.unhealthy.add(id);
-    for (const [id, attachments] of Object.entries(stored.attached)) this.#attached.set(id, attachments);
+    for (const [id, attachments] of Object.entries(stored.attached)) this.attachments.attached.set(id, attachments);
     this.containers.restoreCounters(stored);
     this.events.restore(stored.events);
     if (stored.installed) {
@@ -386,12 +371,12 @@ export class Daemon implements WireNode {
   /** Plain containers go on running, without the swarm's networks. */
   leaveSwarm(): void {
     for (const container of this.containers.list()) {
-      for (const { networkID } of this.#attached.get(container.id) ?? []) {
+      for (const { networkID } of this.attachments.attached.get(container.id) ?? []) {
         const endpoint = container.sandbox?.endpoints.find((one) => one.networkID === networkID);
         if (!endpoint) continue;
         this.networking.disconnect(container, networkID);
         this.containers.ports.followNetworks(container);
-        this.detachFrom(container, networkID);
+        this.attachments.detachFrom(container, networkID);
         for (const name of [networkID, endpoint.networkName]) this.networking.choose(container, name, undefined);
       }
     }
@@ -496,104 +481,5 @@ export class Daemon implements WireNode {
         ? { networkID: ingress.id, sender: this.hostname, own: client, peer: route.containerAddress }
         : undefined;
     return { container, port: route.targetPort ?? port, hops: route.hops, client, crossing, route };
-  }
-
-  #withAttachments(
-    container: Container,
-    then: (error: DaemonError | undefined, addresses: ReadonlyMap<string, string>) => void,
-  ): void {
-    const wanted =
-      container.task || !this.attacher
-        ? []
-        : wantedNetworks(container)
-            .map((one) => [targetOf(one), one[1]] as const)
-            .filter(
-              ([name]) =>
-                !['local', 'global'].includes(this.networks.find(name === 'default' ? 'bridge' : name)?.scope ?? ''),
-            );
-    this.#attach(container, wanted, then);
-  }
-
-  /** Has the managers attach a running container to one of the swarm's networks (ALLOC-26); gives its address there. */
-  attachTo(container: Container, network: string, settings: EndpointSettings): Promise<string | undefined> {
-    return new Promise((resolve, reject) => {
-      this.#attach(container, [[network, settings]], (error, addresses) => {
-        if (error) reject(error);
-        else resolve([...addresses.values()][0]);
-      });
-    });
-  }
-
-  /** A container left a network of the swarm: its attachment is over. */
-  detachFrom(container: Container, networkID: string): void {
-    const attachments = this.#attached.get(container.id) ?? [];
-    for (const one of attachments) if (one.networkID === networkID) this.attacher?.detach(one.taskID);
-    const rest = attachments.filter((one) => one.networkID !== networkID);
-    if (rest.length > 0) this.#attached.set(container.id, rest);
-    else this.#attached.delete(container.id);
-  }
-
-  #attach(
-    container: Container,
-    wanted: readonly (readonly [string, EndpointSettings])[],
-    then: (error: DaemonError | undefined, addresses: ReadonlyMap<string, string>) => void,
-  ): void {
-    const addresses = new Map<string, string>();
-    const { attacher } = this;
-    const next = (index: number): void => {
-      const item = wanted[index];
-      if (!item || !attacher) {
-        then(undefined, addresses);
-        return;
-      }
-      const [target, settings] = item;
-      const address = settings.IPAMConfig?.IPv4Address;
-      let attached: { taskID: string; networkID: string };
-      try {
-        attached = attacher.attach({ target, containerID: container.id, addresses: address ? [address] : [] });
-      } catch (error) {
-        then(new DaemonError('system', `Could not attach to network ${target}: ${messageOf(error)}`), addresses);
-        return;
-      }
-      this.#attached.set(container.id, [...(this.#attached.get(container.id) ?? []), attached]);
-      const limit = this.after(attachLimit, () => {
-        stop();
-        this.#detachAll(container);
-        then(
-          new DaemonError(
-            'system',
-            'attaching to network failed, make sure your network options are correct and check manager logs: context deadline exceeded',
-          ),
-          addresses,
-        );
-      });
-      const stop = this.agent.awaitAttachment(attached.taskID, (task) => {
-        limit.cancel();
-        const given = task.NetworksAttachments?.find(({ Network }) => Network.ID === attached.networkID)
-          ?.Addresses?.[0];
-        if (given !== undefined) addresses.set(attached.networkID, given);
-        next(index + 1);
-      });
-    };
-    next(0);
-  }
-
-  /** Ends the attachments of containers that ended while no manager could hear of it. */
-  #detachEnded(): void {
-    for (const id of [...this.#attached.keys()]) {
-      const container = this.containers.find(id);
-      if (!container || !(container.isUp || this.containers.isStarting(container))) this.#detachAll({ id });
-    }
-  }
-
-  #detachAll(container: Pick<Container, 'id'>): void {
-    const attachments = this.#attached.get(container.id);
-    if (!attachments) return;
-    try {
-      for (const { taskID } of attachments) this.attacher?.detach(taskID);
-      this.#attached.delete(container.id);
-    } catch {
-      // A container ends without its managers, too. They hear of it when the node is back.
-    }
   }
 }

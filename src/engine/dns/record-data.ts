@@ -1,4 +1,5 @@
 import packet from 'dns-packet';
+import { joinBytes } from '../../formats/octets';
 import { nameBytes } from './name';
 import { typeNumber } from './types';
 
@@ -33,12 +34,17 @@ export function recordData(type: string, data: string): RecordData {
     case 'SRV': {
       if (parts.length !== 4) throw new RangeError(`SRV ${data}: give priority, weight, port and target`);
       const target = nameBytes(parts[3]!);
-      return { type: number, head: concat([shorts(parts.slice(0, 3)), target]), name: undefined };
+      return { type: number, head: joinBytes([shorts(parts.slice(0, 3)), target]), name: undefined };
     }
     case 'SOA': {
       if (parts.length !== 7) throw new RangeError(`SOA ${data}: give two names and five numbers`);
       const names = parts.slice(0, 2).map(nameBytes);
-      return { type: number, head: concat([...names, ...parts.slice(2).map(long)]), name: undefined, leading: names };
+      return {
+        type: number,
+        head: joinBytes([...names, ...parts.slice(2).map(long)]),
+        name: undefined,
+        leading: names,
+      };
     }
     case 'A':
     case 'AAAA':
@@ -108,7 +114,7 @@ function one(parts: readonly string[], type: string): string {
 }
 
 function shorts(texts: readonly string[]): Uint8Array {
-  return concat(texts.map((text) => Uint8Array.of(whole(text, 0xffff) >> 8, Number(text) & 0xff)));
+  return joinBytes(texts.map((text) => Uint8Array.of(whole(text, 0xffff) >> 8, Number(text) & 0xff)));
 }
 
 function long(text: string): Uint8Array {
@@ -120,14 +126,4 @@ function whole(text: string, most: number): number {
   const value = Number(text);
   if (!/^\d+$/.test(text) || value > most) throw new RangeError(`${text} is no number from 0 to ${most}`);
   return value;
-}
-
-function concat(parts: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
-  }
-  return bytes;
 }

@@ -56,7 +56,7 @@ function connect({ engine, params, json, apiVersion }: RouteContext<NodeEngine>)
   if (there && network.Scope === 'swarm')
     throw new EngineError(500, `${name} is already attached to network ${network.Name}`);
   if (network.Scope === 'swarm') {
-    return daemon.attachTo(container, network.Name, settings).then((address) => {
+    return daemon.attachments.attachTo(container, network.Name, settings).then((address) => {
       container.attached = new Set([...(container.attached ?? []), network.Id]);
       join(engine, container, network, settings, address);
       return done;
@@ -145,7 +145,7 @@ function disconnect({ engine, params, json }: RouteContext<NodeEngine>) {
       daemon.networking.disconnect(container, network.Id);
       daemon.containers.ports.followNetworks(container);
     }
-    daemon.detachFrom(container, network.Id);
+    daemon.attachments.detachFrom(container, network.Id);
   }
   daemon.networking.choose(container, listed ?? label, undefined);
   return done;
@@ -182,7 +182,7 @@ function unknownToAll(term: string): EngineError {
 async function joinUnknown(engine: NodeEngine, container: Container, term: string, settings: EndpointSettings) {
   let address: string | undefined;
   try {
-    address = await engine.daemon.attachTo(container, term, settings);
+    address = await engine.daemon.attachments.attachTo(container, term, settings);
   } catch (error) {
     const { message } = error as Error;
     throw message === `network ${term} not found` ? unknownToAll(term) : new EngineError(500, message);

@@ -42,9 +42,10 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   ],
   'swarm/dispatcher/heartbeat.ts Heartbeat': ['#start #period', ''],
   'daemon/daemon.ts Daemon': [
-    'networks events images volumes plugins containers execs agent disk unhealthy #powered #attached',
+    'networks events images volumes plugins containers execs agent disk unhealthy #powered attachments',
     'sim random profile hostname address architecture cpus memory networking wire stdin slowness attacher labels #genericResources #csiPlugins #ownPlugins #logDrivers #changing #description #servers #epoch',
   ],
+  'daemon/attachments.ts Attachments': ['attached', 'daemon'],
   'daemon/containers/containers.ts Containers': [
     '#table ports #nextPid powered',
     '#comingBack #stopping #starting #random #traffic context',

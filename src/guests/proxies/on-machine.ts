@@ -48,7 +48,7 @@ export function serverProcess(name: MachineServer, { file, hosts }: StartedServe
 }
 
 /** The servers of one machine. Each reads its configuration with the first request after a start or a reload. */
-export class MachineServers {
+class MachineServers {
   readonly #opened = new Map<MachineServer, { readonly mark: string | undefined; readonly site: Server | undefined }>();
   /** How many of its requests are waiting for an answer. */
   #depth = 0;

@@ -1,5 +1,4 @@
 import type { TlsAnswer, TlsOffer } from '../../api';
-import { timestamp } from '../../sim';
 import { byteLength } from '../files/file-facts';
 import type { Process } from '../process';
 import type { HttpAnswer, HttpRequest } from './http';
@@ -116,11 +115,7 @@ export function headerName(name: string): string {
 export { byteLength };
 
 /** `Thu, 01 Jan 2026 00:00:08 GMT`. */
-export function httpDate(time: number): string {
-  const text = timestamp(time);
-  const [day, month] = dayAndMonth(text);
-  return `${day}, ${text.slice(8, 10)} ${month} ${text.slice(0, 4)} ${text.slice(11, 19)} GMT`;
-}
+export const httpDate = (time: number): string => new Date(Math.floor(time / 1_000)).toUTCString();
 
 /**
  * The header lines of an answer as a server writes them: what the server did not say is filled in. A server with an order of its own
@@ -151,15 +146,6 @@ export const headerIn = (lines: ReturnType<typeof answerHeaders>, wanted: string
 
 /** The cookies of an answer. The simulation carries them in one header, with commas between them. */
 export const givenCookies = (header = ''): string[] => header.split(/, ?(?=[\w.-]+=)/).filter(Boolean);
-
-function dayAndMonth(text: string): readonly [string, string] {
-  const [year, month, day] = [Number(text.slice(0, 4)), Number(text.slice(5, 7)), Number(text.slice(8, 10))];
-  const days = Date.UTC(year, month - 1, day) / 86_400_000;
-  return [
-    ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'][(days + 4) % 7]!,
-    ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'][month - 1]!,
-  ];
-}
 
 /** `Name: value` or `Name:` into a header by lower-case name; undefined when it is none. */
 export function parseHeader(line: string): readonly [name: string, value: string] | undefined {

@@ -14,7 +14,7 @@ const section = (title: string, lines: readonly string[]): string => `${[title, 
 const patternOf = (text: string): string => text.replaceAll('.', '[.]').replaceAll('*', '.*');
 
 /** The ID of the service that a server's container belongs to. */
-export function ownService({ sandbox }: Process, neighbours: Neighbours): string | undefined {
+function ownService({ sandbox }: Process, neighbours: Neighbours): string | undefined {
   const own = neighbours.settings().find(({ endpoints }) => endpoints[0]?.id === sandbox?.endpoints[0]?.id);
   return own?.labels['com.docker.swarm.service.id'];
 }
@@ -110,7 +110,7 @@ const changeIn =
   };
 
 /** `dockercloud/haproxy` as a service. Requests find the tasks as they are now; its file and its log follow five seconds after a change. */
-export class HaproxyOfServices extends Haproxy {
+class HaproxyOfServices extends Haproxy {
   constructor(
     private readonly own: Process,
     private readonly neighbours: Neighbours,

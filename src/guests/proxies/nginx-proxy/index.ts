@@ -25,7 +25,7 @@ const block = (name: string, lines: readonly (string | false | undefined)[]): st
   `${name} {\n${lines.flatMap((line) => (line ? `${line.trimEnd().replace(/^/gm, '    ')}\n` : [])).join('')}}\n`;
 
 /** `nginxproxy/nginx-proxy`: nginx with a server for each `VIRTUAL_HOST` of its engine's containers. It writes its file when a request comes. */
-export class NginxProxy implements Server {
+class NginxProxy implements Server {
   #text: string | undefined;
   #nginx: Nginx | undefined;
 

@@ -23,7 +23,7 @@ function read(host: GuestHost, keeps = true): string | undefined {
   try {
     const site = new Nginx(process, argv);
     if (!isUnknown) site.checkSurroundings();
-    if (site.hasAddresses || (keeps && !isUnknown)) host.keep(site);
+    if (site.upstreams.hasAddresses || (keeps && !isUnknown)) host.keep(site);
     return undefined;
   } catch (error) {
     // A machine that is assumed has all files that aren't here. Mistakes in those that are stay mistakes.

@@ -27,7 +27,7 @@ interface Route {
 const patience = 300 * second;
 
 /** Alertmanager: it keeps the alerts that servers send to it, and sends no messages on. */
-export class Alertmanager implements Server {
+class Alertmanager implements Server {
   readonly #alerts = new Map<string, { readonly given: Given; readonly told: Micros; readonly end: Micros }>();
 
   constructor(private readonly process: Process) {}

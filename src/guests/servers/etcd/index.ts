@@ -79,7 +79,7 @@ const settingsOf =
     optionValue(argv, `--${name}`, `-${name}`) || env.get(`ETCD_${name.toUpperCase().replaceAll('-', '_')}`);
 
 /** The last words of a member whose flags don't fit together. Bitnami's image has defaults of its own. */
-export function etcdTrouble(process: Process): string | undefined {
+function etcdTrouble(process: Process): string | undefined {
   const setting = settingsOf(process, process.argv);
   const [name = 'default', cluster, clients] = ['name', 'initial-cluster', 'listen-client-urls'].map(setting);
   const folder = normalizePath(setting('data-dir') || `${name}.etcd`, process.cwd);
@@ -94,7 +94,7 @@ export function etcdTrouble(process: Process): string | undefined {
 }
 
 /** Whether so few members of `--initial-cluster` answer that they can't elect a leader. */
-export function lacksMajority(process: Process, argv = process.argv): boolean {
+function lacksMajority(process: Process, argv = process.argv): boolean {
   const setting = settingsOf(process, argv);
   const pairs = (setting('initial-cluster') ?? '').matchAll(/([^,\s]+)=([^,\s]+)/g);
   const members = new Map(Array.from(pairs, ([, name, url = '']) => [name, url]));
@@ -191,7 +191,7 @@ function open(process: Process, argv = process.argv, image = ''): Server {
 }
 
 /** `etcdctl` with version 3 of the API; undefined where a command or an option isn't simulated. */
-export function etcdctl(argv: readonly string[]): Program | undefined {
+function etcdctl(argv: readonly string[]): Program | undefined {
   const ofKeys = { prefix: 'P', 'from-key': 'F', 'keys-only': 'K', 'print-value-only': 'V' };
   const long = {
     ...ofKeys,

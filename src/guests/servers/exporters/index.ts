@@ -144,7 +144,7 @@ const exporters = {
 };
 
 /** An exporter's `/metrics`. Its other pages are those of its image's description. */
-export class Exporter implements Server {
+class Exporter implements Server {
   readonly yieldsTo = '/metrics';
 
   constructor(

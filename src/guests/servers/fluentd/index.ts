@@ -40,7 +40,7 @@ const isMeant = (patterns: string, tag: string): boolean =>
   });
 
 /** Fluentd: lines that Docker's driver sends go where its file says. Filters leave them as they are. */
-export class Fluentd implements Server {
+class Fluentd implements Server {
   constructor(private readonly process: Process) {}
 
   get #sections(): readonly Section[] {

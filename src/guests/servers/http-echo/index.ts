@@ -6,7 +6,7 @@ import { askedPath } from '../../common/site';
 import { startLog } from '../../common/start';
 
 /** `hashicorp/http-echo`: answers each request with the text of its command line. */
-export class HttpEcho implements Server {
+class HttpEcho implements Server {
   constructor(private readonly process: Process) {}
 
   /** The value of `-NAME=VALUE`, `--NAME VALUE`, or of the variable that stands for it. */

@@ -56,7 +56,7 @@ function momentOf(text: string): bigint {
 }
 
 /** Loki with the lines that clients push as JSON, until its container ends. */
-export class Loki implements Server {
+class Loki implements Server {
   #entries: readonly Entry[] = [];
 
   constructor(

@@ -128,10 +128,7 @@ const ofSwarm = /^(?:0|10|127|172\.(?:1[6-9]|2\d|3[01])|192\.168)\./;
 const lossy = new WeakSet<Simulation>();
 
 /** `mosquitto_passwd`, `mosquitto_pub` and `mosquitto_sub`; undefined for other programs, and for checks that aren't simulated. */
-export function mosquittoClient(
-  [name = '', ...words]: readonly string[],
-  { first, probe }: Command,
-): Program | undefined {
+function mosquittoClient([name = '', ...words]: readonly string[], { first, probe }: Command): Program | undefined {
   const kind = /^mosquitto_(passwd|pub|sub)$/.exec(toolName(name))?.[1];
   if (kind === 'passwd') return passwd(words);
   const { operands, wrong, has, value, values } = readOptions(words, { flags: 'crvE', values: 'hptmuPCWiqk', long });

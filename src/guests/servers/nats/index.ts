@@ -15,7 +15,7 @@ function open(argv: readonly string[]): Server {
 }
 
 /** The first lines of NATS, with those that its flags add. */
-export function natsLog(usual: string, argv: readonly string[]): string {
+function natsLog(usual: string, argv: readonly string[]): string {
   const [start, port] = [/\[1\].*?\[INF\] /.exec(usual)?.[0], monitorPort(argv)];
   const stream = argv.some((word) => /^--?(?:js|jetstream)$/.test(word)) ? `${start}Starting JetStream\n` : '';
   return `${usual}${port ? `${start}Starting http monitor on 0.0.0.0:${port}\n` : ''}${stream}`;

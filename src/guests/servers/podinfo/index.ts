@@ -10,7 +10,7 @@ import { curl } from '../../../unix/programs/curl';
 import { finish } from '../../../unix/run-command';
 
 /** `podcli check http|tcp ADDRESS`, the health check of podinfo's image. Its line lacks the place in the source and the details. */
-export const podcli: Program = function* (process) {
+const podcli: Program = function* (process) {
   const long = { retry: 'r', delay: 'd', timeout: 't', method: 'm', body: 'b' };
   const options = readOptions(process.argv.slice(1), { values: 'rdtmb', long });
   const [command, kind = '', address] = options.operands;

@@ -28,7 +28,7 @@ function accountIn(body: string): readonly [name: string, password: string] | un
 }
 
 /** Portainer's first administrator, whom set-up scripts make and log in. The image's description has its other pages. */
-export class Portainer implements Server {
+class Portainer implements Server {
   constructor(private readonly process: Process) {}
 
   answer(_port: number, request: HttpRequest): HttpReply {

@@ -76,7 +76,7 @@ function pageOf(groups: readonly Families[]): string {
 }
 
 /** The Pushgateway of Prometheus: it shows the metrics that scripts have pushed, until its container ends. */
-export class Pushgateway implements Server {
+class Pushgateway implements Server {
   readonly #groups = new Map<string, Families>();
 
   constructor(private readonly process: Process) {}

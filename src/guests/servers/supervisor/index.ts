@@ -10,10 +10,10 @@ import { supervisorctl } from './control';
 import { supervisord } from './daemon';
 import { findMainFile, SettingsError } from './settings';
 
-export const isSupervisord = (command: string): boolean => toolName(command) === 'supervisord';
+const isSupervisord = (command: string): boolean => toolName(command) === 'supervisord';
 
 /** The program of Supervisor that a process names. Undefined for other programs, and where its settings may be among the image's unlisted files. */
-export function supervisorProgram(asking: Process): Program | undefined {
+function supervisorProgram(asking: Process): Program | undefined {
   const [command = '', ...words] = asking.argv;
   const name = toolName(command);
   if (name === 'echo_supervisord_conf')

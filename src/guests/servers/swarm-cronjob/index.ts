@@ -31,7 +31,7 @@ function scheduleOf(text: string): Schedule | undefined {
 }
 
 /** swarm-cronjob: it starts the tasks of services at the times that their labels name. */
-export class SwarmCronjob implements Server {
+class SwarmCronjob implements Server {
   readonly #jobs = new Map<
     string,
     { readonly text: string; readonly added: number; readonly schedule: Schedule | undefined }

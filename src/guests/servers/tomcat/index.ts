@@ -6,7 +6,7 @@ const folder = '/usr/local/tomcat/webapps';
 const usualPages = ['index.html', 'index.htm', 'index.jsp'];
 
 /** Tomcat with the applications in its folder. Their plain pages are known; what their programs answer isn't. */
-export class Tomcat implements Server {
+class Tomcat implements Server {
   constructor(private readonly process: Process) {}
 
   answer(_port: number, { path }: HttpRequest): HttpReply {

@@ -24,7 +24,7 @@ const failure = (status: number, title: string): HttpReply => ({
 });
 const escaped = (text: string): string => text.replace(/[<>&"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
-export class VotePage implements Server {
+class VotePage implements Server {
   #voters = 0;
 
   constructor(private readonly process: Process) {}
@@ -84,7 +84,7 @@ function voteIn(entry: string): readonly [voter: string, vote: string] | undefin
   }
 }
 
-export class VoteWorker implements Server {
+class VoteWorker implements Server {
   constructor(private readonly process: Process) {}
 
   answer(): HttpReply {

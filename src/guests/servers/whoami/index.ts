@@ -8,7 +8,7 @@ import { headerName } from '../../../unix/programs/http-client';
 import { startLog } from '../../common/start';
 
 /** `traefik/whoami`: tells who it is and how it was asked. */
-export class Whoami implements Server {
+class Whoami implements Server {
   readonly waits = true;
   /** The status of `/health`, which a POST sets. */
   #health = 200;

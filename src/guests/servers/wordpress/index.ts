@@ -29,7 +29,7 @@ const withoutDatabase =
   '\t<div class="wp-die-message"><h1>Error establishing a database connection</h1></div></body>\n</html>\n';
 
 /** WordPress logs in to its database for each page, with the variables of the official image. */
-export class Wordpress implements Server {
+class Wordpress implements Server {
   constructor(
     private readonly process: Process,
     private readonly image = '',

@@ -1,0 +1,194 @@
+import type { HttpReply } from '../../../daemon/guest';
+import { hashText } from '../../../sim/hash';
+import type { HttpRequest, Process } from '../../../unix';
+import { hostAddresses, httpRequest } from '../../../unix';
+import { passedHeaders } from '../../common/forward';
+import { Turns } from '../../common/round-robin';
+import { KeepAlive, noteCachedAddress } from '../../common/upstreams';
+import type { Directive } from './conf';
+import { all, ConfigurationError, valueIn } from './conf';
+import { Failures } from './failures';
+import { keepAliveTerms, keepsAlive, resolving } from './keep-alive';
+import { logError, refuseUrl } from './log';
+import type { Question, Scope } from './request';
+import { expanded, inherited, noteUpstream, setting } from './request';
+import { page } from './response';
+import { throughSocket } from './socket';
+
+const usualPorts: Readonly<Record<string, number>> = { https: 443, fastcgi: 9000 };
+
+/** The servers behind nginx: their addresses, their turns, and the requests that it passes on to them. */
+export class Upstreams {
+  readonly #kept: KeepAlive;
+  readonly #turns = new Turns();
+  readonly #failures = new Failures();
+  /** The server that has the latest connection of each stream. */
+  readonly #connected = new Map<string, { readonly address: string; readonly port: number }>();
+  /** The addresses that the names in its files had when it read them. */
+  readonly #found = new Map<string, readonly string[]>();
+
+  /** `directives`: those within `http` and `stream`. */
+  constructor(
+    private readonly process: Process,
+    private readonly directives: readonly Directive[],
+  ) {
+    this.#kept = new KeepAlive(process, keepAliveTerms);
+  }
+
+  /** It has looked names up, which a server that is opened later would find at other addresses. */
+  get hasAddresses(): boolean {
+    return this.#found.size > 0;
+  }
+
+  /** nginx looks a name up once, and keeps all its addresses until it reads its files again. */
+  #addressesOf(host: string): readonly string[] {
+    if (/^[\d.]+$/.test(host)) return [host];
+    const addresses = this.#found.get(host) ?? hostAddresses(this.process, host);
+    if (addresses.length > 0) this.#found.set(host, addresses);
+    return addresses;
+  }
+
+  /** Hosts of upstreams must have an address when nginx starts. */
+  checkHosts(): void {
+    const check = (directive: Directive, text: string): void => {
+      const [, host = '', port] = /^(?:https?:\/\/)?([^:/;]*)(?::(\d+))?/i.exec(text) ?? [];
+      // Other names with dots are of the world, and there.
+      if (!/^(?:tasks\.)?[\w-]+$/.test(host) || /^\d+$/.test(host) || text.includes('$') || host === 'unix') return;
+      const namesUpstream = directive.name !== 'server' && this.#upstream(host);
+      if (namesUpstream && port)
+        throw new ConfigurationError(`upstream "${host}" may not have port ${port}`, directive);
+      if (namesUpstream || host === 'localhost' || directive.args.includes('resolve')) return;
+      if (this.#addressesOf(host).length > 0) return;
+      throw new ConfigurationError(
+        `host not found in upstream "${directive.name === 'server' ? text : host}"`,
+        directive,
+      );
+    };
+    const walk = (block: readonly Directive[]): void => {
+      for (const one of block) {
+        if (/^(?:proxy|fastcgi)_pass$/.test(one.name)) check(one, one.args[0] ?? '');
+        if (one.name === 'upstream') for (const server of all(one.block, 'server')) check(server, server.args[0] ?? '');
+        else if (one.block) walk(one.block);
+      }
+    };
+    walk(this.directives);
+  }
+
+  /** A server of `stream` passes bytes on as they are, to databases as well. */
+  passOn({ block }: Directive, request: HttpRequest): HttpReply {
+    const authority = all(block, 'proxy_pass')[0]?.args[0] ?? '';
+    const open = request.isSequel && this.#connected.get(authority);
+    for (const { address, port } of open ? [open] : this.#backends(authority, 0, () => request.client ?? '')) {
+      const outcome = address === undefined ? undefined : this.process.http(address, port, request);
+      if (address === undefined || outcome?.kind !== 'answer') continue;
+      this.#connected.set(authority, { address, port });
+      return outcome;
+    }
+    return { status: 200, body: '', raw: '' };
+  }
+
+  #upstream(name: string): Directive | undefined {
+    return all(this.directives, 'upstream').find(({ args }) => args[0] === name);
+  }
+
+  proxy(question: Question, location: Directive, pass: Directive, scope: Scope): HttpReply {
+    const url = expanded(pass.args[0] ?? '', question, this.process).replace(/\/\/unix:[^:]*:?/, '//unix');
+    const [, scheme = 'http', authority = '', path] = /^(https?):\/\/([^/?]+)(.*)$/.exec(url) ?? [];
+    if (authority === '') return page(refuseUrl(this.process, question, url));
+    const { request, uri, args } = question;
+    const prefix = location.args[0]!.startsWith('~') ? '' : location.args.at(-1)!;
+    const query = args === '' ? '' : `?${args}`;
+    const hasVariables = (pass.args[0] ?? '').includes('$');
+    const host = authority.replace(/:\d+$/, '');
+    if (hasVariables && !/^[\d.]+$/.test(host) && !this.#upstream(host) && !setting(scope, 'resolver')) {
+      logError(this.process, question, `no resolver defined to resolve ${host}`);
+      return page(502);
+    }
+    const rest = (from: number) => encodeURI(uri.slice(from)) + query;
+    const target = !path ? rest(0) : hasVariables ? path : path + rest(prefix.length);
+    const { upgrade: _, ...given } = request.headers;
+    const headers: Record<string, string> = { ...given, host: authority, connection: 'close' };
+    for (const {
+      args: [name = '', value = ''],
+    } of inherited(scope, 'proxy_set_header')) {
+      const text = expanded(value, question, this.process, { proxy_host: authority });
+      if (text === '') delete headers[name.toLowerCase()];
+      else headers[name.toLowerCase()] = text;
+    }
+    const sent = httpRequest(target, { method: request.method, headers, body: request.body, isProbe: request.isProbe });
+    const reply = this.passTo(question, scheme, authority, sent, hasVariables);
+    const passed = { ...reply.headers };
+    for (const { args } of all(scope.flat(), 'proxy_hide_header')) delete passed[args[0]!.toLowerCase()];
+    const [from = 'default', to = ''] = setting(scope, 'proxy_redirect') ?? [];
+    const [old, next] =
+      from !== 'default' ? [from, expanded(to, question, this.process)] : path ? [url, prefix] : [`${url}/`, '/'];
+    if (passed.location?.startsWith(old)) passed.location = next + passed.location.slice(old.length);
+    return { ...reply, headers: passed };
+  }
+
+  /** The answer of the first that answers for an authority. */
+  passTo(question: Question, scheme: string, authority: string, sent: HttpRequest, isVariable = false): HttpReply {
+    const { hops } = question;
+    const me = `nginx on ${this.process.hostname}`;
+    const fill = (key: string) => expanded(key, question, this.process);
+    const servers = this.#backends(authority, usualPorts[scheme] ?? 80, fill, isVariable);
+    if (servers.length === 0) logError(this.process, question, 'no live upstreams while connecting to upstream');
+    const keeps = keepsAlive(this.#upstream(authority), setting(question.scope ?? [], 'proxy_http_version')?.[0], sent);
+    for (const { host, address, port } of servers) {
+      if (host === 'unix') return throughSocket(this.process, scheme, sent, hops);
+      if (address === undefined) {
+        logError(this.process, question, `${host} could not be resolved (3: Host not found)`);
+        hops.push(`${me}: ${host} does not resolve`);
+        continue;
+      }
+      hops.push(`${me}: passes it on to ${host} at ${address}, port ${port}`);
+      noteCachedAddress(this.process, 'nginx', host, address, resolving(host, port));
+      const outcome = (keeps ? this.#kept : this.process).http(address, port, {
+        ...sent,
+        isConfigured: true,
+        isPlain: scheme === 'http',
+      });
+      hops.push(...outcome.hops);
+      this.#failures.note(authority, { address, port }, outcome.kind !== 'answer', this.process.sim.now);
+      noteUpstream(question, `${address}:${port}`, outcome.kind === 'answer' ? outcome : { status: 502 });
+      if (outcome.kind === 'answer') {
+        question.isPassed = true;
+        const { server: _, date: __, ...rest } = passedHeaders(outcome.headers);
+        return { status: outcome.status, headers: rest, spellings: outcome.spellings, body: outcome.body };
+      }
+      if (outcome.kind === 'unreachable' && outcome.broken) {
+        logError(this.process, question, 'upstream timed out (110: Connection timed out) while reading upstream');
+        return page(504);
+      }
+      const why = outcome.kind === 'refused' ? '111: Connection refused' : '113: Host is unreachable';
+      const place = `upstream: "${scheme}://${address}:${port}${scheme === 'fastcgi' ? '' : sent.path}"`;
+      logError(this.process, question, `connect() failed (${why}) while connecting to upstream`, place);
+    }
+    return page(502);
+  }
+
+  /** The servers for an authority in turn. Each address of a name is a server of its own. */
+  #backends(authority: string, usual: number, fill: (key: string) => string, isVariable = false) {
+    const upstream = this.#upstream(authority);
+    const lines = upstream ? all(upstream.block, 'server').map(({ args }) => args) : [[authority]];
+    const listed = lines.flatMap((args) => {
+      const [host = '', port] = (args[0] ?? '').split(':');
+      // Names from variables are looked up for each request.
+      const isKept = upstream ? !args.includes('resolve') : !isVariable || /^[\d.]+$/.test(host);
+      const found = isKept ? this.#addressesOf(host) : hostAddresses(this.process, host).toSorted();
+      const addresses = args.includes('down') ? [] : found.length > 0 ? found : [undefined];
+      return addresses.map((address) => ({ host, address, port: Number(port) || usual, args }));
+    });
+    // A server that has no other beside it, or that a variable names, is asked each time.
+    const isCounted = listed.length > 1 && (upstream !== undefined || !isVariable);
+    const servers = listed.filter((one) => !isCounted || !this.#failures.isOut(authority, one, this.process.sim.now));
+    const usuals = servers.filter(({ args }) => !args.includes('backup'));
+    const weights = usuals.map(({ args }) => Math.max(1, Math.floor(Number(valueIn(args, 'weight'))) || 1));
+    const key = all(upstream?.block, 'ip_hash').length > 0 ? '$remote_addr' : all(upstream?.block, 'hash')[0]?.args[0];
+    const shares = key ? usuals.flatMap((one, at) => Array<typeof one>(Math.min(100, weights[at]!)).fill(one)) : [];
+    const first = key
+      ? shares[(hashText(fill(key)) >>> 0) % shares.length]
+      : usuals[this.#turns.next(authority, weights)];
+    return [...new Set([...(first ? [first] : []), ...usuals, ...servers])];
+  }
+}
