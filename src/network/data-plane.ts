@@ -1,12 +1,12 @@
-import type { LabPacketLimit, NetworkCard } from '../api';
+import type { LabPacketLimit, LabPlane, NetworkCard } from '../api';
 import { vxlanPort } from '../api';
 import { Links } from './gossip/links';
 import { Loss } from './gossip/loss';
 
 /** The machines below the overlays, by their names. */
 export interface Underlay {
-  /** Whether two machines reach each other's own address. */
-  areConnected(a: string, b: string): boolean;
+  /** Whether two machines reach each other's own address, or each other on a plane. */
+  areConnected(a: string, b: string, plane?: LabPlane): boolean;
   cardOf(node: string): NetworkCard;
   dataPathPortOf(node: string): number;
 }

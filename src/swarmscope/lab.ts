@@ -84,7 +84,7 @@ function takeHost(words: string[], at: number): string | undefined {
   return value;
 }
 
-async function act(client: LabClient, words: readonly string[]): Promise<void> {
+export async function act(client: LabClient, words: readonly string[]): Promise<void> {
   const [verb, ...rest] = words;
   const need = (what: string): string => {
     const [first] = rest;

@@ -56,6 +56,23 @@ export default async function walk(workbench, step) {
     await workbench.shot('compared');
   });
 
+  await step('faults of the network are listed', async () => {
+    await breakFromMenu('Nodes', 'swarm-2', /^Drop Large Packets/);
+    await workbench.pick('Packets that get lost', 'Above 1400 bytes');
+    await workbench.row('Faults', 'The path to swarm-2 drops large packets');
+    await workbench.runCommand('Swarmscope: Break Something…', /^End a task and keep/);
+    await workbench.pick('Choose a container', /^web\.1/);
+    await workbench.row('Faults', 'The address of web.1 outlives it');
+    await workbench.runCommand('Swarmscope: Break Something…');
+    await workbench.shot('network');
+    await workbench.pick('Choose a fault', /checksum offload/);
+    await workbench.pick(/node/i, /^swarm-1/);
+    await workbench.row('Faults', 'swarm-1 has a faulty checksum offload');
+    await workbench.themeOfShots('light');
+    await workbench.shot('network-light');
+    await workbench.themeOfShots('dark');
+  });
+
   await step('pulls are made slow, and those of an image fail; all heal together', async () => {
     await workbench.runCommand('Swarmscope: Break Something…');
     await workbench.pick('Choose a fault', 'Slow pulls…');

@@ -98,6 +98,14 @@ describe('recorded messages', () => {
     expect(hex(ask(wire, bytes(message)))).toBe(reply);
   });
 
+  it('28 compresses the names inside a forwarded SOA record, and 20.10 does not', () => {
+    const [tight, loose] = (['28', '20.10'] as const).map((name) =>
+      Buffer.from(ask(recordedPlace(name).wire, query('nope.test'))!),
+    );
+    expect([tight!.length, loose!.length]).toEqual([70, 74]);
+    expect(packet.decode(tight!).authorities).toEqual(packet.decode(loose!).authorities);
+  });
+
   it('28 fails loudly where 20.10 is silent', () => {
     const { wire, bed } = recordedPlace('28');
     bed.fabric.upstream.on = false;

@@ -224,7 +224,7 @@ export class Faults {
     const narrow = largest ? engines.map(({ name: node }) => ({ kind: 'large packets', node, largest }) as const) : [];
     fabric.setUnderlay({
       underlay: {
-        areConnected: (a, b) => this.reaches(a, b),
+        areConnected: (a, b, plane) => this.reaches(a, b, plane),
         cardOf: (node) => readCard(this.#cluster.machine(node).daemon.disk.files),
         dataPathPortOf: (node) => this.#cluster.machine(node).dataPathPort,
       },

@@ -41,8 +41,9 @@ it('DISC-77: ufw closes the gossip, also after a reboot, and the log names the p
     there ufw allow ssh; there ufw allow 4789/udp; there ufw --force enable; sleep 40; get web; get $address
     there reboot; sleep 120; get web
     echo = $(there journalctl -u docker | grep -c 'memberlist.*:7946')
+    there systemctl stop ufw; sleep 40; get web; there ufw --force enable; sleep 40; get web
     there ufw allow 7946; sleep 40; get web`);
-  expect(lines).toEqual(['get 6', 'get 7', 'get 6', '2', 'get 0']);
+  expect(lines).toEqual(['get 6', 'get 7', 'get 6', '2', 'get 0', 'get 6', 'get 0']);
 });
 
 it('DISC-78: a path drops large packets in one direction, until the sender knows its MTU', async () => {
@@ -66,9 +67,18 @@ it('DISC-76: an idle connection dies, unless one side probes it', async () => {
     far db $open; far probing $open -c tcp_keepalives_idle=600; far my -e MYSQL_ALLOW_EMPTY_PASSWORD=1 mysql; sleep 60
     twice() { ids+=($(docker run -d --network net $1 sh -c "(echo 'select 1;'; sleep 1000; echo 'select 2;') | $2")); }
     for place in db tasks.db probing 'db keepalives_idle=60'; do twice postgres "psql -At 'user=postgres host=$place'"; done
+    cat >idle.py <<END
+import psycopg2, time
+both = [psycopg2.connect("host=db user=postgres" + more) for more in (" keepalives_idle=60", "")]
+time.sleep(1000)
+for one in both:
+    one.cursor().execute("select 1")
+    print("alive")
+END
+    ids+=($(docker run -d --network net -v $PWD:/app python sh -c 'pip install psycopg2 >&2; python /app/idle.py'))
     twice mysql 'mysql -N -h my'; sleep 1100
     for id in \${ids[@]}; do echo = $(docker logs $id); done`);
-  expect(lines).toEqual(['1', '1 2', '1 2', '1 2', '1']);
+  expect(lines).toEqual(['1', '1 2', '1 2', '1 2', 'alive', '1']);
 });
 
 it('DISC-75: nginx with keepalive feeds one replica behind a virtual IP, whatever other clients do', async () => {
@@ -106,4 +116,26 @@ it('the leader logs a full subnet, the mesh stalls IPv6, and an upstream that is
     curl --unix-socket /var/run/docker.sock --json '{"kind":"upstream dns down"}' localhost/lab/faults; echo
     echo = $(docker exec client dig example.test | grep -o 'SERVFAIL\\|[0-9]* msec')`);
   expect(lines).toEqual(['0', '1', '0', '28', 'SERVFAIL 4000 msec']);
+});
+
+it('a firewall that was set up earlier may leave the DataPathPort of a later swarm open', async () => {
+  const lines = await said(`docker rm -f client; there docker swarm leave; docker swarm leave -f
+    there ufw allow 7946; there ufw allow 7789/udp; there ufw --force enable
+    docker swarm init --data-path-port 7789; there docker swarm join --token $(docker swarm join-token -q worker) swarm-1:2377
+    docker network create -d overlay --attachable net; docker run -d --name client --network net nicolaka/netshoot sleep 9d
+    far web nginx; get web; there ufw delete allow 7789/udp; get web`);
+  expect(lines).toEqual(['get 0', 'get 28']);
+});
+
+it('engine 29 refuses Traefik before 3.6.1', async () => {
+  const lines = await said(
+    `far web -l traefik.http.services.web.loadbalancer.server.port=80 nginx
+    for tag in v3.6.0 v3.6.1 latest; do
+      docker run -d --name edge --network net -v /var/run/docker.sock:/var/run/docker.sock traefik:$tag --providers.swarm; sleep 5
+      get -f -H Host:web edge; echo = $(docker logs edge 2>&1 | grep -c '1.24 is too old'); docker rm -f edge
+    done`,
+    '--profile',
+    '29',
+  );
+  expect(lines).toEqual(['get 22', '1', 'get 0', '0', 'get 0', '0']);
 });

@@ -304,6 +304,30 @@ export const commands = {
     enablement: simulated,
     changes: 'swarm',
   },
+  closePort: {
+    title: ['Close a Port…', '关闭端口…'],
+    icon: 'shield',
+    enablement: simulated,
+    changes: 'swarm',
+  },
+  dropLargePackets: {
+    title: ['Drop Large Packets…', '丢弃大数据包…'],
+    icon: 'pulse',
+    enablement: simulated,
+    changes: 'swarm',
+  },
+  breakChecksums: {
+    title: ['Break Checksum Offload…', '破坏校验和卸载…'],
+    icon: 'pulse',
+    enablement: simulated,
+    changes: 'swarm',
+  },
+  leaveStaleRecord: {
+    title: ['Leave a Stale Record…', '留下过期记录…'],
+    icon: 'history',
+    enablement: simulated,
+    changes: 'swarm',
+  },
   losePackets: {
     title: ['Lose Packets…', '丢包…'],
     icon: 'pulse',

@@ -21,6 +21,7 @@ import type { Run } from '../../unix/run-command';
 import { derive, finish } from '../../unix/run-command';
 import { signalOf } from '../../unix/signal-names';
 import { dockerd, signalEngine } from '../docker-processes';
+import { applyFilter } from '../firewall/packet-filter';
 import { isLeftOut } from '../packages/installed';
 import { mount } from '../storage/nfs';
 import { shownProperties } from '../system-facts';
@@ -312,6 +313,7 @@ export const serviceManager: Program = function* (process): Run {
       fs.write(startMark(unit), `${process.sim.now}`);
     if (change === 'stop' && !isEngine(unit)) fs.write(unitMark(unit, 'stopped'), '');
     else if (change !== undefined) fs.remove(unitMark(unit, 'stopped'));
+    if (unit === 'ufw') yield* applyFilter(process);
     if (change === undefined || isEngine(unit)) continue;
     if (change !== 'stop' && !others.test(unit) && !hasUnit(process, unit))
       stderr(`# The simulation doesn't have ${unit}, and takes the service as running\n`);

@@ -1,4 +1,4 @@
-import type { Trouble } from '../../api';
+import type { LabPlane, Trouble } from '../../api';
 import { isBetween } from '../../api';
 import type { LocalNetwork, Tunnel } from '../libnetwork';
 import { mtuOf, overheadOf } from './endpoint';
@@ -21,16 +21,17 @@ export class OverlayTunnel implements Tunnel {
 
   get blocks(): readonly Trouble[] {
     const { membership, dataPlane } = this.surroundings;
-    const { underlay, vxlan, esp } = dataPlane;
+    const { underlay } = dataPlane;
     const [a, b] = [this.from.number, this.to.number];
     const nodes = { from: this.from.name, to: this.to.name };
     if (!membership.isAlive(b) || !underlay.areConnected(nodes.from, nodes.to))
       return [{ kind: 'node-unreachable', ...nodes }];
+    // Outdated keys also part nodes, although their ports are open.
+    const isClosed = (plane: LabPlane) => !underlay.areConnected(nodes.from, nodes.to, plane);
     const found: Trouble[] = [];
-    if (!membership.connected(a, b)) found.push({ kind: 'gossip-port-closed', ...nodes });
-    if (!vxlan.reaches(a, b))
-      found.push({ kind: 'data-port-closed', ...nodes, port: underlay.dataPathPortOf(nodes.from) });
-    if (this.network.encrypted && !esp.reaches(a, b))
+    if (!membership.connected(a, b) && isClosed('gossip')) found.push({ kind: 'gossip-port-closed', ...nodes });
+    if (isClosed('data')) found.push({ kind: 'data-port-closed', ...nodes, port: underlay.dataPathPortOf(nodes.from) });
+    if (this.network.encrypted && isClosed('esp'))
       found.push({ kind: 'esp-blocked', ...nodes, network: this.network.name });
     return found;
   }

@@ -106,6 +106,8 @@ export type HttpOutcome =
       /** The address of the task that a virtual server chose. */
       readonly backend?: string | undefined;
       readonly hasOthers?: boolean | undefined;
+      /** A proxy has failed with a list of tasks that it renews soon. */
+      readonly isOutdated?: boolean | undefined;
       /** Nobody described the server: that it answers is known, and not what. */
       readonly assumed?: boolean;
       /** The server is a proxy for an engine's socket. */

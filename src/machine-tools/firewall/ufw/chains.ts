@@ -1,3 +1,4 @@
+import { unitMark } from '../../../formats/paths';
 import type { Process } from '../../../unix';
 import type { Rule } from './rule';
 import { rulesIn } from './rule';
@@ -10,7 +11,8 @@ export const defaultsFile = '/etc/default/ufw';
 
 export const targets: Readonly<Record<string, string>> = { allow: 'ACCEPT', deny: 'DROP', reject: 'REJECT' };
 
-export const isEnabled = ({ fs }: Pick<Process, 'fs'>): boolean => /^ENABLED=yes$/m.test(fs.read(stateFile) ?? '');
+export const isEnabled = ({ fs }: Pick<Process, 'fs'>): boolean =>
+  /^ENABLED=yes$/m.test(fs.read(stateFile) ?? '') && !fs.exists(unitMark('ufw', 'stopped'));
 
 /** A rule in the words of iptables. The ports of an unknown profile count as other ones than the swarm's. */
 function translated(rule: Rule): string[] {

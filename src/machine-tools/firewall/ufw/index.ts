@@ -1,5 +1,6 @@
 import { isInLogin } from '../../../cli/tools/login';
 import { ownMachine } from '../../../cli/tools/own-machine';
+import { unitMark } from '../../../formats/paths';
 import type { Process, Program } from '../../../unix';
 import { hasPerson, readAnswer } from '../../../unix/input';
 import { readOptions } from '../../../unix/options';
@@ -117,6 +118,7 @@ function* run(process: Process): Run {
   switch (verb) {
     case 'enable':
     case 'disable':
+      if (fs.exists(unitMark('ufw', 'stopped'))) fs.remove(unitMark('ufw', 'stopped'));
       set('ENABLED', verb === 'enable' ? 'yes' : 'no');
       stdout(`Firewall ${verb === 'enable' ? 'is active and enabled' : 'stopped and disabled'} on system startup\n`);
       return 0;
