@@ -46,12 +46,26 @@ const tests = {
     const { inputs, runs } = parse(fs.readFileSync(path.join(root, 'action.yml'), 'utf8'));
     fs.writeFileSync(path.join(home, 'bad stack.yml'), 'services:\n  web: {image: nginx, ports: [x]}\n');
     const [install, check] = runs.steps.filter(({ run }) => run).map(({ run }) => run);
-    shell(install, home, { env: { GITHUB_ACTION_PATH: checkout } });
+    // The job's own Node is too old, and stays its Node.
+    assert.ok(runs.steps.every(({ uses, run }) => !uses && !/GITHUB_(PATH|ENV)/.test(run)));
+    const [old, cached] = ['old', 'tools/node/99/x64/bin'].map((folder) => path.join(home, folder));
+    for (const folder of [old, cached]) fs.mkdirSync(folder, { recursive: true });
+    fs.writeFileSync(path.join(old, 'node'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
+    const job = {
+      PATH: [old, path.join(home, 'npm/bin'), process.env.PATH].join(path.delimiter),
+      GITHUB_ACTION_PATH: checkout,
+      GITHUB_OUTPUT: path.join(home, 'output'),
+      RUNNER_TOOL_CACHE: path.join(home, 'tools'),
+    };
+    assert.match(shell(install, home, { env: job, status: 1 }), /needs Node 20.20/);
+    fs.symlinkSync(process.execPath, path.join(cached, 'node'));
+    shell(install, home, { env: job });
+    assert.equal(fs.readFileSync(job.GITHUB_OUTPUT, 'utf8'), `bin=${cached}\n`);
     // As in a release: npm warns of packages with scripts of their own.
     const manifest = fs.readFileSync(path.join(home, 'npm/lib/node_modules/swarmscope/package.json'), 'utf8');
     assert.ok(!/scripts|ependencies"/.test(manifest.replace('peerDependencies', '')), manifest);
     assert.equal(shell(`git -C "${checkout}" status --porcelain`, home), '');
-    const env = { FILES: '*.yml', CLUSTER: '', SARIF: inputs.sarif.default };
+    const env = { ...job, NODE_BIN: cached, FILES: '*.yml', CLUSTER: '', SARIF: inputs.sarif.default };
     assert.match(shell(check, home, { env, status: 1 }), /1 error, 0 warnings, 0 notes in 2 files/);
     const { runs: found } = JSON.parse(fs.readFileSync(path.join(home, inputs.sarif.default), 'utf8'));
     assert.equal(found[0].results[0].locations[0].physicalLocation.artifactLocation.uri, 'bad%20stack.yml');
