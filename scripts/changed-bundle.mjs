@@ -26,5 +26,6 @@ export async function bundled(contents, options) {
     logLevel: 'warning',
     ...options,
   });
-  return { text: outputFiles[0].text, metafile };
+  // All such outputs have one name, and would replace each other in a common list.
+  return { text: outputFiles[0].text, metafile: { outputs: { [contents]: Object.values(metafile.outputs)[0] } } };
 }

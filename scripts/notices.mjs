@@ -6,10 +6,16 @@ import path from 'node:path';
 const folderOf = (input) =>
   /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/.][^/]*(?=\/)/.exec(input.replaceAll('\\', '/'))?.[0];
 
-/** Packages whose own files contain their dependencies already, so that the bundler cannot see those. */
-const bundledBefore = ['just-bash'];
-/** Their dependencies that only Node needs and that stay out. */
-const leftOut = ['undici', 'sql.js', 'quickjs-emscripten', 'seek-bzip'];
+/** Packages whose own files contain others already, so that the bundler cannot see those. Their dependencies count, too. */
+const bundledBefore = {
+  'just-bash': ['re2js', 'file-type', 'smol-toml', 'fast-xml-parser', 'ini', 'modern-tar', 'papaparse'],
+};
+
+/** The copyright lines of packages that bring no licence text, as their repositories have them. */
+const holders = {
+  '@micropython/micropython-webassembly-pyscript': 'MicroPython: Copyright (c) 2013-2025 Damien P. George',
+  '@ruby/prism': 'Prism: Copyright 2022-present, Shopify Inc.',
+};
 
 const manifestOf = (folder) => JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8'));
 
@@ -22,7 +28,7 @@ function dependency(folder, name) {
   }
 }
 
-/** The licence of a package in full, or what it says of itself where it brings no text. */
+/** The licence of a package in full. Throws where it is unknown. */
 function licenceText(folder, manifest) {
   const names = fs.readdirSync(folder).sort();
   const read = (pattern) =>
@@ -30,8 +36,12 @@ function licenceText(folder, manifest) {
   const texts = [...read(/^(un)?licen[cs]e|^copying/i), ...read(/^notice/i)];
   if (texts.length > 0) return texts.join('\n\n');
   const author = typeof manifest.author === 'object' ? manifest.author.name : manifest.author;
-  const holder = author ? `Copyright by ${author}. ` : '';
-  return `${holder}The package brings no licence text; it says that its licence is ${manifest.license ?? 'unknown'}.`;
+  const holder = holders[manifest.name] ?? (author && `Copyright (c) ${author}`);
+  if (manifest.license !== 'MIT' || !holder)
+    throw new Error(`${manifest.name} brings no licence text: see scripts/notices.mjs`);
+  // The terms are the same in every MIT licence, and the bundler is always installed.
+  const sample = fs.readFileSync(path.join(dependency(folder, 'esbuild'), 'LICENSE.md'), 'utf8');
+  return `${holder}\n\n${sample.slice(sample.indexOf('Permission is hereby')).trim()}`;
 }
 
 /**
@@ -48,14 +58,13 @@ export function notices(metafiles, root) {
       }
     }
   }
-  for (const folder of [...found]) {
-    const { name, dependencies = {} } = manifestOf(folder);
-    if (!bundledBefore.includes(name)) continue;
-    for (const one of Object.keys(dependencies).filter((other) => !leftOut.includes(other))) {
-      const inside = dependency(folder, one);
-      if (inside) found.add(inside);
+  const addInner = (folder, names = []) => {
+    for (const inside of names.flatMap((name) => dependency(folder, name) ?? [])) {
+      found.add(inside);
+      addInner(inside, Object.keys(manifestOf(inside).dependencies ?? {}));
     }
-  }
+  };
+  for (const folder of [...found]) addInner(folder, bundledBefore[manifestOf(folder).name]);
   const sections = new Map();
   for (const folder of found) {
     const manifest = manifestOf(folder);
