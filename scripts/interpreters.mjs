@@ -5,11 +5,15 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { bundled, changed, root } from './changed-bundle.mjs';
+import { metered } from './metered.mjs';
 
 const read = (file, form = 'utf8') => fs.readFileSync(path.join(root, 'node_modules', file), form);
 
 const microPython = '@micropython/micropython-webassembly-pyscript';
 const quickJS = '@jitl/quickjs-wasmfile-release-sync/dist';
+
+/** WebAssembly as a string literal, for `compiledOnce`. It compresses a fifth better than base64: the frequent small bytes need no escapes. */
+const literal = (bytes) => JSON.stringify(bytes.map((byte) => byte + 35).toString('latin1'));
 
 const changedFile = (file, changes) => changed(file, read(file), changes);
 
@@ -47,7 +51,7 @@ async function npmPackages() {
   const all = await Promise.all(made);
   return {
     texts: Object.fromEntries(all.map(([name, { text }]) => [`${name}.js`, text])),
-    outputs: Object.assign({}, ...all.map(([name, { metafile }]) => ({ [name]: Object.values(metafile.outputs)[0] }))),
+    outputs: Object.assign({}, ...all.map(([, { metafile }]) => metafile.outputs)),
   };
 }
 
@@ -60,6 +64,7 @@ export const interpretersMark = () =>
       ),
     )
     .update(fs.readFileSync(import.meta.filename))
+    .update(fs.readFileSync(path.join(import.meta.dirname, 'metered.mjs')))
     .digest('hex');
 
 const refuse = 'throw new Error("not here")';
@@ -72,7 +77,7 @@ const inPython = [
   [/wasmExports=await async function\(\)/, 'wasmExports=function()'],
   [
     /return Module\.instantiateWasm\?.*?\(await instantiateAsync\(wasmBinary,wasmBinaryFile,info\)\)\)\}\(\)/,
-    'return receiveInstance(new WebAssembly.Instance(Module.program,info))}()',
+    'return receiveInstance(Module.program.instantiate(info))}()',
   ],
   [/(?<=if\(requestedSize>)2147483648\)return err\(`[^`]*`\),/, 'Module.mostBytes)return'],
   [/export default _createMicroPythonModule;/, ''],
@@ -107,7 +112,7 @@ function orderedPython() {
   const largest = program.indexOf(Buffer.from('080041808080c0000b', 'hex'));
   if (largest < 0) throw new Error('micropython.wasm has no gc_get_max_new_split as it was');
   program.set([0x80, 0x02], largest + 6);
-  return program.toString('base64');
+  return program;
 }
 
 /** The world that it sees, and variables that are global in the original. */
@@ -119,7 +124,7 @@ const python = () =>
   `{ make: function (${parameters}) {\n` +
   'var process, require, Module, setModule = function (given) { Module = given; };\n' +
   `${changedFile(`${microPython}/micropython.mjs`, inPython)}\nreturn loadMicroPython;\n},\n` +
-  `program: '${orderedPython()}', modules: ${JSON.stringify(modulesIn('python/modules'))} }`;
+  `program: ${literal(metered(orderedPython()))}, modules: ${JSON.stringify(modulesIn('python/modules'))} }`;
 
 const inJavaScript = [
   [/async function QuickJSRaw\(/, 'function QuickJSRaw('],
@@ -129,7 +134,7 @@ const inJavaScript = [
   [/if\(2147483648(?=<\w\)return!1)/, 'if(mostBytes'],
   [
     /if\((\w)\.instantiateWasm\)return.*?return (\w)\(\(await \w+\((\w)\)\)\.instance\)/s,
-    'return $2(new WebAssembly.Instance($1.program,$3))',
+    'return $2($1.program.instantiate($3))',
   ],
 ];
 
@@ -156,20 +161,20 @@ async function javaScript() {
   const source =
     '{ make: function (program, Date, performance, mostBytes) {\nvar process, require, module = {};\n' +
     `${text}\nreturn module.exports.made;\n},\n` +
-    `program: '${read(`${quickJS}/emscripten-module.wasm`, 'base64')}', modules: ${JSON.stringify(modules)} }`;
+    `program: ${literal(metered(read(`${quickJS}/emscripten-module.wasm`, null)))}, modules: ${JSON.stringify(modules)} }`;
   return { source, outputs: { ...metafile.outputs, ...npm.outputs } };
 }
 
 /** Text of an object that runs Ruby, and the bundler's account of what is in it. Its parser gets no function of a system. */
 async function ruby() {
   const { text, metafile } = await bundled("export { runRuby } from './src/guests/languages/ruby/evaluate';", {});
-  const source = `{ program: '${read('@ruby/prism/src/prism.wasm', 'base64')}', run(program, ...rest) {
+  const source = `{ program: ${literal(read('@ruby/prism/src/prism.wasm', null))}, run(program, ...rest) {
     var module = {}; ${text};
     var { exports } = new WebAssembly.Instance(program, { wasi_snapshot_preview1: new Proxy({}, { get: () => () => 8 }) });
     exports._initialize();
     module.exports.runRuby(exports, ...rest);
   } }`;
-  return { source, outputs: { ruby: Object.values(metafile.outputs)[0] } };
+  return { source, outputs: metafile.outputs };
 }
 
 /** Text of an object with the interpreters, and what the notices need to know. */
@@ -196,7 +201,7 @@ export async function interpreters() {
     ),
     outputs: {
       python: { inputs },
-      sucrase: Object.values(sucrase.metafile.outputs)[0],
+      ...sucrase.metafile.outputs,
       ...outputs,
       ...ofRuby.outputs,
       ...translators.metafile.outputs,

@@ -1,3 +1,4 @@
+import { checkLimit } from './limit';
 import type { Input, Process, Wait } from './process';
 
 /** Waits until something came or the input ended. */
@@ -14,11 +15,12 @@ export function moreInput(input: Input): Wait {
 }
 
 /** All of the input, waiting for its end. */
-export function* readAll(process: Process): Generator<Wait, string, void> {
+export function* readAll(process: Process, most = 500e6): Generator<Wait, string, void> {
   let text = process.stdin.take();
   while (!process.stdin.ended) {
     yield moreInput(process.stdin);
     text += process.stdin.take();
+    checkLimit(text.length, most, 'characters of input');
   }
   return text + process.stdin.take();
 }

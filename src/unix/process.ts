@@ -5,6 +5,7 @@ import type { Micros, Simulation } from '../sim';
 import { millisecond } from '../sim';
 import type { Ping, Tap } from './capture';
 import type { Files } from './files';
+import { OverLimit } from './limit';
 import type { Machine } from './machine';
 import type { Outside } from './outside';
 import type { Descriptor } from './pipe';
@@ -258,13 +259,16 @@ export const isWriteError = (error: unknown): error is Error =>
 function brokenOff(error: unknown, process: Process): number {
   if (error instanceof BrokenPipe) return 141;
   if (error instanceof OutOfMemoryKill) return 137;
+  const limit = messageOf(error) === 'Invalid string length' ? new OverLimit(500e6, 'characters in a text') : error;
   // Recursion without an end: the real one runs out of stack, too. A user at the shell hears the reason.
-  const isBeyond = error instanceof RangeError;
+  const isBeyond = limit instanceof RangeError;
   if (isBeyond && !process.turn) return 139;
   const failure = isBeyond ? 'too deep or too large for the simulation' : 'the simulation of this program failed';
   const why = isWriteError(error) ? 'write error' : failure;
   try {
-    process.stderr(`${process.argv[0]}: ${why}: ${messageOf(error)}\n`);
+    process.stderr(
+      `${process.argv[0]}: ${limit instanceof OverLimit ? limit.message : `${why}: ${messageOf(error)}`}\n`,
+    );
   } catch {
     // Its messages go to the same full disk.
   }

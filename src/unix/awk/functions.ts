@@ -1,5 +1,6 @@
 import { second } from '../../sim';
 import { Expression } from '../library/expression';
+import { checkLimit } from '../limit';
 import { formattedTime } from '../programs/date';
 import { floating, padded } from '../programs/printf';
 import { utcTime } from '../programs/time-text';
@@ -7,7 +8,12 @@ import type { Value } from './values';
 import { numberOf, seen, textOf, unusual } from './values';
 
 /** An array of awk: values by key. */
-export type Table = Map<string, Value>;
+export class Table extends Map<string, Value> {
+  override set(key: string, value: Value): this {
+    checkLimit(this.size, 2e6, 'elements in an array');
+    return super.set(key, value);
+  }
+}
 
 /** `printf` and `sprintf`. */
 export function formatted(format: string, values: readonly Value[], convert: (value: number) => string): string {

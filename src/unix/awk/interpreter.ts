@@ -8,8 +8,7 @@ import { chance } from '../programs/chance';
 import { textAt } from '../programs/given';
 import type { Run } from '../run-command';
 import { Pace } from '../shell/pace';
-import type { Table } from './functions';
-import { fill, formatted, parts, plainFunctions, replaced, sortedList } from './functions';
+import { fill, formatted, parts, plainFunctions, replaced, sortedList, Table } from './functions';
 import { unescaped } from './lexer';
 import { Records } from './records';
 import { AwkError, Streams } from './streams';
@@ -220,7 +219,7 @@ export class Interpreter {
     const cell = this.#cell(name);
     if (cell.table) return cell.table;
     if (cell.value !== undefined) throw new AwkError(`can't use scalar ${name} as array`);
-    const table: Table = new Map();
+    const table = new Table();
     for (let at: Cell | undefined = cell; at; at = at.from) at.table ??= table;
     return cell.table ?? table;
   }

@@ -1,3 +1,5 @@
+import { checkLimit, OverLimit } from '../limit';
+
 /** A number of `bc`: all its digits, and how many of them stand behind the point. */
 export interface Decimal {
   readonly digits: bigint;
@@ -6,6 +8,10 @@ export interface Decimal {
 
 /** Digits behind the point that are allowed. */
 const most = 1_000;
+/** Digits of a product or a power. */
+const longest = 100_000;
+const largest = 1n << BigInt(Math.ceil(longest * Math.log2(10)));
+const smallest = -largest;
 
 export const whole = (digits: number | bigint): Decimal => ({ digits: BigInt(digits), scale: 0 });
 export const zero = whole(0);
@@ -28,7 +34,9 @@ export const compare = (left: Decimal, right: Decimal): number => {
 
 export function multiply(left: Decimal, right: Decimal, scale: number): Decimal {
   const to = Math.min(left.scale + right.scale, Math.max(scale, left.scale, right.scale));
-  return { digits: scaled({ digits: left.digits * right.digits, scale: left.scale + right.scale }, to), scale: to };
+  const digits = left.digits * right.digits;
+  if (digits > largest || digits < smallest) throw new OverLimit(longest, 'digits');
+  return { digits: scaled({ digits, scale: left.scale + right.scale }, to), scale: to };
 }
 
 export function divide(left: Decimal, right: Decimal, scale: number): Decimal {
@@ -49,6 +57,7 @@ export function power(base: Decimal, by: Decimal, scale: number): Decimal {
   const exponent = Number(scaled(by, 0));
   if (Math.abs(exponent) > 10_000) throw new Error('exponent too large in raise');
   if (exponent < 0) return divide(whole(1), power(base, whole(-exponent), base.scale * -exponent), scale);
+  checkLimit((String(scaled(base, 0)).length - 1) * exponent, longest, 'digits');
   const to = Math.min(base.scale * exponent, Math.max(scale, base.scale));
   return { digits: scaled({ digits: base.digits ** BigInt(exponent), scale: base.scale * exponent }, to), scale: to };
 }

@@ -1,3 +1,4 @@
+import { OverLimit } from '../limit';
 import { ofLibrary } from './functions';
 import type { Decimal } from './numbers';
 import {
@@ -176,7 +177,7 @@ export class Calculator {
     }
     return () => {
       for (const one of all) {
-        if (this.#steps-- <= 0) throw new Error('the program takes too many steps');
+        if (this.#steps-- <= 0) throw new OverLimit(longest, 'steps');
         one();
       }
     };
@@ -211,7 +212,7 @@ export class Calculator {
     const work = this.#body();
     return () => {
       for (begin?.(); test?.().digits !== 0n; after?.()) {
-        if (this.#steps-- <= 0) throw new Error('the program takes too many steps');
+        if (this.#steps-- <= 0) throw new OverLimit(longest, 'steps');
         try {
           work();
         } catch (error) {

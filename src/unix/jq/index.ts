@@ -3,6 +3,7 @@ import { second } from '../../sim';
 import { normalizePath } from '../files/file-system';
 import { moreInput, readAll } from '../input';
 import { ExpressionError } from '../library/expression';
+import { OverLimit } from '../limit';
 import type { Process, Program } from '../process';
 import { onTerminal } from '../process';
 import { textAt } from '../programs/given';
@@ -233,7 +234,7 @@ export const jq: Program = function* (process) {
       }
     } catch (thrown) {
       const error = thrown instanceof RangeError ? new JqError('too deep or too large for the simulation') : thrown;
-      if (!(error instanceof JqError || error instanceof ExpressionError)) throw error;
+      if (!(error instanceof JqError || error instanceof ExpressionError || error instanceof OverLimit)) throw error;
       const isText = !(error instanceof JqError) || typeof error.value === 'string';
       complain(`jq: error (at ${inputs.place})${isText ? '' : ' (not a string)'}: ${error.message}`);
       status = 5;

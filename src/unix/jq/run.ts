@@ -1,3 +1,4 @@
+import { Budget, depthFirst } from './budget';
 import { definitions } from './definitions';
 import type { Copies } from './functions';
 import {
@@ -65,7 +66,6 @@ class Break extends Error {
 }
 
 const isTrue = (value: Json): boolean => value !== null && value !== false;
-const most = 20_000_000;
 
 let known: Scope | undefined;
 
@@ -94,7 +94,7 @@ const special = new Set(
 /** Runs a program on values. */
 export class Jq {
   readonly #scope: Scope | undefined;
-  #steps = 0;
+  readonly #budget = new Budget();
 
   /** Throws `JqSyntaxError` for names that aren't known. */
   constructor(
@@ -113,7 +113,7 @@ export class Jq {
   }
 
   *#run(filter: Filter, point: Point, scope: Scope | undefined): Points {
-    if (++this.#steps > most) throw new JqError('it takes too many steps');
+    this.#budget.spend();
     const { value } = point;
     // A value that is made has no path; where none is asked for, nothing is said of it.
     const made = (one: Json): Point => (point.path === undefined ? { value: one } : { value: one, path: 'none' });
@@ -149,7 +149,10 @@ export class Jq {
             }
         return;
       case 'each':
-        for (const of of this.#run(filter.of, point, scope)) yield* each(of);
+        for (const of of this.#run(filter.of, point, scope)) {
+          if (Array.isArray(of.value)) this.#budget.spend(of.value.length >> 2);
+          yield* each(of);
+        }
         return;
       case 'list':
         yield made(filter.of ? [...this.#plain(filter.of, value, scope)] : []);
@@ -183,7 +186,7 @@ export class Jq {
       case 'binary':
         for (const right of this.#plain(filter.right, value, scope))
           for (const left of this.#plain(filter.left, value, scope))
-            yield made(calculated(filter.operator, left, right));
+            yield made(this.#budget.made(calculated(filter.operator, left, right)));
         return;
       case 'assign':
         for (const one of this.#assigned(filter, value, scope)) yield made(one);
@@ -285,6 +288,7 @@ export class Jq {
     before: ReadonlyMap<string, Json> = new Map(),
   ): Generator<Json, void> {
     if (!entry) {
+      this.#budget.spend(10);
       yield new Map(before);
       return;
     }
@@ -335,25 +339,19 @@ export class Jq {
         const [put] =
           sign === '|'
             ? [...this.#plain(right, old, scope)]
-            : [sign === '' ? given : sign === '//' ? (isTrue(old) ? old : given) : calculated(sign, old, given)];
+            : [
+                sign === ''
+                  ? given
+                  : sign === '//'
+                    ? isTrue(old)
+                      ? old
+                      : given
+                    : this.#budget.made(calculated(sign, old, given)),
+              ];
         if (put === undefined) gone.push([...path]);
         else result = withPath(result, path, put, copies);
       }
       yield functions['delpaths/1']!(result, gone);
-    }
-  }
-
-  /** `recurse(f)`. Loops are made of it, so it keeps its own stack. */
-  *#recursed(filter: Filter, point: Point, scope: Scope | undefined): Points {
-    const open: Iterator<Point>[] = [[point].values()];
-    while (open.length > 0) {
-      if (open.length > 100_002) throw new JqError('the simulation ends a loop after 100,000 turns');
-      const next = open.at(-1)!.next();
-      if (next.done) open.pop();
-      else {
-        yield next.value;
-        open.push(this.#run(filter, next.value, scope));
-      }
     }
   }
 
@@ -436,7 +434,10 @@ export class Jq {
         for (const from of this.#plain(first!, value, scope))
           for (const to of this.#plain(other!, value, scope)) {
             if (typeof from !== 'number' || typeof to !== 'number') throw new JqError('Range bounds must be numeric');
-            for (let at = from; at < to; at++) yield made(at);
+            for (let at = from; at < to; at++) {
+              this.#budget.spend();
+              yield made(at);
+            }
           }
         return;
       case 'match/2':
@@ -454,7 +455,7 @@ export class Jq {
         for (let next = this.world.next(); next !== undefined; next = this.world.next()) yield made(next);
         return;
       case 'recurse/1':
-        return yield* this.#recursed(first!, point, scope);
+        return yield* depthFirst(point, (one) => this.#run(first!, one, scope));
       case 'debug/0':
       case 'debug/1':
         for (const one of first ? this.#plain(first, value, scope) : [value])
@@ -481,7 +482,7 @@ export class Jq {
         return;
     }
     const plain = functions[full]!;
-    for (const given of this.#combined(words, value, scope)) yield made(plain(value, ...given));
+    for (const given of this.#combined(words, value, scope)) yield made(this.#budget.made(plain(value, ...given)));
   }
 
   /** Each combination of what some filters give; the last one turns slowest. */

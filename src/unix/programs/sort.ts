@@ -126,7 +126,10 @@ export const sort: Program = function* (process) {
   const end = options.has('z') ? '\0' : '\n';
   let text = '';
   for (const file of options.operands.length > 0 ? options.operands : ['-']) {
-    const content = file === '-' ? yield* readAll(process) : textAt(process.fs, normalizePath(file, process.cwd));
+    const content =
+      file === '-'
+        ? yield* readAll(process, process.turn ? undefined : 32e6)
+        : textAt(process.fs, normalizePath(file, process.cwd));
     if (content === undefined)
       return complain(
         `${isGnu(process) ? 'cannot read: ' : ''}${file}: ${whyUnread(process.fs, normalizePath(file, process.cwd))}`,

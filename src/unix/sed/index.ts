@@ -4,6 +4,7 @@ import { isGnu } from '../gnu';
 import { moreInput, readAll } from '../input';
 import type { Expression } from '../library/expression';
 import { ExpressionError } from '../library/expression';
+import { checkLimit } from '../limit';
 import { Source } from '../pipe';
 import type { Input, Process, Program } from '../process';
 import { noInput, textInput } from '../process';
@@ -19,6 +20,8 @@ class Lines {
   #text = '';
   /** Whether the last line that was taken had an end. */
   ended = true;
+  /** Characters of the lines so far. */
+  taken = 0;
 
   constructor(
     private readonly inputs: Input[],
@@ -53,6 +56,7 @@ class Lines {
     this.ended = at >= 0;
     const line = at < 0 ? this.#text : this.#text.slice(0, at);
     this.#text = at < 0 ? '' : this.#text.slice(at + 1);
+    this.taken += line.length + 1;
     return line;
   }
 }
@@ -322,6 +326,7 @@ class Editor {
           if (!goes) break;
           if (command.text === '') return undefined;
           at = commands.findIndex(({ name, text }) => name === ':' && text === command.text);
+          checkLimit(this.#pattern.length - 2 * this.lines.taken, 1e6, 'characters that a loop adds to its input');
           // A loop without an end must not hold time still.
           if (++turns % 1_000 === 0) yield this.#pace.turn(process.sim);
         }

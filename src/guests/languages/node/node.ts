@@ -129,7 +129,9 @@ function* run(process: Process, given: NodeCommand, otherwise?: Program): Run {
   }
   if (otherwise && (lacks || failure !== '')) return yield* finish(otherwise, process);
   if (failure.includes('InternalError: interrupted')) {
-    stderr("node: the simulation can't run this program: it computes for longer than the simulation follows\n");
+    stderr(
+      "node: the simulation can't run this program: it computes for longer than the simulation follows (a limit of 20 million steps without a pause)\n",
+    );
     yield forever;
   }
   if (failure.includes('InternalError: out of memory')) process.exhaust?.();

@@ -1,5 +1,5 @@
 import type { Interpreter, ProgramWorld } from '../runtime/interpreter';
-import { chanceOf, compiledOnce, dateOf, ProgramError } from '../runtime/interpreter';
+import { chanceOf, dateOf, MeteredProgram, ProgramError } from '../runtime/interpreter';
 
 /** A value within the interpreter. */
 type Handle = object;
@@ -29,7 +29,7 @@ interface QuickJS {
 /** QuickJS as `scripts/interpreters.mjs` prepares it. */
 export interface JavaScriptLibrary {
   make(program: object, date: object, performance: object, mostBytes: number): QuickJS;
-  /** Its WebAssembly, in base64. */
+  /** Its WebAssembly, as a text. */
   readonly program: string;
   /** Modules of Node and npm that it lacks, by their files. */
   readonly modules: Readonly<Record<string, string>>;
@@ -43,10 +43,12 @@ export class JavaScript implements Interpreter {
   readonly #runtime: ReturnType<QuickJS['newRuntime']>;
   readonly #context: ReturnType<ReturnType<QuickJS['newRuntime']>['newContext']>;
   readonly #program: Handle;
+  readonly #metered: MeteredProgram;
   #turns = 0;
 
   constructor({ make, program, modules }: JavaScriptLibrary, { now, entropy, ask, mostBytes }: ProgramWorld) {
-    const runtime = make(compiledOnce(program), dateOf(now), { now }, mostBytes).newRuntime();
+    this.#metered = new MeteredProgram(program);
+    const runtime = make(this.#metered, dateOf(now), { now }, mostBytes).newRuntime();
     runtime.setMemoryLimit(2 ** 26);
     runtime.setMaxStackSize(2 ** 19);
     runtime.setInterruptHandler(() => ++this.#turns > patience);
@@ -99,6 +101,7 @@ export class JavaScript implements Interpreter {
 
   /** The result of a function of `start.js`. */
   #told(name: string, value?: number): unknown {
+    if (this.#metered.isSpent) return undefined;
     const context = this.#context;
     const values = value === undefined ? [] : [this.#value(String(value))];
     const work = context.getProp(this.#program, name);
@@ -108,11 +111,13 @@ export class JavaScript implements Interpreter {
   /** Calls a function of `start.js`, and does what follows from it until nothing is left, or the program waits for a request. */
   #call(name: 'run' | 'answer' | 'goOn', value?: number): void {
     this.#turns = 0;
-    this.#told(name, value);
-    do {
-      const { error } = this.#runtime.executePendingJobs();
-      if (error) throw this.#fault(error);
-    } while (this.#told('next') === true);
+    this.#metered.run(() => {
+      this.#told(name, value);
+      do {
+        const { error } = this.#runtime.executePendingJobs();
+        if (error) throw this.#fault(error);
+      } while (this.#told('next') === true);
+    });
   }
 
   #value(code: string, file = 'node:start'): Handle {

@@ -1,7 +1,7 @@
 import { messageOf } from '../../../api/errors';
 import type { Process } from '../../../unix/process';
 import type { Interpreter, ProgramWorld } from '../runtime/interpreter';
-import { chanceOf, compiledOnce, dateOf, ProgramError } from '../runtime/interpreter';
+import { chanceOf, dateOf, MeteredProgram, OverBudget, ProgramError } from '../runtime/interpreter';
 import { waitingPrograms } from './calls';
 import { fromPython2 } from './python-2';
 import { preparedPython } from './text';
@@ -28,7 +28,7 @@ type Load = (options: {
 export interface PythonLibrary {
   /** Makes a loader with variables of its own, over what it sees of the world. */
   make(globals: object, date: object, console: object): Load;
-  /** Its WebAssembly, in base64. */
+  /** Its WebAssembly, as a text. */
   readonly program: string;
   /** Modules in Python that it lacks, by their files. */
   readonly modules: Readonly<Record<string, string>>;
@@ -41,6 +41,7 @@ const heap = 2 ** 20;
 /** A program in Python; `files` are those that it may open and import, by their paths. */
 export class Python implements Interpreter {
   readonly #own: MicroPython;
+  readonly #program: MeteredProgram;
   readonly #folders = new Set<string>();
 
   constructor(
@@ -66,11 +67,12 @@ export class Python implements Interpreter {
       crypto: { getRandomValues },
     };
     const stdout = (line: string) => void ask('print', JSON.stringify([1, `${line}\n`]));
+    this.#program = new MeteredProgram(program);
     this.#own = make(
       globals,
       dateOf(() => frozen ?? now()),
       silent,
-    )({ program: compiledOnce(program), heapsize: heap, mostBytes, stdout });
+    )({ program: this.#program, heapsize: heap, mostBytes, stdout });
     this.#own.registerJsModule('_host', { ask });
     const { FS } = this.#own;
     const { stat } = FS;
@@ -123,9 +125,9 @@ export class Python implements Interpreter {
 
   #run(code: string): void {
     try {
-      this.#own.runPython(code);
+      this.#program.run(() => this.#own.runPython(code));
     } catch (error) {
-      throw new ProgramError(messageOf(error));
+      throw error instanceof OverBudget ? error : new ProgramError(messageOf(error));
     }
   }
 }

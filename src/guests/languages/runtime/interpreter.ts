@@ -1,22 +1,61 @@
-import { fromBase64 } from '../../../sim/base64';
-
 /** WebAssembly of the machine, whose types come with browsers alone. */
 const { WebAssembly } = globalThis as unknown as {
-  readonly WebAssembly: { readonly Module: new (bytes: Uint8Array) => object };
+  readonly WebAssembly: {
+    readonly Module: new (bytes: Uint8Array) => object;
+    readonly Instance: new (
+      module: object,
+      imports: object,
+    ) => { readonly exports: { readonly fuel: { value: number } } };
+  };
 };
 
 const compiled = new Map<string, object>();
 
-/** An interpreter's WebAssembly from its text in base64. Throws a `ProgramError` where a browser doesn't allow it. */
+/** An interpreter's WebAssembly from the text that `scripts/interpreters.mjs` makes of it. Throws a `ProgramError` where a browser doesn't allow it. */
 export function compiledOnce(program: string): object {
   let module = compiled.get(program);
   try {
-    module ??= new WebAssembly.Module(fromBase64(program));
+    module ??= new WebAssembly.Module(new Uint8Array(program.length).map((_, at) => program.charCodeAt(at) - 35));
   } catch (error) {
     throw new ProgramError((error as Error).message);
   }
   compiled.set(program, module);
   return module;
+}
+
+/** Millions of steps that an interpreter may take before its program waits or ends: a few seconds. */
+const mostSteps = 800;
+
+/** An interpreter's WebAssembly with a budget: see `scripts/metered.mjs`. */
+export class MeteredProgram {
+  #fuel = { value: 1 };
+  #depth = 0;
+
+  constructor(private readonly program: string) {}
+
+  /** The interpreter's loader calls this. */
+  instantiate(imports: object): object {
+    const instance = new WebAssembly.Instance(compiledOnce(this.program), imports);
+    this.#fuel = instance.exports.fuel;
+    return instance;
+  }
+
+  get isSpent(): boolean {
+    return this.#fuel.value < 0;
+  }
+
+  /** Runs a call into the interpreter. Throws `OverBudget`, and from then on always: the interpreter stopped in the middle of its work. */
+  run<Result>(call: () => Result): Result {
+    if (this.isSpent) throw new OverBudget();
+    if (this.#depth++ === 0) this.#fuel.value = mostSteps * 1e6;
+    try {
+      return call();
+    } catch (error) {
+      throw this.isSpent ? new OverBudget() : error;
+    } finally {
+      this.#depth--;
+    }
+  }
 }
 
 /** Values that a program in another language gets from the simulation. */
@@ -44,6 +83,12 @@ export interface Interpreter {
 
 /** A program ended with an error, or needs something that isn't simulated. */
 export class ProgramError extends Error {}
+
+export class OverBudget extends ProgramError {
+  constructor() {
+    super(`it exceeds the limit of ${mostSteps} million steps without a pause`);
+  }
+}
 
 /** Numbers of chance that follow from the time, so that a replay gets them again. */
 export function chanceOf(now: number): () => number {

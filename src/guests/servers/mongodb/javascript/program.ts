@@ -168,7 +168,8 @@ class Reader {
   /** The body of a loop: false when it leaves the loop. */
   #repeated(work: Work): (scope: Scope) => Run<boolean> {
     return function* (scope) {
-      if (scope.steps.left-- <= 0) throw new JavaScriptError('Error: the program takes too many steps');
+      if (scope.steps.left-- <= 0)
+        throw new JavaScriptError('Error: the program takes too many steps: the limit is 1 million');
       try {
         yield* work(scope);
       } catch (error) {

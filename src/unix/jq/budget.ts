@@ -1,0 +1,43 @@
+import { checkLimit } from '../limit';
+import type { Json } from './json';
+
+const most = { steps: 20e6, turns: 100_000, branches: 10_000, characters: 100e6 };
+
+/** Counts a program's work, and so limits its time and memory. */
+export class Budget {
+  #steps = 0;
+
+  spend(steps = 1): void {
+    this.#steps += steps;
+    checkLimit(this.#steps, most.steps, 'steps');
+  }
+
+  /** Pays for a new value. A short list is cheap: loops copy it with each turn, and drop the copy. */
+  made(value: Json): Json {
+    if (typeof value === 'string') checkLimit(value.length, most.characters, 'characters in a text');
+    else if (Array.isArray(value)) this.spend(value.length >> (value.length > 100_000 ? 0 : 6));
+    return value;
+  }
+}
+
+/** A walk that is deeper is a loop. */
+const loopDepth = 1_000;
+
+/** `recurse`, with a stack of its own: `while` and `until` are made of it. */
+export function* depthFirst<T>(first: T, below: (item: T) => Generator<T, void>): Generator<T, void> {
+  yield first;
+  const open: { readonly items: Iterator<T>; readonly depth: number; ahead?: IteratorResult<T> }[] = [
+    { items: below(first), depth: 0 },
+  ];
+  for (let top = open.pop(); top; top = open.pop()) {
+    const next = top.ahead ?? top.items.next();
+    if (next.done) continue;
+    checkLimit(top.depth, most.turns, 'turns of a loop');
+    checkLimit(open.length, most.branches, 'open branches of a loop');
+    yield next.value;
+    // A filter that waits holds kilobytes. In a loop it mostly has no more results, and a look ahead lets it go.
+    if (top.depth > loopDepth) top.ahead = top.items.next();
+    if (!top.ahead?.done) open.push(top);
+    open.push({ items: below(next.value), depth: top.depth + 1 });
+  }
+}
