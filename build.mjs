@@ -9,7 +9,7 @@ import esbuild from 'esbuild';
 import { behaviourMark } from './scripts/behaviour.mjs';
 import { writeLibrary } from './scripts/just-bash.mjs';
 import { notices } from './scripts/notices.mjs';
-import { webExtension } from './scripts/web-bundle.mjs';
+import { bothVariants, webLoader } from './scripts/web-bundle.mjs';
 
 const { values: options } = parseArgs({
   options: {
@@ -86,12 +86,16 @@ function bundles() {
   if (options.program) return program;
   const all = [
     ...program,
-    sharing('dist', {
-      extension: 'src/extension/extension.ts',
-      // The editor also tries things in a thread, with the same program.
-      'simulation-worker': 'src/extension/thread/trial-worker.ts',
-    }),
-    { ...webExtension(common), plugins: [...webExtension(common).plugins, report()] },
+    sharing(
+      'dist',
+      {
+        extension: 'src/extension/extension.ts',
+        // The editor also tries things in a thread, with the same program.
+        'simulation-worker': 'src/extension/thread/trial-worker.ts',
+        ...bothVariants.entryPoints,
+      },
+      [bothVariants.plugin, loaderForBrowsers],
+    ),
     {
       ...common,
       entryPoints: webviewEntries(),
@@ -121,18 +125,20 @@ function bundles() {
  * Files for Node that share what several of them need, and load with `import()` what they need later. The bundler shares only
  * between ECMAScript modules, and an editor loads only CommonJS: a second step makes that of them.
  */
-function sharing(outdir, entryPoints) {
-  const modules = path.join('out/modules', outdir);
+function sharing(outdir, entryPoints, plugins = []) {
+  const modules = path.posix.join('out/modules', outdir);
   const commonJs = {
     name: 'common-js',
     setup(build) {
       build.onEnd(async ({ metafile, errors }) => {
         if (errors.length > 0) return undefined;
-        const has = (name, module) => loads(metafile, path.join(modules, `${name}.js`), module);
+        const has = (name, module) => loads(metafile, `${modules}/${name}.js`, module);
         const tooMuch = light.find((name) => entryPoints[name] && has(name, simulated));
         if (tooMuch)
           return { errors: [{ text: `${tooMuch} loads ${simulated}: import from a single file, not from a folder` }] };
-        const bare = Object.keys(entryPoints).find((name) => has(name, simulated) && !has(name, guests));
+        const bare = Object.keys(entryPoints).find(
+          (name) => !name.endsWith('.web') && has(name, simulated) && !has(name, guests),
+        );
         if (bare) return { errors: [{ text: `${bare} simulates clusters without guests: import ${guests}` }] };
         await esbuild.build({
           ...node,
@@ -155,9 +161,22 @@ function sharing(outdir, entryPoints) {
     entryPoints,
     outdir: modules,
     external: ['vscode', ...shellLibrary],
-    plugins: [commonJs, report()],
+    plugins: [...plugins, commonJs, report()],
   };
 }
+
+/** Writes `extension-web.js` once the extension's files are known. */
+const loaderForBrowsers = {
+  name: 'web-loader',
+  setup(build) {
+    build.onEnd(async ({ metafile, errors }) => {
+      if (errors.length > 0) return;
+      const loader = await esbuild.build(webLoader(common, metafile, build.initialOptions.outdir));
+      loaderFiles = [loader.metafile];
+    });
+  },
+};
+let loaderFiles = [];
 
 /** Shortens the names within functions and classes. A script without a module's format keeps those at its top. */
 const shorten = {
@@ -188,10 +207,15 @@ const simulated = 'src/daemon/daemon.ts';
 const guests = 'src/guests/install.ts';
 
 /** Whether a written file has a module in it, or loads one that has it. */
-function loads({ outputs }, file, module) {
+function loads({ outputs }, file, module, seen = new Set()) {
   const { inputs, imports } = outputs[file];
-  const loaded = imports.filter(({ kind, external }) => kind === 'import-statement' && !external);
-  return module in inputs || loaded.some((one) => loads({ outputs }, one.path, module));
+  const loaded = imports
+    .filter(({ kind }) => kind === 'import-statement')
+    .map((one) => (one.external ? path.posix.join(file, '..', one.path) : one.path));
+  seen.add(file);
+  return (
+    module in inputs || loaded.some((one) => one in outputs && !seen.has(one) && loads({ outputs }, one, module, seen))
+  );
 }
 
 /** Makes each `import('./part')` of the program load the part's own file. */
@@ -260,7 +284,7 @@ if (options.watch) {
   if (builds.some(({ status }) => status === 'rejected')) process.exitCode = 1; // esbuild has printed what is wrong
   const made = builds.flatMap(({ value }) => (value ? [value.metafile] : []));
   const shipped = made.filter(({ outputs }) => Object.keys(outputs).every((file) => !file.startsWith('out/host')));
-  fs.writeFileSync('dist/ThirdPartyNotices.txt', notices([...shipped, library], root));
+  fs.writeFileSync('dist/ThirdPartyNotices.txt', notices([...shipped, ...loaderFiles, library], root));
   await Promise.all(contexts.map((context) => context.dispose()));
   if (contexts.length === 0) console.log('nothing to build yet');
 }

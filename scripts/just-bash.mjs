@@ -169,6 +169,19 @@ const absent = {
   },
 };
 
+/** The library's commands that `src/unix/programs` uses. The simulation has its own of the others. */
+const usedCommands = ['diff', 'expand', 'file', 'nl', 'rev', 'strings', 'tr', 'unexpand'];
+
+/** The library without its other commands. It was bundled before: its modules get marks by which the bundler can drop them. */
+function withUsedCommands(text) {
+  const lazy = /var (\w+)=\(e,t\)=>\(\)=>\(e&&/.exec(text)?.[1];
+  return changed('the shell library', text, [
+    [/\{name:"([\w-]+)",load:async[^{}]*\},?/g, (entry, name) => (usedCommands.includes(name) ? entry : '')],
+    [new RegExp(`=(?=${lazy}\\(\\(\\)=>\\{)`, 'g'), '=/*@__PURE__*/'],
+    [/var ([\w$]+)=\{\};([\w$]+)\(\1,(\{[^{}]*\})\);/g, 'var $1=/*@__PURE__*/(all=>($2(all,$3),all))({});'],
+  ]);
+}
+
 /** The library has a safe engine for regular expressions (RE2) within it, which the simulation's own programs use, too. */
 const withExpressions = {
   name: 'expressions',
@@ -177,7 +190,7 @@ const withExpressions = {
       const text = fs.readFileSync(file, 'utf8');
       const engine = /([\w$]+)=class [\w$]+\{static CASE_INSENSITIVE=/.exec(text)?.[1];
       if (!engine) throw new Error('the shell library has no engine for expressions any more');
-      return { contents: `${text}\nexport { ${engine} as RE2JS };` };
+      return { contents: `${withUsedCommands(text)}\nexport { ${engine} as RE2JS };` };
     });
   },
 };
