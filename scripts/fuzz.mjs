@@ -1,10 +1,10 @@
 // Looks for texts that our parsers can't take: `npm run fuzz [-- MINUTES]`, an hour if nothing is said.
-import { bin, run } from './lib.mjs';
+import { bin, node } from './lib.mjs';
 
 const minutes = Number(process.argv[2] ?? 60);
 if (!(minutes > 0)) {
   console.error('Give the minutes as a number: npm run fuzz -- 10');
   process.exit(1);
 }
-const { code } = await run(bin('vitest'), ['run', 'test/parsers.test.ts'], { env: { FUZZ_MINUTES: String(minutes) } });
+const { code } = await node([bin('vitest'), 'run', 'test/parsers.test.ts'], { env: { FUZZ_MINUTES: String(minutes) } });
 process.exitCode = code;

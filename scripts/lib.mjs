@@ -5,8 +5,18 @@ import path from 'node:path';
 
 export const root = path.resolve(import.meta.dirname, '..');
 
-/** The path of a program that npm installed. */
-export const bin = (name) => path.join(root, 'node_modules/.bin', name);
+/** The script behind a program that npm installed, for Node to run. Windows starts npm's `.cmd` files only through a shell. */
+export function bin(packageName, name = packageName) {
+  const folder = path.join(root, 'node_modules', packageName);
+  return path.join(folder, JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8')).bin[name]);
+}
+
+/** Runs npm itself, without its `.cmd` file. */
+export function npm(args, options) {
+  const beside = path.join(process.execPath, '../node_modules/npm/bin/npm-cli.js');
+  const script = process.env.npm_execpath ?? (process.platform === 'win32' ? beside : undefined);
+  return script ? node([script, ...args], options) : run('npm', args, options);
+}
 
 /** Every file under a folder of the project whose path satisfies `accept`, sorted; paths are relative to the project. */
 export function files(folder, accept = () => true) {

@@ -1,21 +1,21 @@
 // Formatting and lint rules (Biome), types (tsc, for Node and for the webviews), whether package.json has what
 // src/extension/manifest says, and the floors of the house (dependency-cruiser). All of them run, whatever fails, and side by side: each uses little more than one core.
 //   node scripts/lint.mjs
-import { bin, files, run } from './lib.mjs';
+import { bin, files, node } from './lib.mjs';
 
 const checks = {
-  biome: [bin('biome'), ['check', '--error-on-warnings']],
-  types: [bin('tsc'), ['--noEmit', '-p', '.']],
-  manifest: [process.execPath, ['scripts/manifest.mjs', '--check']],
-  floors: [bin('depcruise'), ['--config', '.dependency-cruiser.cjs', 'src']],
+  biome: [bin('@biomejs/biome', 'biome'), 'check', '--error-on-warnings'],
+  types: [bin('typescript', 'tsc'), '--noEmit', '-p', '.'],
+  manifest: ['scripts/manifest.mjs', '--check'],
+  floors: [bin('dependency-cruiser', 'depcruise'), '--config', '.dependency-cruiser.cjs', 'src'],
 };
 if (files('src', (file) => /\/webview\/.*\.ts$/.test(file)).length > 0) {
-  checks['webview types'] = [bin('tsc'), ['--noEmit', '-p', 'tsconfig.webview.json']];
+  checks['webview types'] = [bin('typescript', 'tsc'), '--noEmit', '-p', 'tsconfig.webview.json'];
 }
 
 const results = await Promise.all(
-  Object.entries(checks).map(async ([name, [command, args]]) => {
-    const { code, output } = await run(command, args, { quiet: true });
+  Object.entries(checks).map(async ([name, args]) => {
+    const { code, output } = await node(args, { quiet: true });
     return { name, passed: code === 0, output: output.trim() };
   }),
 );

@@ -3,7 +3,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { files, node, root, run } from './lib.mjs';
+import { files, node, npm, root } from './lib.mjs';
 
 const build = ['build.mjs', '--production', '--program', '--quiet'];
 /** Room for the packages, sources and results of a build: they take 70 MB. */
@@ -66,12 +66,10 @@ async function buildAside() {
     const packages = Object.entries(manifest.devDependencies).filter(([name]) => names.has(name));
     const own = { ...manifest, scripts: {}, devDependencies: Object.fromEntries(packages) };
     fs.writeFileSync(path.join(aside, 'package.json'), JSON.stringify(own));
-    const npm = process.env.npm_execpath;
     const install = ['install', '--include=dev', '--ignore-scripts', '--no-package-lock-only', '--no-dry-run'];
     // Under `npm install --global` all that npm starts would install there, too.
     const env = { npm_config_global: 'false', npm_config_location: 'project', npm_config_prefix: undefined };
-    const call = (args, more) =>
-      run(npm ? process.execPath : 'npm', [...(npm ? [npm] : []), ...args], { cwd: aside, env, ...more });
+    const call = (args, more) => npm(args, { cwd: aside, env, ...more });
     const { output } = await call(['config', 'get', 'registry'], { capture: true, quiet: true });
     const registry = /^https?:\S*?(?=\/*$)/m.exec(output)?.[0];
     if (registry) fs.writeFileSync(path.join(aside, 'package-lock.json'), lockWithAddresses(own, `${registry}/`));

@@ -4,7 +4,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { node, root, run } from './lib.mjs';
+import { node, npm, root } from './lib.mjs';
 import { manifest, repository } from './shipped.mjs';
 
 const { name, version } = manifest;
@@ -29,7 +29,7 @@ fs.mkdirSync(folder, { recursive: true });
 fs.writeFileSync(path.join(folder, 'notes.md'), notes());
 await need(node(['scripts/package.mjs']));
 fs.copyFileSync(path.join(root, 'out/swarmscope.vsix'), path.join(folder, `${name}-${version}.vsix`));
-await need(run('npm', ['pack', '--silent', '--pack-destination', folder]));
+await need(npm(['pack', '--silent', '--pack-destination', folder]));
 const packages = [`${name}-${version}.tgz`, `${name}-${version}.vsix`];
 const sums = packages.map((file) => {
   const sum = createHash('sha256')

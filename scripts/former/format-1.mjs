@@ -8,7 +8,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import esbuild from 'esbuild';
-import { root } from '../lib.mjs';
+import { npm, root } from '../lib.mjs';
 
 /** The code of the first release (9b3321b), after its files got today's places. */
 const commit = 'a4b0b18';
@@ -18,7 +18,8 @@ try {
   execFileSync('git', ['clone', '-q', '--no-checkout', root, folder]);
   git('checkout', '-q', commit);
   git('apply', path.join(import.meta.dirname, 'format-1.patch'));
-  execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: folder, stdio: 'inherit' });
+  const { code } = await npm(['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: folder });
+  if (code !== 0) throw new Error('npm ci failed');
   const { justBashSource } = await import(pathToFileURL(path.join(folder, 'scripts/just-bash.mjs')));
   const { outputFiles } = await esbuild.build({
     absWorkingDir: folder,

@@ -68,7 +68,7 @@ function sarif(found: readonly Diagnostic[], files: Documents): string {
   const physical = (file: string, range: Diagnostic['range']) => {
     const { line, column, endLine, endColumn } = region(files, file, range);
     return {
-      artifactLocation: { uri: encodeURI(file.replaceAll('\\', '/')) },
+      artifactLocation: { uri: encodeURI(file.replaceAll('\\', '/').replace(/^[a-z]:\//i, 'file:///$&')) },
       region: { startLine: line, startColumn: column, endLine, endColumn },
     };
   };

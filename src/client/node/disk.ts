@@ -4,6 +4,7 @@ import { bytesOfFile } from '../../engine/listeners/far-file';
 import { makeFolder } from '../../engine/listeners/make-folder';
 import { allOf } from '../../formats/far-bytes';
 import { bytesOf, contentOf } from '../../formats/octets';
+import { fromWindows, toWindows } from '../../formats/windows-paths';
 import type { Files } from '../../unix/files';
 
 /** What the programs of the shell say for Node's codes. */
@@ -48,19 +49,11 @@ const factsAt = (place: fs.PathLike, link = false): fs.Stats | undefined =>
 
 const windows = process.platform === 'win32';
 
-/** `/c/Users/me` -> `C:\Users\me`, as in Git's shell on Windows; elsewhere a path is what it is. */
-export function nativePath(shown: string): string {
-  if (!windows) return shown;
-  const [, drive, rest = ''] = /^\/([a-zA-Z])(\/.*)?$/.exec(shown) ?? [];
-  return drive ? `${drive.toUpperCase()}:${rest.replaceAll('/', '\\') || '\\'}` : shown.replaceAll('/', '\\');
-}
+/** A path of the simulation as this machine writes it. */
+export const nativePath = (shown: string): string => (windows ? toWindows(shown) : shown);
 
-/** `C:\Users\me` -> `/c/Users/me`. */
-export function shownPath(native: string): string {
-  if (!windows) return native;
-  const slashes = native.replaceAll('\\', '/');
-  return slashes.replace(/^([a-zA-Z]):/, (_, drive: string) => `/${drive.toLowerCase()}`).replace(/(.)\/$/, '$1');
-}
+/** A path of this machine as the simulation writes it. */
+export const shownPath = (native: string): string => (windows ? fromWindows(native) : native);
 
 /** A path for the system. The name of a file needn't be UTF-8. */
 export const placeOf = (shown: string): string | Buffer =>
@@ -110,7 +103,8 @@ export const disk: Files = {
     return {
       kind,
       size: facts.size,
-      mode: facts.mode & 0o7777,
+      // Windows has no bits for execution, so each folder can be entered and each script run.
+      mode: windows ? (facts.mode & 0o222) | 0o555 : facts.mode & 0o7777,
       uid: facts.uid,
       gid: facts.gid,
       modified: Math.floor(facts.mtimeMs * 1_000),

@@ -1,4 +1,5 @@
 import { parseEnvFile } from '../../formats/env-file';
+import { withoutDrive } from '../../formats/windows-paths';
 import type { Path, YamlMap } from '../yaml/values';
 import { isMap, newMap } from '../yaml/values';
 import { absolute, isAbsolute } from './paths';
@@ -118,9 +119,12 @@ function resolved(mount: ComposeMount, index: number, path: Path, context: Secti
     context.errors.push({ path: [...path, 'volumes', index], message });
     return mount;
   }
-  const home = mount.source.startsWith('~') ? context.lookup('HOME') : undefined;
+  const home = mount.source.startsWith('~') ? (context.lookup('HOME') ?? context.lookup('USERPROFILE')) : undefined;
   const source = home === undefined ? mount.source : mount.source.replace('~', home);
-  return { ...mount, source: isAbsolute(source) ? source : absolute(context.folder, source) };
+  const whole = absolute(context.folder, source);
+  // A node with Linux takes no path of Windows. One that the file spells out stays, and fails there as it would.
+  const isForLinux = !isAbsolute(mount.source) && mount.target?.startsWith('/');
+  return { ...mount, source: isForLinux ? withoutDrive(whole) : whole };
 }
 
 /** Names `external.name` or `name` of an object that is not the stack's own. */

@@ -15,7 +15,7 @@ export type MountedFiles = ReadonlyMap<string, LabFiles>;
 export function mountedFiles(config: ComposeConfig, disk?: Files): MountedFiles {
   const found = new Map<string, LabFiles>();
   for (const path of disk ? askedFolders(config) : []) {
-    const contents = contentsOf(disk!, path);
+    const contents = path.startsWith('/') && contentsOf(disk!, path);
     if (contents) found.set(path, contents);
   }
   return found;

@@ -13,6 +13,7 @@ import { terminalFiles } from '../../client/node/terminal-files';
 import { useShellLibrary } from '../../engine/listeners/shell-library';
 import { formatDuration } from '../../formats/duration';
 import { bytesOf } from '../../formats/octets';
+import { shellVariables, shellWords } from '../../formats/windows-paths';
 import { machineTools } from '../../machine-tools';
 import type { Running } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
@@ -48,8 +49,11 @@ export { test } from '../test';
 /** What leads the user's docker elsewhere: to an engine that isn't meant here unless it is named. */
 const leading = ['DOCKER_HOST', 'DOCKER_CONTEXT', 'DOCKER_TLS', 'DOCKER_TLS_VERIFY', 'DOCKER_CERT_PATH'];
 
+const windows = process.platform === 'win32';
+
 function environment(simulated: boolean): Record<string, string> {
-  const { DOCKER_HOST: _, ...env } = process.env as Record<string, string>;
+  const given = process.env as Record<string, string>;
+  const { DOCKER_HOST: _, ...env } = windows ? shellVariables(given) : given;
   if (!simulated) return { ...env, DOCKER_CONTEXT: 'default' };
   return Object.fromEntries(Object.entries(env).filter(([name]) => !leading.includes(name)));
 }
@@ -215,7 +219,8 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
     isCut = true;
     shell?.end(143);
   };
-  const argv = withFirstLine(wanted.argv, place.cwd, piped);
+  const words = withFirstLine(wanted.argv, place.cwd, piped);
+  const argv = windows ? shellWords(words) : words;
   const variables = new Map(Object.entries(env));
   if (atHome) moveHome(variables, atHome.path);
   try {

@@ -1,0 +1,171 @@
+// Runs each command of the built program on the Node of Windows, in a folder with a space in its name.
+//   npm run test:windows
+// On Linux it starts itself again under Wine. micromamba installs that Node, unless WINDOWS_NODE has the path of a node.exe.
+import assert from 'node:assert/strict';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { condaNode } from '../scripts/conda-node.mjs';
+import { bin, root } from '../scripts/lib.mjs';
+
+const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope-'));
+const shop = path.join(scratch, 'my shop ü');
+const at = (name) => path.join(shop, name);
+const read = (name) => fs.readFileSync(at(name), 'utf8');
+let started = 0;
+
+/** Under Wine, Node takes only files for its standard streams. */
+function start(command, args, options) {
+  const log = path.join(scratch, `${++started}.log`);
+  const [input, output] = [fs.openSync(`${log}.in`, 'w+'), fs.openSync(log, 'w')];
+  const child = spawn(command, args, { ...options, stdio: [input, output, output] });
+  for (const descriptor of [input, output]) fs.closeSync(descriptor);
+  return { child, ended: once(child, 'exit'), output: () => fs.readFileSync(log, 'utf8') };
+}
+
+async function underWine() {
+  const hasWine = spawnSync('wine', ['--version']).status === 0;
+  const program = hasWine && (process.env.WINDOWS_NODE ?? (await condaNode(22, { windows: true })));
+  if (!program) {
+    console.log('This test needs Wine (Debian: wine and wine64), and micromamba or a node.exe in WINDOWS_NODE.');
+    return 1;
+  }
+  const env = {
+    WINEPREFIX: path.join(os.homedir(), '.cache/swarmscope-wine'),
+    ...process.env,
+    WINEDEBUG: '-all',
+    LC_ALL: 'C.UTF-8',
+  };
+  fs.mkdirSync(env.WINEPREFIX, { recursive: true });
+  await start('wine', ['reg', 'add', 'HKCU\\Software\\Wine', '/v', 'Version', '/d', 'win10', '/f'], { env }).ended;
+  const { ended, output } = start('wine', [program, `Z:${import.meta.filename}`], { env });
+  const [status] = await ended;
+  process.stdout.write(output());
+  return status ?? 1;
+}
+
+const tried = new Set();
+
+function swarmscope(args) {
+  tried.add(args[0]);
+  const home = path.join(scratch, 'home');
+  const own = { HOME: undefined, USERPROFILE: home, LOCALAPPDATA: home, DOCKER_CONFIG: undefined };
+  const options = { cwd: shop, env: { ...process.env, ...own }, timeout: args[0] === 'serve' ? 240_000 : 60_000 };
+  return start(process.execPath, [path.join(root, 'dist/swarmscope.js'), ...args], options);
+}
+
+async function expectRun(args, pattern, status = 0) {
+  const { ended, output } = swarmscope(args);
+  assert.equal((await ended)[0], status, `${args.join(' ')}\n${output()}`);
+  assert.match(output(), pattern);
+  return output();
+}
+
+async function until(isTrue, why) {
+  for (const end = Date.now() + 60_000; !isTrue(); await setTimeout(200)) assert.ok(Date.now() < end, why());
+}
+
+/** Serves the stored swarm while `use` runs, and then kills it. */
+async function served(address, use) {
+  const { child, ended, output } = swarmscope(['serve', '--nodes', '1', '--journal', at('swarm'), '--host', address]);
+  try {
+    await until(() => output().includes('"ready"') || child.exitCode !== null, output);
+    assert.equal(child.exitCode, null, output());
+    await use(['--host', JSON.parse(/\{"ready".*/.exec(output())[0]).hosts[0]]);
+  } finally {
+    child.kill();
+    await ended;
+  }
+}
+
+const stack = (mount) => `services:
+  web: {image: "nginx:1.27", ports: ["80:80"], env_file: web.env, configs: [page], volumes: ['${mount}:/usr/share/nginx/html']}
+configs: {page: {file: ./html/index.html}}
+`;
+const given = {
+  'html/index.html': 'welcome',
+  'web.env': 'MODE=fast\n',
+  'notes.txt': 'mine',
+  'shop.yml': stack('./html'),
+  'drive.yml': stack(at('html')),
+  'shop.swarmtest.yml':
+    'stacks: {shop: shop.yml}\ntests:\n  runs:\n    steps:\n      - deploy: shop\n      - expect: {running: {web: 1}}\n',
+  'up.sh': '#!/bin/sh\nset -e\ncd "$(dirname "$0")"\ndocker stack deploy -d -c "$1" shop\nsleep 30\n./bin/ask.sh\n',
+  'bin/ask.sh': '#!/bin/sh\ncurl -s 127.0.0.1\necho " $HOME" >/tmp/home\ncat /tmp/home\n',
+};
+
+const tests = {
+  check: () => expectRun(['check', at('shop.yml')], /0 errors|No problems/i),
+  plan: () => expectRun(['plan', at('shop.yml')], /shop_web/),
+  'plan of a mount with a drive': () => expectRun(['plan', 'drive.yml'], /invalid bind mount source/, 1),
+  chaos: () => expectRun(['chaos', '--for', '5s', '.\\shop.yml'], /Nothing was violated/),
+  test: () => expectRun(['test', at('shop.swarmtest.yml')], /1 passed/),
+  sh: () => expectRun(['sh', '--nodes', '1', at('up.sh'), at('shop.yml')], /welcome \/[a-z]\/.*\/home/),
+  plugin: () => expectRun(['plugin', 'install'], /swarmscope plan --context/, 1),
+  async restore() {
+    const script = `docker run -q -v "$PWD:/w" python:3 sh -c 'python -c "print(6 * 7)" >/w/notes.txt'; rm -r bin`;
+    await expectRun(['sh', '--write-files', '-c', script], /restore/);
+    assert.equal(read('notes.txt'), '42\n');
+    await expectRun(['restore'], /notes\.txt/);
+    for (const name of ['notes.txt', 'bin/ask.sh']) assert.equal(read(name), given[name]);
+  },
+  'serve, and the commands that read a swarm': () =>
+    served('tcp://127.0.0.1:0', async (host) => {
+      await expectRun(['sh', ...host, '-c', 'docker stack deploy -q --detach=false -c shop.yml shop'], /shop_web/);
+      await expectRun(['lab', ...host, 'clock'], /"now"/);
+      await expectRun(['diff', ...host, 'shop.yml'], /shop/);
+      await expectRun(['export', ...host, 'shop'], /nginx:1\.27/);
+      await expectRun(['doctor', ...host], /1 node/);
+      await expectRun(['snapshot', ...host, '-o', at('snapshot.json')], /^/);
+      assert.match(read('snapshot.json'), /shop_web/);
+      await until(
+        () => read('swarm').includes('"kind":"service"'),
+        () => 'the journal was not compacted',
+      );
+    }),
+  async 'a stored swarm opens again, also behind half a line'() {
+    fs.appendFileSync(at('swarm'), '{"t":1');
+    const script = 'docker volume create later; docker exec $(docker ps -q) cat /usr/share/nginx/html/index.html';
+    await served('tcp://127.0.0.1:0', (host) => expectRun(['sh', ...host, '-c', script], /welcome/));
+    await served(`npipe:////./pipe/${path.basename(scratch)}`, (host) =>
+      expectRun(['sh', ...host, '-c', 'docker volume ls'], /later/),
+    );
+  },
+  async "the checkout's scripts start the programs of packages"() {
+    const { ended, output } = start(process.execPath, [bin('mocha'), '--version']);
+    assert.equal((await ended)[0], 0, output());
+  },
+  async 'no command is left out'() {
+    const commands = (await expectRun(['--help'], /Usage/)).match(/(?<=^ {2})[a-z]+/gm);
+    assert.deepEqual(
+      commands.filter((name) => !tried.has(name)),
+      [],
+    );
+  },
+};
+
+async function onWindows() {
+  fs.mkdirSync(path.join(scratch, 'home'));
+  for (const [name, text] of Object.entries(given)) {
+    fs.mkdirSync(path.dirname(at(name)), { recursive: true });
+    fs.writeFileSync(at(name), name.endsWith('.sh') ? text : text.replaceAll('\n', '\r\n'));
+  }
+  let failed = 0;
+  for (const [title, test] of Object.entries(tests)) {
+    try {
+      await test();
+      console.log(`  ok ${title}`);
+    } catch (error) {
+      failed++;
+      console.log(`  FAILED ${title}\n${error.message}`);
+    }
+  }
+  console.log(`${Object.keys(tests).length - failed} passed, ${failed} failed`);
+  return failed > 0 ? 1 : 0;
+}
+
+process.exitCode = await (process.platform === 'win32' ? onWindows() : underWine());
+fs.rmSync(scratch, { recursive: true, force: true, maxRetries: 5 });
