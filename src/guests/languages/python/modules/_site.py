@@ -112,7 +112,7 @@ def _turn(weight=1):
     global _turns
     _turns += weight
     if _turns > 200000:
-        raise Unknown("it computes for longer than the simulation follows")
+        raise Unknown("it computes for longer than the simulation follows (a limit of 200,000 turns without a pause)")
     return True
 
 
