@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 
 const usage = `Usage: node scripts/compare-plans.mjs --host ADDRESS [--seed 1] [--count 60] [--only N,N] [--parallel 5] [--program FILE]
 
-It deploys and removes stacks named compare-SEED-N, publishes ports from 21000, and reserves most of the nodes' memory.
+It deploys and removes stacks named compare-SEED-N, uses 10.213.0.0/16 and ports from 21000, and reserves most of the nodes' memory.
 Use a swarm for tests, of equal nodes that have or can pull busybox and alpine. It needs docker and a built program.`;
 
 const text = (value) => ({ type: 'string', default: value });
@@ -162,7 +162,9 @@ function lowestOf(old, tasks) {
 async function compare({ number, before, after }) {
   const stack = `compare-${given.seed}-${number}`;
   const file = path.join(folder, `${number}.yml`);
-  const write = (web) => fs.writeFileSync(file, JSON.stringify({ services: { web } }, null, 2));
+  // A node may keep the network of a removed stack for a while, and refuses another one in its range.
+  const networks = { default: { ipam: { config: [{ subnet: `10.213.${number % 256}.0/24` }] } } };
+  const write = (web) => fs.writeFileSync(file, JSON.stringify({ services: { web }, networks }, null, 2));
   const deploy = () => docker('stack', 'deploy', '--detach', '-c', file, stack).then(() => watch(`${stack}_web`));
   try {
     write(before);

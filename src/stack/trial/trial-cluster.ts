@@ -89,7 +89,29 @@ export class TrialCluster {
   }
 
   clientOf(machine: string): EngineClient {
-    return new EngineClient(this.#simulation.transportFor(machine));
+    const inner = this.#simulation.transportFor(machine);
+    const engine = this.#simulation.cluster.engines.find(({ name }) => name === machine);
+    return new EngineClient({
+      label: inner.label,
+      request: async (request) => {
+        if (engine && !request.path.startsWith('/lab/')) await this.#awaitElection(engine);
+        return inner.request(request);
+      },
+      open: (request) => inner.open(request),
+      hijack: (request) => inner.hijack(request),
+      close: () => inner.close(),
+    });
+  }
+
+  /** A manager holds requests back during an election (CTRL-5), which never ends while the trial's clock stands still. */
+  async #awaitElection(engine: NodeEngine): Promise<void> {
+    const { live, cluster } = this.#simulation;
+    const until = cluster.sim.now + calm;
+    while (engine.power === 'on' && engine.membership && cluster.sim.now < until) {
+      const why = engine.managedSwarm?.leaderless(engine.membership.nodeID);
+      if (!why || why.code === 'Unknown') return;
+      await live.pacer.advanceTo(Math.min(cluster.sim.next ?? until, cluster.sim.now + 1_000_000));
+    }
   }
 
   /** Calls `react` with every change of the swarm's objects, as it is made; `now` tells when. */
