@@ -113,13 +113,14 @@ export async function tryStack(
     const complete = await read(values.assume ?? false);
     const garbled = complete.loaded.sources.find(({ document }) => isUtf16(document.text));
     if (garbled) throw new Error(`${garbled.name}: ${markless}`);
+    const documents = new Map(complete.loaded.sources.map(({ document }) => [document.text, document]));
     isIncomplete = isMissing(complete.missing);
     const { report, text, markdown, status } = await attempt({
       name: values.stack ?? (await nameOf(path.resolve(files[0]!), complete)),
       cluster,
       images: values.images === undefined ? undefined : readImagesFile(values.images),
       ...complete,
-      written: () => readStack(files, stackFiles.from(values['env-file']), { keepUnset: true }),
+      written: () => readStack(files, { ...stackFiles.from(values['env-file']), documents }, { keepUnset: true }),
       withExamples: () => read(true),
       // A running swarm is imitated by its own version.
       profile: given ?? (cluster?.engine === undefined ? defaultProfile : profileFor(cluster.engine)),

@@ -78,6 +78,29 @@ export default async function walk(workbench, step) {
     await workbench.clearNotifications();
   });
 
+  await step('fails the plan of an update that gets stuck, and leads to the file', async () => {
+    const file = path.join(workbench.folder, 'shop-stack.yml');
+    const save = async (text, line) => {
+      fs.writeFileSync(file, text);
+      await workbench.until(async () => (await workbench.lines()).some((one) => one.includes(line)), 'the new text');
+    };
+    await save(
+      stack
+        .replace('redis:7', 'acme/db:2')
+        .replace('replicas: 3', 'replicas: 3\n      placement: {constraints: [node.labels.disk == ssd]}'),
+      'acme/db',
+    );
+    await workbench.lens('Plan');
+    const page = await workbench.webview('.verdict.bad');
+    assert.match(await page.locator('main').innerText(), /would fail.*shop_web is stuck.*shop_db is down for about/s);
+    assert.equal(await page.locator('a.primary').innerText(), 'Open shop-stack.yml');
+    await workbench.shot('plan-fails');
+    await workbench.themeOfShots('light');
+    await workbench.shot('plan-fails-light');
+    await workbench.press('Control+1');
+    await save(stack, 'redis:7');
+  });
+
   await step('knows what names stand for', async () => {
     await workbench.themeOfShots('light');
     await workbench.press('Control+1');

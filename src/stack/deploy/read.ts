@@ -41,13 +41,14 @@ export async function readStack(
   const folder = first === '-' ? from.folder : folderOf(absolute(from.folder, first));
   const input = { files, folder, env: from.env, ...options };
   const envFiles = new Map<string, string | undefined>();
-  for (const { env_file: own = [] } of Object.values(loadStack(input).config.services)) {
+  const loaded = loadStack(input);
+  for (const { env_file: own = [] } of Object.values(loaded.config.services)) {
     for (const name of own) {
       const path = absolute(folder, name);
       if (!envFiles.has(path)) envFiles.set(path, await from.read(path).then(utf8Of, () => undefined));
     }
   }
-  return loadStack({ ...input, envFiles });
+  return envFiles.size === 0 ? loaded : loadStack({ ...input, envFiles });
 }
 
 async function readFile(name: string, from: StackFiles): Promise<string> {

@@ -36,13 +36,15 @@ export async function deploy(
   const { stack, loaded, prune, read, signal, cluster } = options;
   const { client } = trial;
   const reasons = new Map<string, Message>();
-  const sent: string[] = [];
+  /** The services that are created or updated, with their images as the files name them. */
+  const sent = new Map<string, string>();
   const names = namesByID({ networks: await client.networks.list(), configs: await client.configs.list() });
   const finish = async (wanted: ServiceSpec, service?: Service): Promise<ServiceSpec | undefined> => {
     const { Name } = wanted;
+    const image = taggedImage(imageOf(wanted.TaskTemplate));
     const resolved = await resolve(trial, options, wanted, service);
     if (!service) {
-      sent.push(Name);
+      sent.set(Name, image);
       return resolved;
     }
     const stored = service.Spec;
@@ -50,7 +52,7 @@ export async function deploy(
     const [was, is] = [imageOf(stored.TaskTemplate), imageOf(spec.TaskTemplate)];
     const isOver = (service.UpdateStatus?.State ?? 'completed') === 'completed';
     const part = cluster?.tasks && !trial.isExact ? rewrittenPart(stored, wanted, names) : undefined;
-    if (was !== is && withoutDigest(was) === taggedImage(imageOf(wanted.TaskTemplate)) && is.includes('@')) {
+    if (was !== is && withoutDigest(was) === image && is.includes('@')) {
       reasons.set(Name, say('the tag now has the digest {0}', is.replace(/.*@(.{19}).*/, '$1')));
     } else if (part && sameSpec({ ...spec.TaskTemplate, Placement: {} }, { ...stored.TaskTemplate, Placement: {} })) {
       reasons.set(Name, say('the swarm has "{0}" in another form or order, which Docker takes for a change', part));
@@ -60,7 +62,7 @@ export async function deploy(
       if (isOver && !trial.swarm.store.get('service', service.ID)?.Precedents) return undefined;
       if (!isOver) reasons.set(Name, say('its unfinished update goes on'));
     }
-    sent.push(Name);
+    sent.set(Name, image);
     return spec;
   };
   const silent = () => {};
@@ -73,7 +75,7 @@ export async function deploy(
     () => undefined,
     (error: Error) => error.message,
   );
-  if (!trial.isExact) for (const name of sent) addPrecedents(trial, options, name);
+  if (!trial.isExact) for (const [name, image] of sent) addPrecedents(trial, options, name, image);
   return { refusal, reasons };
 }
 
@@ -161,18 +163,23 @@ export const holderOf = ({ PublishedPort, Protocol }: PortConfig, cluster: PlanO
   cluster?.manager?.ports?.find(({ port, protocol }) => port === PublishedPort && protocol === (Protocol || 'tcp'));
 
 /** Adds what is known about a service's new tasks, before the first of them starts. */
-function addPrecedents(trial: TrialCluster, { cluster, registry, withRegistryAuth }: PlanOptions, name: string): void {
+function addPrecedents(
+  trial: TrialCluster,
+  { cluster, registry, withRegistryAuth }: PlanOptions,
+  name: string,
+  image: string,
+): void {
   const service = trial.swarm.store.named('service', name);
   if (!service) return;
-  const { TaskTemplate: Spec, EndpointSpec, Labels } = service.Spec;
+  const { TaskTemplate: Spec, EndpointSpec } = service.Spec;
   const task = { Spec, Endpoint: { Spec: EndpointSpec }, NodeID: cluster?.manager?.nodeID };
-  const answer = registry?.get(taggedImage(Labels?.[imageLabel] ?? ''));
+  const answer = registry?.get(image);
   const known = service.Precedents ?? [];
   const canPull = answer?.kind === 'found' && withRegistryAuth;
   const all: Precedent[] = known.filter(
     (one) => isFailure(one) && !(canPull && one.Kind === 'rejected' && one.When.Image),
   );
-  if (answer?.kind === 'missing' && imageOf(Spec) === taggedImage(Labels![imageLabel]!))
+  if (answer?.kind === 'missing' && imageOf(Spec) === image)
     all.push(precedentOf(task, ['Image'], { Kind: 'rejected', Err: `No such image: ${imageOf(Spec)}` }));
   for (const port of EndpointSpec?.Ports ?? []) {
     const held = holderOf(port, cluster);

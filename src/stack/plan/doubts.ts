@@ -1,4 +1,5 @@
 // Lists the assumptions that a plan's verdict depends on: "Not checked".
+
 import type { Service, ServiceSpec, Task } from '../../api';
 import { hostnameOf, someOf } from '../../diagnosis/finding';
 import { groupBy, isJob, isRunning, takesTasks } from '../../diagnosis/observation';
@@ -10,6 +11,7 @@ import type { StoredService } from '../../swarm/objects';
 import { sameSpec } from '../../swarm/orchestrator/spec-equality';
 import { isFailure } from '../../swarm/precedent';
 import type { ClusterView } from '../checks';
+import { withWantedValues } from '../compare/hidden-values';
 import { writtenSize } from '../compare/written';
 import { scopedName } from '../convert/namespace';
 import { taggedImage } from '../deploy/image';
@@ -133,7 +135,11 @@ function* programDoubts(
     yield say('whether the new tasks of {0} avoid the failure that its tasks had in the swarm', name);
   // More replicas of a spec that runs need no assumption.
   if (before && !isUpdated && rollout!.before > 0) return;
-  if (!isUnknown && !precedents.some(({ When }) => Object.keys(When).length === 0)) return;
+  const hasStandIn = precedents.some(({ When }) => Object.keys(When).length === 0);
+  // Even a described image is only imitated, so new settings of its program may fare otherwise.
+  const hasNewSettings =
+    settingsOf(after.Spec) !== (before ? settingsOf(withWantedValues(before.Spec, after.Spec)) : '');
+  if (!isUnknown && !hasStandIn && !hasNewSettings) return;
   const settings = settingsOf(showValues ? after.Spec : withoutCredentials(after.Spec));
   yield say('whether the new containers of {0} work: the simulation can’t run {1}', name, image + settings);
 }

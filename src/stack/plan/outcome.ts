@@ -16,7 +16,7 @@ const looksAgain = 15_000;
 const patience = 30 * 60_000;
 
 /** Lets time pass until the services rest or won't get any further. Gives the time from which they rest. */
-export function waitFor(trial: TrialCluster, recorder: RolloutRecorder, isOwn: Counts, signal?: AbortSignal) {
+export async function waitFor(trial: TrialCluster, recorder: RolloutRecorder, isOwn: Counts, signal?: AbortSignal) {
   const nodes = trial.all('node').length;
   const own = trial.all('service').filter(({ Spec }) => isOwn(Spec.Name));
   const longest = own.reduce((most, service) => Math.max(most, updateTime(service, nodes)), 0);
@@ -32,7 +32,15 @@ export function waitFor(trial: TrialCluster, recorder: RolloutRecorder, isOwn: C
       return signal?.aborted || isStuck || isHopeless();
     },
   };
-  return settle(trial, patience + longest, stop, isOwn);
+  const restedAt = await settle(trial, patience + longest, stop, isOwn);
+  // The tasks of a removed service may still be stopping.
+  const leaving = trial
+    .all('task')
+    .filter((task) => task.DesiredState === 'remove' && isOwn(task.ServiceAnnotations.Name));
+  await trial.pass(patience, () =>
+    leaving.every(({ ID }) => trial.swarm.store.get('task', ID)?.Status.State !== 'running'),
+  );
+  return restedAt;
 }
 
 /** The most milliseconds that a sound update of a service takes. */
@@ -57,7 +65,7 @@ export async function findingsOf(trial: TrialCluster, isOwn: Counts, rollouts: r
     now: trial.clock,
     services,
     nodes: await client.nodes.list(),
-    tasks: await client.tasks.list(),
+    tasks: trial.all('task'),
     networks: await client.networks.list({ scope: ['swarm'] }),
   };
   const courses = new Map(rollouts.map((one) => [one.service, one]));

@@ -101,6 +101,8 @@ describe('the verdict of a plan', () => {
   it('knows that a job runs again, and that a limit set by hand is another spec', async () => {
     const job = web({ command: 'true', deploy: { mode: 'replicated-job' } });
     const again = await plan(job, await swarmAfter(job));
+    const failed = web({ command: 'false', deploy: { mode: 'replicated-job' } });
+    expect(isSound(await plan(job, await swarmAfter(failed)))).toBe(true);
     expect([isSound(again), again.services![0]!.change]).toEqual([true, 'replace']);
     const limited = web({ volumes: ['/srv/a:/a'], deploy: { resources: { limits: { memory: '200M' } } } });
     const cluster = await swarmAfter(limited);
@@ -111,20 +113,20 @@ describe('the verdict of a plan', () => {
 
   it('follows the registry, which is asked with the login', async () => {
     const cluster = await swarmAfter(web());
-    const answered = async (status: number, body: object) => {
+    const answered = async (status: number, body: object, stack = web()) => {
       const request = async ({ headers }: { headers?: object }) => (headers ? { status, body } : { status: 401 });
       const client = { transport: { request }, images: { inspect: () => Promise.reject() } } as unknown as EngineClient;
-      const registry = await askRegistries(client, load(web()).config, cluster, async () => ({
+      const registry = await askRegistries(client, load(stack).config, cluster, async () => ({
         registry: 'r',
         auth: 'a',
       }));
-      return plan(web(), cluster, { registry });
+      return plan(stack, cluster, { registry });
     };
     const moved = await answered(200, { Descriptor: { digest: `sha256:${'b'.repeat(64)}` } });
     expect([isSound(moved), moved.services![0]!.change]).toEqual([true, 'replace']);
-    expect((await answered(404, { message: 'manifest unknown' })).failures![0]!.evidence).toEqual([
-      'No such image: acme/web:1',
-    ]);
+    expect(
+      (await answered(404, { message: 'manifest unknown' }, web({ image: 'acme/web:2' }))).failures![0]!.evidence,
+    ).toEqual(['No such image: acme/web:2']);
     const silent = await answered(500, { message: 'no route' });
     expect([hasChanges(silent), silent.doubts]).toEqual([false, [expect.stringMatching(/acme\/web:1.*no route/)]]);
   });

@@ -100,14 +100,18 @@ export function impliedFailures(
   const isPaused = state.endsWith('paused');
   if (isJob(service) || /updating|started/.test(state)) return [];
   // A service that does its work once has no task afterwards either.
-  if (mayComplete(service) && !(isPaused && tasks.length > 0)) return [];
+  const isServer = Spec.EndpointSpec?.Ports?.length || (isPaused && tasks.length > 0);
+  if (mayComplete(service) && !isServer) return [];
   const current = tasks.filter((task) => sameSpec(task.Spec.ContainerSpec, Spec.TaskTemplate.ContainerSpec));
   const isEmpty = idle.length > 0 || new Set(tasks.map(slotOf)).size < (Spec.Mode?.Replicated?.Replicas ?? 0);
   if (!isPaused && !isEmpty && !current.some(({ Status }) => isTerminal(Status.State))) return [];
   const works = (task: Task) =>
     task.Status.State === 'running' &&
     (now - changedAt(task) > life.proven || changedAt(task) - Date.parse(UpdatedAt) < life.proven);
-  const outcome = { Kind: 'failed', Err: "it fails in the swarm now, and the snapshot doesn't say why" } as const;
+  const outcome = {
+    Kind: 'failed',
+    Err: "this spec fails in the swarm now, and the snapshot doesn't say why",
+  } as const;
   const task = { Spec: Spec.TaskTemplate };
   if (current.some(works))
     return idle.map((NodeID) => precedentOf({ ...task, NodeID }, [...everything, 'NodeID'], outcome));

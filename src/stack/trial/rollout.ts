@@ -160,10 +160,13 @@ export class RolloutRecorder {
     if (!course) {
       if (removed) return;
       const image = task.Spec.ContainerSpec?.Image?.replace(/@.*/, '') ?? '';
+      // The slots of a replicated job count from 0.
+      const isNumbered =
+        task.JobIteration && this.trial.swarm.store.get('service', task.ServiceID)?.Spec.Mode?.ReplicatedJob;
       const version = task.SpecVersion?.Index;
       course = {
         id: task.ID,
-        slot: task.Slot || node || task.ID,
+        slot: task.Slot || (isNumbered ? 0 : node || task.ID),
         image,
         states: [],
         ...(version === undefined ? {} : { version }),
@@ -175,7 +178,7 @@ export class RolloutRecorder {
     if (Err) course.error = Err;
     else delete course.error;
     if (course.states.at(-1)?.state !== State) course.states.push({ at: this.#now, state: State, message: Message });
-    if (course.stopAt === undefined && compareTaskStates(task.DesiredState, 'running') > 0) course.stopAt = this.#now;
+    if (course.stopAt === undefined && compareTaskStates(task.DesiredState, 'complete') > 0) course.stopAt = this.#now;
     const runs = State === 'running' && !removed;
     if (runs === record.running.has(task.ID)) return;
     if (runs) record.running.add(task.ID);

@@ -1,5 +1,8 @@
 import type { Node, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
+import type { Observation } from '../../diagnosis';
+import { isGlobal, isJob, nodeNameOf } from '../../diagnosis/observation';
+import { slotsOf } from '../../diagnosis/slots';
 import { formatSize } from '../../formats/size';
 import { nodeMatches, parseConstraints } from '../../swarm/constraint';
 import type { Counts } from './settled';
@@ -23,10 +26,13 @@ type Explained = Awaited<ReturnType<TrialCluster['client']['lab']['explain']>> |
 /** The slots of the services that count which have no task running, each with its reason. */
 export async function waitingTasks(trial: TrialCluster, counts: Counts = () => true): Promise<WaitingTask[]> {
   const { client } = trial;
+  // Most services have only tasks that run.
+  const troubled = new Set(
+    trial.all('task').flatMap((task) => (task.Status.State === 'running' ? [] : task.ServiceID)),
+  );
   // A service whose tasks end again and again looks well between two ends.
-  const isJob = ({ Spec }: Service) => Spec.Mode?.ReplicatedJob !== undefined || Spec.Mode?.GlobalJob !== undefined;
   const restless = (await client.services.list({ status: true })).filter(
-    (one) => counts(one.Spec.Name) && (unrest(one) !== undefined || !isJob(one)),
+    (one) => troubled.has(one.ID) && counts(one.Spec.Name) && (unrest(one) !== undefined || !isJob(one)),
   );
   const nodes = await client.nodes.list();
   const pending: WaitingTask[] = [];
@@ -40,7 +46,10 @@ export async function waitingTasks(trial: TrialCluster, counts: Counts = () => t
     return found;
   };
   for (const service of restless.sort((a, b) => (a.Spec.Name < b.Spec.Name ? -1 : 1))) {
-    for (const [slot, tasks] of slotsOf(await client.tasks.list({ service: [service.ID] }), nodes)) {
+    for (const [slot, tasks] of namedSlots(service, await client.tasks.list({ service: [service.ID] }), {
+      now: trial.clock,
+      nodes,
+    })) {
       const [newest] = tasks;
       if (!newest || runsWell(tasks, trial.clock)) continue;
       // On a node that is drained, say, a task ends because it was told to.
@@ -83,15 +92,9 @@ function endsForEver({ Spec }: Service, tasks: readonly Task[]): boolean {
   return condition === 'any' && tasks.filter(({ Status }) => Status.State === 'complete').length > 1;
 }
 
-function slotsOf(tasks: readonly Task[], nodes: readonly Node[]): Slot[] {
-  const hostnames = new Map(nodes.map(({ ID, Description }) => [ID, Description.Hostname]));
-  const slots = new Map<number | string, Task[]>();
-  for (const task of tasks) {
-    const slot = task.Slot || hostnames.get(task.NodeID ?? '') || task.ID;
-    slots.set(slot, [...(slots.get(slot) ?? []), task]);
-  }
-  return [...slots]
-    .map(([slot, own]): Slot => [slot, own.sort((a, b) => (a.CreatedAt < b.CreatedAt ? 1 : -1))])
+function namedSlots(service: Service, all: readonly Task[], swarm: Observation): Slot[] {
+  return slotsOf(service, all, swarm)
+    .map(({ current, tasks }): Slot => [isGlobal(service) ? nodeNameOf(swarm, current) : (current.Slot ?? 0), tasks])
     .sort(([a], [b]) => Number(a) - Number(b));
 }
 

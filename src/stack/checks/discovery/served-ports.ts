@@ -5,6 +5,15 @@ import { parseReference } from '../../../formats/reference';
 import type { ComposeService } from '../../compose/types';
 
 const catalogue = new Catalogue();
+const images = new Map<string, ImageDefinition | undefined>();
+
+/** Several rules ask about each service, and the catalogue builds its answer each time. */
+function findImage(repository: string, tag?: string): ImageDefinition | undefined {
+  const key = `${repository}:${tag}`;
+  if (images.size > 500) images.clear();
+  if (!images.has(key)) images.set(key, catalogue.find(repository, tag));
+  return images.get(key);
+}
 
 /** Whether a service answers on a port, as far as its file tells. */
 export type Served =
@@ -39,7 +48,7 @@ export function usualPorts(service: ComposeService): readonly number[] | undefin
 export function describedImage({ image = '' }: ComposeService): ImageDefinition | undefined {
   try {
     const { repository, tag } = parseReference(image);
-    return catalogue.find(repository, tag);
+    return findImage(repository, tag);
   } catch {
     return undefined;
   }
