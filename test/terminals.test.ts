@@ -12,6 +12,7 @@ import { openFormer } from '../src/engine/listeners/former/open-former.web';
 import { nodeTimers, wallClock } from '../src/engine/listeners/host-timers';
 import { machineTools } from '../src/machine-tools';
 import { scriptFolder } from '../src/swarmscope/sh/testing/run';
+import { promptGuesses } from '../src/tutorials/prompt-guesses';
 import { History } from '../src/unix/line-editor/history';
 import { Session } from '../src/views/session';
 
@@ -37,7 +38,16 @@ function open(node = 'swarm-1'): (keys: string, wanted: RegExp) => Promise<unkno
   const real = () => Promise.reject(new Error('no real engine'));
   let screen = '';
   const machine: ShellMachine = {
-    ...{ files, sync, syncAtPrompt: sync, clock, timers: nodeTimers, programs: hostPrograms, tools: machineTools },
+    ...{
+      files,
+      sync,
+      syncAtPrompt: sync,
+      clock,
+      timers: nodeTimers,
+      programs: hostPrograms,
+      tools: machineTools,
+      guesses: promptGuesses,
+    },
     hostname: node,
     user: 'me',
     engine(address, tls, options) {

@@ -1,5 +1,6 @@
 import type { EngineClient } from '../client/engine-client';
 import type { Files } from '../unix/files';
+import type { DockerGuesses } from './docker/guesses';
 
 /** Where the machine's programs are shown to be; they are on no disk. */
 export const programFolder = '/usr/bin';
@@ -26,6 +27,7 @@ export interface HostProcess {
   readonly clock: HostClock;
   /** Its shell is beside a real engine, so it may not imitate or guess anything. */
   readonly isReal?: boolean | undefined;
+  readonly guesses?: DockerGuesses;
   readonly chosenContext?: ChosenContext | undefined;
   /** Aborts on Ctrl-C, and with the reason `terminated` on SIGTERM and SIGHUP. The program stops as the real one does and gives its exit status. */
   readonly signal: AbortSignal;

@@ -10,9 +10,10 @@ import { millisecond } from '../sim';
 import type { Lesson, LessonStep } from '../stack/lesson/lesson';
 import { firstMissing } from '../stack/lesson/lesson-progress';
 import type { ScenarioResult } from '../stack/scenario/report';
+import { withScriptGuesses } from '../tutorials/script-guesses';
 import { noInput } from '../unix';
 import { FileSystem } from '../unix/files/file-system';
-import { Patience } from './sh/patience';
+import { FastForward } from './sh/fast-forward';
 
 /** Virtual milliseconds. */
 const reading = 20_000;
@@ -28,7 +29,7 @@ export async function tryLesson({ cluster, steps }: Lesson, images?: string): Pr
   const simulation = await openSimulation({ config, host: nodeTimers, paused: true });
   // Counts in place of the wall's time, so that each run goes alike.
   let turns = 0;
-  const time = new Patience(simulation, steps.length * 3 * patience * millisecond, () => turns);
+  const time = new FastForward(simulation, steps.length * 3 * patience * millisecond, () => turns);
   const running = time.run();
   const { clock } = simulation;
   const machine = (name: string) => new EngineClient(simulation.transportFor(name));
@@ -38,7 +39,7 @@ export async function tryLesson({ cluster, steps }: Lesson, images?: string): Pr
   const files = new FileSystem();
   files.makeFolder('/root');
   files.makeFolder('/tmp');
-  const shell: ShellMachine = {
+  const shell = withScriptGuesses({
     files,
     clock: { ...clock, patience },
     startTime: 50,
@@ -48,7 +49,7 @@ export async function tryLesson({ cluster, steps }: Lesson, images?: string): Pr
     hostname: 'swarm-1',
     user: 'root',
     engine: (address, tls) => engineAt({ here: client, machine, real, way }, address, tls),
-  };
+  });
   const results: ScenarioResult['tests'][number][] = [];
   try {
     for (const step of steps) {

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { scriptOf } from '../swarmscope/sh/called-scripts';
-import { keptHere } from '../swarmscope/sh/one-machine';
 import { runShell, scriptFolder } from '../swarmscope/sh/testing/run';
+import { scriptOf } from './machines/called-scripts';
+import { keptHere } from './machines/one-machine';
 
 const { cwd } = scriptFolder();
 

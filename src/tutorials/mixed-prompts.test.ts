@@ -2,11 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { isPlaceholder } from '../cli/shell/author-words';
-import { wholeJoin } from '../cli/shell/page-joins';
-import { withoutPrompts } from '../cli/shell/prompts';
-import { withTypedLines } from '../cli/shell/typed-lines';
 import { runShell, scriptFolder } from '../swarmscope/sh/testing/run';
+import { isPlaceholder } from './pages/author-words';
+import { wholeJoin } from './pages/page-joins';
+import { withoutPrompts } from './pages/prompts';
+import { withTypedLines } from './pages/typed-lines';
 
 const { cwd } = scriptFolder();
 const [first, second] = ['a', 'b'].map((letter) => `SWMTKN-1-${'c'.repeat(50)}-${letter.repeat(25)}`);

@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { standsBeside } from '../swarmscope/sh/side-servers';
 import { runShell, scriptFolder } from '../swarmscope/sh/testing/run';
+import { standsBeside } from './machines/side-servers';
 
 const { cwd } = scriptFolder();
 

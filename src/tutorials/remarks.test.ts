@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { withRemarkedMachines } from '../cli/shell/machine-remarks';
 import { runShell, scriptFolder } from '../swarmscope/sh/testing/run';
+import { withRemarkedMachines } from './pages/machine-remarks';
 
 const { cwd } = scriptFolder();
 const join = 'docker swarm join --token <token> <ip>:2377';

@@ -2,10 +2,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { sh } from '../swarmscope/sh';
-import { makesSwarm } from '../swarmscope/sh/own-swarm';
 import { emptyFolder } from '../swarmscope/sh/testing/empty-folder';
 import type { Ran } from '../swarmscope/sh/testing/run';
 import { runShell } from '../swarmscope/sh/testing/run';
+import { makesSwarm } from './machines/own-swarm';
 
 const { cwd, run, runText } = emptyFolder();
 function page(text: string, ...options: string[]) {

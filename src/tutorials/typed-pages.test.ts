@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { withoutPrompts } from '../cli/shell/prompts';
 import { emptyFolder } from '../swarmscope/sh/testing/empty-folder';
 import { runShell } from '../swarmscope/sh/testing/run';
+import { withoutPrompts } from './pages/prompts';
 
 const { cwd, run, runText } = emptyFolder();
 const made = 'Swarm initialized: current node (a) is now a manager.';

@@ -1,5 +1,4 @@
 import type { HostProcess } from '../host-process';
-import { withOwnTask } from './author-tasks';
 import type { Handlers } from './cli';
 import { Cli } from './cli';
 import type { Command } from './command';
@@ -30,9 +29,8 @@ export async function runOwn(cli: Cli, group: Command, own: Handlers, args: read
 }
 
 /** Runs one docker command line to its end. */
-export async function runDocker(given: HostProcess, all: readonly DockerPlugin[] = []): Promise<number> {
-  const plugins = all.filter(({ builds }) => !(builds && given.isReal));
-  const process = await withOwnTask(given);
+export async function runDocker(process: HostProcess, all: readonly DockerPlugin[] = []): Promise<number> {
+  const plugins = all.filter(({ builds }) => !(builds && process.isReal));
   let cli = new Cli(process, new FlagValues());
   try {
     const globals = await parse(cli, dockerCommand, process.args, true);

@@ -7,9 +7,9 @@ import { MemoryBlobs } from '../../engine/journal/blobs';
 import { restoreCluster, takeState } from '../../engine/state/state';
 import { Lab } from '../../engine/testing/lab';
 import { minute } from '../../sim';
-import { makesSwarm } from '../../swarmscope/sh/own-swarm';
 import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
 import { runShell } from '../../swarmscope/sh/testing/run';
+import { makesSwarm } from '../../tutorials/machines/own-swarm';
 
 const { cwd, run, runText } = emptyFolder();
 let folders = 0;

@@ -15,15 +15,14 @@ import type { Holder } from '../../unix/programs/http';
 import { httpRequest, tlsHello } from '../../unix/programs/http';
 import type { Run } from '../../unix/run-command';
 import { hasAddress, isCalled, isOn, isSimulated } from '../shell/engines';
+import type { ShellGuesses } from '../shell/guesses';
 import type { MachineTools, ShellMachine } from '../shell/machine';
-import type { Pace } from '../shell/pace';
 import { endOf } from '../shell/tunnels';
 import { waitFor } from '../shell/wait-for';
 import { enginePlaces } from '../tools/engine-start';
 import { checked } from '../tools/openssl/trust';
 import { fromEngine } from './ask-engine';
 import { bridgesOf } from './bridges';
-import { isForeign, managersByAddress, nodesForAddresses } from './foreign';
 import { kernelOf } from './kernel';
 import { listenersOf } from './listeners';
 import type { Page } from './pages';
@@ -234,15 +233,15 @@ const wayLasts = 20 * millisecond;
 
 /**
  * The way of `curl`, `dig` and the like beside a cluster: into a simulated one and its small internet, or into the real world.
- * `pace` waits for servers that were just started. `meet` makes a machine for a name that is new; it is absent where a person
- * may have mistyped the name. `sync` brings what was written into shared folders there first, for the servers that show it.
+ * `sync` brings what was written into shared folders there first, for the servers that show it.
  */
 export function outside(
   folder: string,
   engine: (process: Process) => EngineClient,
-  pace: Pace,
-  { meet, sync, network: real, tools }: ShellMachine,
+  guesses: ShellGuesses,
+  { clock, sync, network: real, tools }: ShellMachine,
 ): Outside {
+  const { meet } = guesses;
   const shell = newName();
   const readers = new Map<string, DiskReader>();
   const hinted = new WeakSet<Process['signals']>();
@@ -250,30 +249,8 @@ export function outside(
   const told = new Set<string>();
   /** Servers that the shell's commands are, each on the machine of its command. */
   const servers = new Set<{ hostname: string; port: number; answer: Parameters<Outside['listen']>[2] }>();
-  /** Addresses in a script that its author's nodes have, each with a machine that has answered for it. */
-  const foreign = new Set<string>();
-  const nodeFor = nodesForAddresses();
-  /**
-   * The host that answers for a node of the author: on a service's port a node for each address, else this machine, or a manager where
-   * this one is in no swarm. It says so once.
-   */
-  const standsIn = async (process: Process, address: string, port?: number): Promise<string | undefined> => {
-    const engineOf = (hostname: string) => engine(derive(process, { hostname }));
-    if (!meet || !(await isForeign(engine(process), address, port, engineOf))) return undefined;
-    const machines = await engine(process).lab.nodes();
-    const own = machines.find((node) => isCalled(node, process.hostname) && node.ID !== undefined);
-    const manager = [own, ...machines].find((node) => node?.isManager && node.power === 'on');
-    const first = own ?? manager;
-    const swarm = manager && engine(derive(process, { hostname: manager.Hostname, env: new Map() }));
-    const node = (first && swarm && port && (await nodeFor(address, port, [first, ...machines], swarm))) || first;
-    const other = node === own ? undefined : node;
-    const answering = other ?? machines.find((one) => isCalled(one, process.hostname));
-    const name = answering?.renamed ?? answering?.Hostname ?? process.hostname;
-    const key = `${address} ${other?.Hostname}`;
-    if (!foreign.has(key)) process.stderr(`# ${address} isn't a machine of this simulation: ${name} answers instead\n`);
-    foreign.add(key);
-    return other?.Address ?? 'localhost';
-  };
+  const standsIn = async (process: Process, address: string, port?: number) =>
+    guesses.hostFor?.(process, address, port);
   /** Finds out where a request goes; an outcome where it doesn't get there. */
   function* wayOf(process: Process, address: string, port: number, request: HttpRequest): Run<Way | HttpOutcome> {
     const client = engine(process);
@@ -399,9 +376,10 @@ export function outside(
         return outcomeOf(answer, engineOf);
       };
       // Checks of a port tell what is there now.
-      const outcome = isProbe ? yield* waitFor(ask()) : yield* pace.answer(process, ask, request.maxTime);
+      const outcome =
+        isProbe || !guesses.answer ? yield* waitFor(ask()) : yield* guesses.answer(process, ask, request.maxTime);
       if (ofEngine !== undefined && !isProbe)
-        return yield* fromEngine(engineOf(ofEngine), request, pace.clock, process.stdout);
+        return yield* fromEngine(engineOf(ofEngine), request, clock, process.stdout);
       // A server of this machine has written to its log.
       if (sync && way.hasServer) yield* waitFor(sync());
       return outcome;
@@ -419,12 +397,12 @@ export function outside(
     },
     *socket(process, socket, request) {
       if (!/\/docker\.sock$/.test(socket)) return { kind: 'refused', hops: [] };
-      return yield* fromEngine(engine(process), request, pace.clock, process.stdout);
+      return yield* fromEngine(engine(process), request, clock, process.stdout);
     },
     *machine(process, host, isAsking) {
       const client = engine(process);
       const at = (name: string) => waitFor(machineAt(client, name, process.hostname));
-      const manager = managersByAddress(pace.clock).get(host);
+      const manager = guesses.managerAt?.(host);
       const known = (yield* at(host)) ?? (manager === undefined ? undefined : yield* at(manager));
       // `ssh $MANAGER docker ps` without a value asks for a machine called docker.
       if (

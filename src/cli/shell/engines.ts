@@ -3,10 +3,8 @@ import { EngineClient } from '../../client/engine-client';
 import { LaterTransport } from '../../client/later-transport';
 import type { Transport } from '../../client/transport';
 import { isRefusal } from '../../client/transport';
-import { isAddress } from '../../unix/programs/dns-client';
 import { CliError } from '../docker/errors';
 import type { EngineTls } from '../host-process';
-import { isForeign } from '../internet/foreign';
 
 /** The engines that a terminal can speak with. */
 export interface Engines {
@@ -119,7 +117,7 @@ export function engineAt(engines: Engines, address: string | undefined, tls?: En
       )?.Hostname;
     let name = within ?? (await known()) ?? (isHere ? undefined : await engineWithin(here, address));
     if (name === undefined && engines.meet && !isHere && ofNewMachine.test(address)) {
-      if (!isAddress(host) || (await isForeign(here, host))) name = await engines.meet(host);
+      name = await engines.meet(host);
       name ??= await known();
     }
     // Another machine may publish the port of an engine in a container.
@@ -134,10 +132,4 @@ export function engineAt(engines: Engines, address: string | undefined, tls?: En
     throw new CliError(isOwn ? why : `${why}\n${engines.way(address)}`.trimEnd());
   };
   return new EngineClient(new LaterTransport(address, find));
-}
-
-/** The role that a machine's name shows. */
-export function roleByName(name: string): 'manager' | 'worker' | undefined {
-  if (/manager|master|leader|mgr/i.test(name)) return 'manager';
-  return /worker|slave|agent|w[kr]{2}/i.test(name) ? 'worker' : undefined;
 }

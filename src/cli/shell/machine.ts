@@ -6,6 +6,7 @@ import type { Files } from '../../unix/files';
 import type { Run } from '../../unix/run-command';
 import type { ChosenContext, EngineTls, HostClock, HostProgram } from '../host-process';
 import type { RealNetwork } from '../internet/real-http';
+import type { Guesses } from './guesses';
 
 /** The machine that the shell runs on: what the editor, a command line or a test puts below it. */
 export interface ShellMachine {
@@ -34,8 +35,7 @@ export interface ShellMachine {
   readonly edit?: Edit;
   readonly hostname: string;
   readonly user: string;
-  /** Makes the simulated machine that a script logs in to, or that `serves` it a page. Absent where a person may have mistyped its name. */
-  meet?(host: string, serves?: boolean): Promise<string | undefined>;
+  readonly guesses?: Guesses;
   /** See `HostProcess`. With `present`, the client doesn't follow the editor into the past. */
   engine(address?: string, tls?: EngineTls, options?: { readonly present: boolean }): EngineClient;
 }

@@ -1,7 +1,6 @@
 import { messageOf } from '../../api/errors';
 import { mountTable, readShares } from '../../formats/mount-table';
 import { closest } from '../../formats/spelling';
-import { millisecond } from '../../sim';
 import type { Input, Process, Program } from '../../unix';
 import { findProgram, Running, toolName } from '../../unix';
 import type { Files } from '../../unix/files';
@@ -16,7 +15,6 @@ import { readsScripts } from '../../unix/script-tools';
 import { longestScript } from '../../unix/search-path';
 import type { Shell } from '../../unix/shell/shell';
 import type { Terminal } from '../../unix/terminal';
-import { parseHost } from '../docker/hosts';
 import { programFolder } from '../host-process';
 import { fromEngine } from '../internet/ask-engine';
 import { outside } from '../internet/outside';
@@ -27,22 +25,16 @@ import { showSwarmFile } from '../tools/openssl/node-certificate';
 import type { ShellOutside } from '../tools/own-machine';
 import { withProcessFiles } from '../tools/process-files';
 import { withSwarmFiles } from '../tools/swarm-files';
-import { withOwnNames } from './author-names';
-import { usualPatience, withCtrlC } from './ctrl-c';
 import { onMachine, withDescriptors, withPiped } from './descriptors';
 import { asProgram } from './host-program';
 import type { Screen, ShellMachine } from './machine';
-import { withRemarkedMachines } from './machine-remarks';
-import { Pace } from './pace';
 import { loginPid, processesOfMachine, shellPid } from './processes';
 import { programsOf, toolNamed, wrappers } from './programs';
-import { withoutPrompts } from './prompts';
-import { atReadersPace } from './reader';
 import { refusalOf } from './real-engine';
 import { remoteCommandsOf } from './remote-commands';
 import { giveWay, HostTime } from './time';
 import { isShellTool } from './tools';
-import { givesEngines, withTypedLines } from './typed-lines';
+import { withUnknownWork } from './unknown-work';
 import { waitFor } from './wait-for';
 
 /** A terminal for the shell: what is typed at it, its screen, and what edits the lines. */
@@ -62,11 +54,6 @@ export interface ShellOptions {
   readonly stdin: Input;
   /** The text of the script that `argv` names, where that came through a pipe. */
   readonly piped?: string | undefined;
-  /** The commands are copied from a page, and go at the pace of a person who types them. */
-  readonly isCopied?: boolean;
-  readonly hasOldTools?: boolean;
-  /** A person is at its input, and can type into the commands of a page. */
-  readonly hasPerson?: boolean;
   /** Whether input, output and errors (0, 1, 2) are terminals, although there is none to edit lines on. */
   isTerminal?(descriptor: number): boolean;
   stdout(text: string): void;
@@ -222,29 +209,16 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
     ? { ...machine, programs: { ...machine.programs, ...terminal.programs } }
     : machine;
   const find = programFor(typedAt, terminal?.screen);
-  const pace = new Pace(machine.clock, options.isCopied);
+  const client = machineOf(machine);
+  const guesses = machine.guesses?.forShell({ running: () => running, client, stderr: options.stderr }) ?? {};
   const remoteCommands = remoteCommandsOf(machine);
-  const unpaced = (command: string, process: Process): Program | undefined => {
+  const ownProgram = (command: string, process: Process): Program | undefined => {
     const program = find(command, process);
     if (isReal()) return program;
     // The editor may have come back from a real swarm, or have opened the simulation again.
     if (terminal) remoteCommands.listen();
-    return (
-      program &&
-      named(
-        pace.noting(withCtrlC(withSwarmFiles(withLogFiles(withProcessFiles(program)), show), machine, () => running)),
-      )
-    );
+    return program && withUnknownWork(withSwarmFiles(withLogFiles(withProcessFiles(program)), show), machine);
   };
-  const { paced, disturbed } = options.isCopied
-    ? atReadersPace(
-        machine,
-        () => pace.begin(),
-        options.stderr,
-        () => text ?? '',
-        unpaced,
-      )
-    : { paced: (program: Program) => program, disturbed: () => {} };
   const first = {
     pid: shellPid,
     parent: loginPid,
@@ -257,42 +231,31 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
   };
   const processes = processesOfMachine(first);
   const show = () => asProgram(showSwarmFile, machine, undefined);
-  const client = machineOf(machine);
-  const network = outside(options.cwd, client, pace, machine);
+  const network = outside(options.cwd, client, guesses, machine);
   const way: ShellOutside = {
     ...network,
     // A real socket may lead to another engine than the shell's.
     socket: (process, path, request) =>
       isReal()
-        ? fromEngine(machine.engine(`unix://${normalizePath(path, process.cwd)}`), request, pace.clock, process.stdout)
+        ? fromEngine(
+            machine.engine(`unix://${normalizePath(path, process.cwd)}`),
+            request,
+            machine.clock,
+            process.stdout,
+          )
         : network.socket(process, path, request),
     client,
     say: options.stderr,
     isReal,
-    disturbed,
+    guesses,
+    disturbed: (what) => guesses.disturbed?.(what),
     watching: { timers: machine.timers, engine: () => machine.engine(undefined, undefined, { present: true }) },
-    hasOldTools: options.hasOldTools,
-    ...(machine.clock.patience !== undefined && !options.isCopied && { boots: new Map() }),
+    hasOldTools: guesses.hasOldTools,
+    ...(machine.clock.patience !== undefined && !guesses.waitsForReboots && { boots: new Map() }),
   };
   const files = withDescriptors(machine.files, isReal);
   const script = normalizePath(argv[1] ?? '', options.cwd);
-  // A terminal takes pasted lines with any line ends.
-  const page = options.isCopied ? (options.piped ?? files.read(script))?.replaceAll('\r\n', '\n') : undefined;
-  const named =
-    page === undefined
-      ? (program: Program) => program
-      : withOwnNames(
-          page,
-          () => text ?? '',
-          (host) => machine.engine(parseHost(host ?? '')),
-        );
-  const text =
-    page === undefined
-      ? options.piped
-      : withTypedLines(withRemarkedMachines(withoutPrompts(page)), {
-          hasPerson: options.hasPerson ?? false,
-          hasEngines: givesEngines(page, files, options.cwd),
-        });
+  const text = guesses.text ?? options.piped;
   const fs = text === undefined ? files : withPiped(files, script, text);
   const process: Process = {
     argv,
@@ -325,15 +288,13 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
     ...(terminal && { hintFor: (command: string) => hintFor(command, machine) }),
     turn: giveWay(machine, sim),
     wallTime: () => machine.timers.now(),
-    ...(machine.clock.patience !== undefined && { patience: usualPatience * millisecond, needsRests: true }),
+    ...(machine.clock.patience !== undefined && { needsRests: true }),
+    patience: guesses.ctrlCAfter,
     *filesFor(pattern, process) {
       yield* bringLogs(pattern, process);
       return yield* namespaceFiles(pattern, process);
     },
-    ownProgram: (command, process) => {
-      const program = unpaced(command, process);
-      return program && paced(program);
-    },
+    ownProgram: guesses.around?.(ownProgram) ?? ownProgram,
     // A login has the files, and so the packages, of another machine.
     get hasTool() {
       return (name: string) =>

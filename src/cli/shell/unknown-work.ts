@@ -1,33 +1,17 @@
-import type { Process } from '../../unix';
+import type { Process, Program } from '../../unix';
+import type { Run } from '../../unix/run-command';
+import { finish } from '../../unix/run-command';
+import { awaiting, lineOf } from './docker-lines';
 import type { ShellMachine } from './machine';
 
 /** Milliseconds that a program whose doings aren't simulated works in a container. */
 const enough = 5_000;
 
-/** Waits while containers that a command names seem to end by themselves, for `most` milliseconds. A service's name stands for its tasks. */
-export async function awaitPassing(
-  { clock, engine }: Pick<ShellMachine, 'clock' | 'engine'>,
-  words: readonly string[],
-  most: number,
-  signal: AbortSignal,
-): Promise<void> {
-  const named = async () =>
-    (await engine().lab.containers()).filter(({ id, name }) =>
-      words.some((word) => `${name}.`.startsWith(`${word}.`) || (word.length > 2 && id.startsWith(word))),
-    );
-  if (!(await named()).some(({ isPassing }) => isPassing)) return;
-  // A job's next task may be on its way, so one look isn't enough.
-  for (let [waited, misses] = [0, 0]; waited < most && misses < 2 && !signal.aborted; waited += enough) {
-    misses = (await named()).some(({ state }) => state === 'running') ? 0 : misses + 1;
-    await clock.sleep(enough, signal);
-  }
-}
-
 /**
  * Ends such programs as if they were done, until `signal` aborts. A script that waits for `docker run app ./migrate` has more to do
  * behind it.
  */
-export async function endUnknownWork(
+async function endUnknownWork(
   { clock, engine }: Pick<ShellMachine, 'clock' | 'engine'>,
   { argv, stderr }: Process,
   signal: AbortSignal,
@@ -49,4 +33,21 @@ export async function endUnknownWork(
       await lab.addFault({ kind: 'crash', container: id, exitCode: 0 });
     }
   }
+}
+
+/** The same program. Where no person can end it, it doesn't wait for ever for a container whose work isn't simulated. */
+export function withUnknownWork(program: Program, machine: ShellMachine): Program {
+  if (machine.clock.patience === undefined) return program;
+  function* watched(process: Process): Run {
+    const over = new AbortController();
+    // The command itself reports an engine that is off.
+    endUnknownWork(machine, process, over.signal).catch(() => {});
+    try {
+      return yield* finish(program, process);
+    } finally {
+      over.abort();
+    }
+  }
+  return (process) =>
+    (process.argv[0]?.startsWith('docker') && awaiting.test(lineOf(process.argv)) ? watched : program)(process);
 }

@@ -13,6 +13,7 @@ import { Terminal } from '../../unix/terminal';
 import { mistakeIn } from '../aliases/mistake';
 import { terminalAlias } from '../aliases/shells';
 import { withAdvice } from '../shell/advice';
+import type { Pasted } from '../shell/guesses';
 import type { ShellMachine } from '../shell/machine';
 import { startShell } from '../shell/shell';
 import { waitFor } from '../shell/wait-for';
@@ -21,8 +22,6 @@ import { BuiltInMachines } from './built-in-machines';
 import { dimmed, withHints } from './docker-hints';
 import { editorPrograms } from './editors';
 import { marksOf } from './marks';
-import type { Pasted } from './pasted-page';
-import { readPasted } from './pasted-page';
 import { promptOf } from './prompt';
 import type { Size } from './screen';
 import { ResizableScreen } from './screen';
@@ -103,9 +102,9 @@ export class Session {
         for (const tell of this.#waiting.splice(0)) tell(status);
       });
       const read = (text: string): Pasted =>
-        this.#isGiven
+        this.#isGiven || !machine.guesses?.readPasted
           ? { commands: commandsOf(text), notes: [] }
-          : readPasted(text, {
+          : machine.guesses.readPasted(text, {
               isReal: machine.isReal?.() ?? false,
               hasVariable: (name) => shell.variables.text(name) !== undefined,
             });

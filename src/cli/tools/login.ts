@@ -21,6 +21,7 @@ import { onMachine } from '../shell/descriptors';
 import { endOf, holdLine, masterOf, openTunnels } from '../shell/tunnels';
 import { diskOf, startOn, writtenOn } from './disks';
 import { isPast, nameMachines, whileOn, withoutCtrlC } from './own-login';
+import type { ShellOutside } from './own-machine';
 import { asClient, awaitBoot } from './reboot';
 
 /** Options of ssh that have a value. */
@@ -316,9 +317,8 @@ export const scp: Program = function* (process): Run {
         status = 1;
         continue;
       }
-      // The author's machine has the folder that a file goes into.
       if (!isFolder && target.endsWith('/') && to.machine !== undefined && !to.fs.exists(to.path))
-        to.fs.makeFolder(to.path);
+        (process.outside as ShellOutside).guesses.missingFolder?.(to);
       // `site/.` means the folder's contents.
       const name = /(?:^|[/:])\.$/.test(word) ? '.' : from.path.slice(from.path.lastIndexOf('/') + 1);
       // A home folder there shows the folder of here, but the machine has it only after the first copy.

@@ -8,6 +8,7 @@ import type { Process } from '../../unix';
 import type { Outside } from '../../unix/outside';
 import type { Run } from '../../unix/run-command';
 import { isCalled, isSimulated } from '../shell/engines';
+import type { ShellGuesses } from '../shell/guesses';
 import type { ShellMachine } from '../shell/machine';
 import { waitFor } from '../shell/wait-for';
 import { bringOver } from './disks';
@@ -16,6 +17,7 @@ import { keep } from './login';
 /** Programs of the shell itself get this as `outside`: they also change the machine that they run on. */
 export interface ShellOutside extends Outside {
   client(process: Process): EngineClient;
+  readonly guesses: ShellGuesses;
   /** A command has stopped, started or cut off a machine, or has given a container a signal. */
   disturbed(what: 'machine' | 'container'): void;
   /** The times at which machines are back from a reboot. Absent for a person and for a page, who wait for the machine. */

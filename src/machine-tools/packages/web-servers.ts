@@ -1,9 +1,7 @@
 // The commands and packages of nginx and HAProxy on a machine. The machine itself answers their requests.
 
-import { isForeign } from '../../cli/internet/foreign';
-import { waitFor } from '../../cli/shell/wait-for';
 import { keep } from '../../cli/tools/login';
-import { labOf, outsideOf, ownMachine } from '../../cli/tools/own-machine';
+import { outsideOf, ownMachine } from '../../cli/tools/own-machine';
 import type { MachineServer, StartedServer } from '../../formats/machine-servers';
 import { serverMark, serverVersions, startedText } from '../../formats/machine-servers';
 import { Haproxy } from '../../guests/proxies/haproxy/haproxy';
@@ -21,14 +19,6 @@ import type { MachinePackage } from './package';
 
 const usualFiles = { haproxy: '/etc/haproxy/haproxy.cfg', nginx: '/etc/nginx/nginx.conf' } as const;
 
-/** The machine that answers for a node of the script's author: another member of the swarm, where there is one. */
-function* standIn(process: Process, address: string): Run<string | undefined> {
-  if (address.startsWith('127.') || (yield* process.outside!.machine(process, address, true))) return undefined;
-  if (!(yield* waitFor(isForeign(outsideOf(process).client(process), address)))) return undefined;
-  const members = (yield* waitFor(labOf(process).nodes())).filter(({ ID }) => ID !== undefined);
-  return (members.find(({ Hostname }) => Hostname !== process.hostname) ?? members[0])?.Address;
-}
-
 /** Finds the ports and the hosts that the text of a configuration names. */
 function* startOf(process: Process, file: string, whole: string): Run<StartedServer> {
   const text = whole.replace(/#.*/g, '');
@@ -40,10 +30,13 @@ function* startOf(process: Process, file: string, whole: string): Run<StartedSer
   const upstreams =
     /\b(?:server[ \t]+(?=[^\n]*;)|server[ \t]+[^\s{]+[ \t]+|proxy_pass\s+(?:\w+:\/\/)?)([\w.-]+)(?=[:/;\s])/g;
   const own = [...text.matchAll(/\bupstream\s+([\w.-]+)/g)].map(([, name]) => name);
+  const { upstreamFor } = outsideOf(process).guesses;
   const hosts = new Map<string, string>();
   for (const host of new Set([...text.matchAll(upstreams)].map(([, one]) => one!))) {
     if (own.includes(host)) continue;
-    const [address] = isAddress(host) ? [yield* standIn(process, host)] : yield* addressesOf(process, host);
+    const [address] = isAddress(host)
+      ? [upstreamFor && (yield* upstreamFor(process, host))]
+      : yield* addressesOf(process, host);
     if (address !== undefined) hosts.set(host, address);
   }
   return { file, ports: [...new Set(ports)], hosts };

@@ -10,6 +10,7 @@ import { UserFiles } from '../../client/user-files';
 import { UserFilesTransport } from '../../client/user-files-transport';
 import { nodeTimers } from '../../engine/listeners/host-timers';
 import { machineTools } from '../../machine-tools';
+import { promptGuesses } from '../../tutorials/prompt-guesses';
 import { History } from '../../unix/line-editor/history';
 import { t } from '../../views/model/l10n';
 import type { Session } from '../../views/session';
@@ -107,6 +108,7 @@ export class Terminals {
       timers: nodeTimers,
       programs: hostPrograms,
       tools: machineTools,
+      guesses: promptGuesses,
       hostname: node,
       user: 'root',
       engine: (address, tls, options) => {

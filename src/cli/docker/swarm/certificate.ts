@@ -6,7 +6,6 @@ import { CliError } from '../errors';
 import type { ProgressMessage } from '../messages';
 import { ProgressDisplay } from '../messages';
 import { changedAuthority } from './cluster-spec';
-import { endTokens } from './next-machine';
 
 /** How often the nodes are looked at while the root certificate changes, in milliseconds. */
 const pause = 200;
@@ -37,7 +36,7 @@ export const certificate: Handler = async ({ cli, flags }) => {
   const turns = cert === '' && key === '' ? { ForceRotate: (swarm.Spec.CAConfig?.ForceRotate ?? 0) + 1 } : {};
   const spec = { ...swarm.Spec, CAConfig: { ...CAConfig, SigningCACert: cert, SigningCAKey: key, ...turns } };
   await api.post('/swarm/update', { query: { version: swarm.Version.Index }, body: spec });
-  endTokens(cli, swarm);
+  cli.process.guesses?.endTokens(cli, swarm);
   if (flags.is('detach')) return 0;
   await follow(cli, api, flags.is('quiet'));
   if (!flags.is('quiet')) printRoot(cli, await api.get<Swarm>('/swarm'));

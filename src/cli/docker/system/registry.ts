@@ -3,7 +3,6 @@ import { asHeader, credentialsFor, hostOf, hub, serverOf } from '../../../client
 import { shortestHubPassword } from '../../../formats/reference';
 import { toBase64 } from '../../../sim/base64';
 import { madeUpPassword } from '../../../unix/programs/passwords';
-import { isPlaceholder } from '../../shell/author-words';
 import { DaemonError } from '../api';
 import type { Cli, Handler } from '../cli';
 import { CliError } from '../errors';
@@ -97,15 +96,15 @@ export const login: Handler = async ({ cli, flags, operands }) => {
           cli,
           server,
           await typedIn(cli, server, given, stored?.username ?? '').catch((error) => {
-            if (fromInput || cli.process.clock.patience === undefined || error.message === '') throw error;
-            return standIn(cli, given);
+            if (fromInput || !cli.process.guesses || error.message === '') throw error;
+            return cli.process.guesses.accountFor(cli, given);
           }),
         ).catch(async (error) => {
           // A script's own login takes the place of the assumed one, also when Docker Hub refuses it.
           const isAssumed =
             !cli.process.isReal && server === hub && stored && stored.password === madeUpPassword(stored.username);
           // A reader puts a valid password in the place of a placeholder.
-          const isMeant = !isPlaceholder(given.password) && !/pass|pwd|secret|token|[*.]{3}/i.test(given.password);
+          const isMeant = !cli.process.guesses?.isPlaceholder(given.password);
           const isRefused = error instanceof DaemonError && error.httpStatus === 401;
           if (isAssumed && isMeant && isRefused) await forget(cli, [hub]);
           const { clock, isReal, stderr } = cli.process;
@@ -116,14 +115,6 @@ export const login: Handler = async ({ cli, flags, operands }) => {
   if (answered !== '') cli.out(`${answered}\n`);
   return 0;
 };
-
-/** A script's reader types an account where the script has none. */
-function standIn(cli: Cli, { username, password }: Credentials): Credentials {
-  const line = cli.process.stdin.isTerminal ? '\n' : '';
-  cli.error(`${line}# No account was typed: the simulation makes one up\n`);
-  const name = username || 'user';
-  return { username: name, password: password || madeUpPassword(name) };
-}
 
 async function tryStored(cli: Cli, server: string, stored: Credentials): Promise<string> {
   cli.error(`Authenticating with existing credentials... [Username: ${stored.username}]\n`);
@@ -165,7 +156,7 @@ async function typedIn(cli: Cli, server: string, given: Credentials, before: str
 
 async function authenticate(cli: Cli, server: string, credentials: Credentials): Promise<string> {
   const body = { ...credentials, serveraddress: server };
-  const isMadeUp = cli.process.clock.patience !== undefined && body.password === madeUpPassword(body.username);
+  const isMadeUp = cli.process.guesses && body.password === madeUpPassword(body.username);
   type Answer = { readonly Status?: string; readonly IdentityToken?: string };
   const { Status, IdentityToken } = await (await cli.api()).post<Answer>('/auth', { body }).catch((error): Answer => {
     // A made-up account stands for the right one, which the reader would type.

@@ -45,7 +45,7 @@ function mountsOf(app: App, machine: string, folder: string | undefined) {
 export async function machineFor(app: App, node: string, folder?: string, real?: string): Promise<TerminalMachine> {
   const clock = real ? wallTime : app.session.clock;
   const cwd = folder ?? homeFolder();
-  const { engineAt, hostPrograms, machineTools } = await import('./shell-bundle');
+  const { engineAt, hostPrograms, machineTools, promptGuesses } = await import('./shell-bundle');
   await bringFiles();
   const env = plainEnvironment(path.join(app.context.globalStorageUri.fsPath, 'docker'));
   const backup = backupIn(cwd, t('Swarm terminal'));
@@ -90,6 +90,7 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
     timers,
     programs: hostPrograms,
     tools: machineTools,
+    guesses: promptGuesses,
     edit: editInTab,
     hostname: real ? machineName() : node,
     user: userName(),

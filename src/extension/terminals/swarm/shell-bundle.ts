@@ -12,3 +12,4 @@ export { Session } from '../../../cli/terminal/session';
 export { ShownText } from '../../../cli/terminal/shown-text';
 export { loadShellLibrary } from '../../../engine/listeners/shell-library';
 export { machineTools } from '../../../machine-tools';
+export { promptGuesses } from '../../../tutorials/prompt-guesses';

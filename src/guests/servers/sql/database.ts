@@ -1,9 +1,9 @@
-import { noteUnchecked } from '../../../sim/unchecked';
 import type { HttpReply, Server } from '../../../daemon/guest';
 import { identity } from '../../../daemon/images/registry';
 import { hostOf } from '../../../network/address';
 import { second, timestamp } from '../../../sim';
 import { hashText } from '../../../sim/hash';
+import { noteUnchecked } from '../../../sim/unchecked';
 import type { Process, Program, Wait } from '../../../unix';
 import { sleep } from '../../../unix';
 import { derive } from '../../../unix/derive';
@@ -289,7 +289,7 @@ export class Database implements Server {
 
   /** With `stops` an error ends the text. `whole` also undoes it then, as PostgreSQL does with the statements of one request. */
   #run(text: string, session: Session, stops: string | undefined): SqlAnswer {
-noteUnchecked(this.process.sim, 'sql', this.dialect);
+    noteUnchecked(this.process.sim, 'sql', this.dialect);
     const results: SqlResult[] = [];
     const reader = new Reader(text, this.dialect);
     const lineAt = (at: number) => text.slice(0, at).split('\n').length;

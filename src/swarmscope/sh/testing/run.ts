@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll } from 'vitest';
-import { sh } from '..';
+import { sh } from '../command';
 
 /** The result of a script whose output isn't a terminal. */
 export interface Ran {

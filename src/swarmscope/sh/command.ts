@@ -1,0 +1,191 @@
+import os from 'node:os';
+import { withAdvice } from '../../cli/shell/advice';
+import { engineAt } from '../../cli/shell/engines';
+import type { ShellMachine } from '../../cli/shell/machine';
+import { hostPrograms } from '../../cli/shell/programs';
+import { startShell } from '../../cli/shell/shell';
+import { Backup } from '../../client/node/backup/backup';
+import { shownPath } from '../../client/node/disk';
+import { userName } from '../../client/node/home';
+import { terminalFiles } from '../../client/node/terminal-files';
+import { useShellLibrary } from '../../engine/listeners/shell-library';
+import { formatDuration } from '../../formats/duration';
+import { bytesOf } from '../../formats/octets';
+import { machineTools } from '../../machine-tools';
+import { FittedScript } from '../../tutorials/fitted-script';
+import type { Running } from '../../unix';
+import { checkWritable } from '../write-files';
+import { interactive } from './interactive';
+import { readShellOptions, shellUsage } from './options';
+import { pipedScript, withFirstLine } from './script-file';
+import { StandardInput } from './standard-input';
+import { connected, simulated, simulatedAside } from './world';
+
+/** What leads the user's docker elsewhere: to an engine that isn't meant here unless it is named. */
+const leading = ['DOCKER_HOST', 'DOCKER_CONTEXT', 'DOCKER_TLS', 'DOCKER_TLS_VERIFY', 'DOCKER_CERT_PATH'];
+
+function environment(simulated: boolean): Record<string, string> {
+  const { DOCKER_HOST: _, ...env } = process.env as Record<string, string>;
+  if (!simulated) return { ...env, DOCKER_CONTEXT: 'default' };
+  return Object.fromEntries(Object.entries(env).filter(([name]) => !leading.includes(name)));
+}
+
+/** `limit`: microseconds. The clock may stand before it, but then nothing happens until the limit. */
+function waitedTooLong(limit: number): string {
+  const shown = (time: number): string => formatDuration(time * 1_000).replace(/(?<=[hm])(?:0m)?0s$/, '');
+  return `swarmscope sh: the script still waits after ${shown(limit)} of the swarm's time, so it was ended. Look at what it waits for, or allow more with --limit ${shown(4 * limit)}.\n`;
+}
+
+const withoutSwarm = 'The simulated swarm is there already. To begin without one: swarmscope sh --no-init';
+
+/** Where the shell begins, and where its words go. */
+export interface ShellPlace {
+  readonly cwd: string;
+  stdout(bytes: Uint8Array): void;
+  stderr(bytes: Uint8Array): void;
+  isTerminal?(descriptor: 1 | 2): boolean;
+}
+
+const here: ShellPlace = {
+  cwd: process.cwd(),
+  stdout: (bytes) => void process.stdout.write(bytes),
+  stderr: (bytes) => void process.stderr.write(bytes),
+  isTerminal: (descriptor) => process[descriptor === 1 ? 'stdout' : 'stderr'].isTTY,
+};
+
+/** Milliseconds of the swarm's time that a script's last commands in the background have after its end. */
+const afterwards = 60_000;
+
+/** Resolves when nothing of a script is left in the background, or goes on for ever. */
+async function settled({ process: { pid, processes } }: Running, { clock }: ShellMachine): Promise<void> {
+  const end = clock.now() + afterwards;
+  while (processes.list().some((one) => one.pid > pid && !one.isIdle) && clock.now() < end) await clock.sleep(100);
+}
+
+/** `swarmscope sh`: runs a script. Gives the shell's exit status. */
+export async function sh(args: readonly string[], place: ShellPlace = here): Promise<number> {
+  const given = readShellOptions(args);
+  if (!given) {
+    process.stdout.write(shellUsage);
+    return 0;
+  }
+  useShellLibrary();
+  const piped = pipedScript(given.argv, place.cwd);
+  if (given.writesFiles) checkWritable(place.cwd);
+  // Without a script, and with a person at the terminal, there is a prompt.
+  const prompts = given.argv.length === 1 && process.stdin.isTTY && process.stdout.isTTY;
+  let isInMeter = false;
+  const print = (text: string): void => {
+    isInMeter = text.lastIndexOf('\r') > text.lastIndexOf('\n');
+    place.stderr(bytesOf(text));
+  };
+  // A note begins below a line that a program draws again and again, as curl's meter.
+  const say = (text: string): void => print(isInMeter ? `\n${text}` : text);
+  const script = new FittedScript(given, place.cwd, piped, say);
+  const wanted = { ...given, ...script.expected };
+  const own = prompts ? simulatedAside : simulated;
+  const backup = new Backup(shownPath(place.cwd), wanted.argv[1] ?? 'prompt');
+  const world =
+    wanted.host === undefined
+      ? await own(wanted, { cwd: place.cwd, guarded: backup.files, script, say })
+      : await connected(wanted.host);
+  const input = new StandardInput(world.clock.hold);
+  const env = environment(world.simulated);
+  let isTold = false;
+  const keeps = (file: string): void => {
+    const isInside = file.startsWith(`${shownPath(place.cwd)}/`);
+    const where = isInside ? "isn't in a folder of this script alone" : "is outside of this script's folder";
+    const why = `${where}: the real one stays as it is, and ${wanted.machine} has the change`;
+    if (!isTold) say(`# ${file} ${why}\n`);
+    isTold = true;
+  };
+  const hostname = await world.hostname();
+  const { files, sync } = terminalFiles({
+    env,
+    guarded: backup.files,
+    folders: [place.cwd, os.tmpdir()],
+    ...(!prompts && world.simulated && { scriptFolder: place.cwd, keeps }),
+    machine: wanted.host === undefined ? wanted.machine : hostname,
+    writeBack: async () => world.writeBack,
+    bring: async (...changes) => world.userFiles?.bring(...changes),
+    ...(!prompts && { settings: script.settings }),
+    simulation: () => (world.simulated ? world.engines.here.lab : undefined),
+    now: () => world.clock.now(),
+  });
+  const cwd = shownPath(place.cwd);
+  const plain: ShellMachine = {
+    files,
+    sync,
+    syncAtPrompt: sync,
+    isReal: () => !world.simulated,
+    withoutSwarm: () => (wanted.host === undefined && wanted.swarm.init === true ? withoutSwarm : undefined),
+    network: () => import('../../client/node/real-network'),
+    clock: world.clock,
+    timers: world.timers,
+    startTime: world.startTime,
+    programs: hostPrograms,
+    tools: machineTools,
+    hostname,
+    user: userName(),
+    engine: (address, tls) => engineAt(world.engines, address, tls),
+  };
+  const machine = script.onMachine(plain, world.engines, world.meet);
+  let shell: Running | undefined;
+  let isCut = false;
+  const interrupted = (): void => {
+    isCut = true;
+    shell?.typed(2);
+  };
+  const ended = (): void => {
+    isCut = true;
+    shell?.end(143);
+  };
+  const start = { argv: withFirstLine(wanted.argv, place.cwd, piped), env, cwd };
+  try {
+    // The machine's own files are there from the beginning. The first command reports an engine that fails.
+    await sync().catch(() => {});
+    if (prompts) return await interactive(machine, { env, cwd, place: wanted.host ?? machine.hostname });
+    const { programs, advised } = withAdvice(machine, false);
+    return await new Promise<number>((resolve) => {
+      shell = startShell(
+        { ...machine, programs },
+        {
+          ...script.start(start),
+          stdin: input,
+          piped,
+          isTerminal: (descriptor) =>
+            descriptor === 0
+              ? wanted.tty || process.stdin.isTTY
+              : (descriptor === 1 || descriptor === 2) && (place.isTerminal?.(descriptor) ?? false),
+          stdout: (text) => place.stdout(bytesOf(text)),
+          stderr: (text) => print(advised(text)),
+          ended: (code) => {
+            const isOver = isCut || !shell || !world.late;
+            isCut = true;
+            if (isOver) resolve(code);
+            else void Promise.race([settled(shell!, machine), world.late]).then(() => resolve(code));
+          },
+        },
+      );
+      void world.late?.then(() => {
+        // Who types takes their time.
+        if (input.awaited || isCut) return;
+        isCut = true;
+        say(waitedTooLong(wanted.limit));
+        shell?.end(124);
+      });
+      process.on('SIGINT', interrupted);
+      process.on('SIGTERM', ended);
+    });
+  } finally {
+    process.off('SIGINT', interrupted);
+    process.off('SIGTERM', ended);
+    input.close();
+    await sync().catch(() => {});
+    await world.writeBack?.close();
+    const count = backup.end();
+    if (count > 0)
+      say(`# This run changed ${count} existing ${count === 1 ? 'file' : 'files'}. To undo that: swarmscope restore\n`);
+    await world.close();
+  }
+}

@@ -1,0 +1,5 @@
+/** The role that a machine's name shows. */
+export function roleByName(name: string): 'manager' | 'worker' | undefined {
+  if (/manager|master|leader|mgr/i.test(name)) return 'manager';
+  return /worker|slave|agent|w[kr]{2}/i.test(name) ? 'worker' : undefined;
+}
