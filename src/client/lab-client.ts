@@ -31,6 +31,7 @@ import type {
   TaskExplanation,
 } from '../api';
 import { shellHeader } from '../api';
+import type { LabUnchecked } from '../api/lab-unchecked';
 import { momentHeader } from '../engine/past/moment';
 import { queryString } from './filters';
 import { jsonLines } from './json-lines';
@@ -288,6 +289,11 @@ export class LabClient {
   /** The DNS servers outside of the cluster. */
   upstream(): Promise<LabUpstream> {
     return this.#call({ method: 'GET', path: '/lab/upstream' });
+  }
+
+  /** The things that the simulation has only assumed or imitated since it was opened. */
+  unchecked(): Promise<readonly LabUnchecked[]> {
+    return this.#call({ method: 'GET', path: '/lab/unchecked' });
   }
 
   /** Docker's settings inside the simulation. */

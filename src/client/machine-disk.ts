@@ -221,7 +221,7 @@ export class MachineDisk {
   home(user: string, from: string): string {
     const home = homeOf(user);
     this.#homes.add(home);
-    if (this.#isFresh && !this.#own.isFolder(home)) this.#own.makeFolder(home);
+    if ((this.#isFresh || !this.below.isFolder(from)) && !this.#own.isFolder(home)) this.#own.makeFolder(home);
     this.#shown = this.#isFresh ? '/nonexistent' : from;
     return home;
   }

@@ -39,17 +39,20 @@ export async function tryLesson({ cluster, steps }: Lesson, images?: string): Pr
   const files = new FileSystem();
   files.makeFolder('/root');
   files.makeFolder('/tmp');
-  const shell = withScriptGuesses({
-    files,
-    clock: { ...clock, patience },
-    startTime: 50,
-    timers: { ...nodeTimers, now: () => (turns += 10) },
-    programs: hostPrograms,
-    tools: machineTools,
-    hostname: 'swarm-1',
-    user: 'root',
-    engine: (address, tls) => engineAt({ here: client, machine, real, way }, address, tls),
-  });
+  const shell = withScriptGuesses(
+    {
+      files,
+      clock: { ...clock, patience },
+      startTime: 50,
+      timers: { ...nodeTimers, now: () => (turns += 10) },
+      programs: hostPrograms,
+      tools: machineTools,
+      hostname: 'swarm-1',
+      user: 'root',
+      engine: (address, tls) => engineAt({ here: client, machine, real, way }, address, tls),
+    },
+    { say: () => {} },
+  );
   const results: ScenarioResult['tests'][number][] = [];
   try {
     for (const step of steps) {

@@ -12,7 +12,7 @@ import { isAddress } from '../unix/programs/dns-client';
 import { moveHome } from '../unix/programs/sudo';
 import { isForeign } from './commands/author-addresses';
 import { homesIn, pageOf, scriptOf } from './machines/called-scripts';
-import { expectedBy } from './machines/expectations';
+import { expectedBy, notesOn } from './machines/expectations';
 import type { Expected, Given } from './machines/expected';
 import { createsAll } from './machines/own-swarm';
 import type { Home } from './machines/page-home';
@@ -20,7 +20,9 @@ import { homeOfPage, withHome } from './machines/page-home';
 import type { Place, SwarmGuesses } from './machines/swarm-guesses';
 import { swarmGuesses } from './machines/swarm-guesses';
 import { vagrantFolder, withFolder, withVagrant } from './machines/vagrant';
-import { promptGuesses } from './prompt-guesses';
+import type { Say } from './notes';
+import { guessNotes } from './notes';
+import { promptGuesses, usualGuesses } from './prompt-guesses';
 import { withScriptGuesses } from './script-guesses';
 
 /** The name and address of a machine that a script names, also as /etc/hosts has them. */
@@ -44,6 +46,7 @@ export class FittedScript {
   readonly settings = settingsOf(userName());
   /** More folders that containers can mount. */
   readonly folders: readonly string[];
+  readonly #say: Say;
   readonly #script: string;
   readonly #page: string;
   readonly #home: Home | undefined;
@@ -53,13 +56,14 @@ export class FittedScript {
     given: Given & { readonly writesFiles: boolean },
     private readonly cwd: string,
     private readonly piped: string | undefined,
-    private readonly say: (text: string) => void,
+    print: Say,
   ) {
+    this.#say = guessNotes(print);
     this.#script = scriptOf(given.argv, cwd, piped);
     this.#page = pageOf(given.argv, cwd, piped);
     const { note, ...expected } = expectedBy(this.#script, this.#page, given);
     this.expected = expected;
-    if (note) say(`# ${note}\n`);
+    for (const line of notesOn(given, expected, note)) this.#say(`# ${line}\n`);
     this.#home = given.host === undefined && !given.writesFiles ? homeOfPage(this.#page, cwd) : undefined;
     this.folders = [vagrantFolder, ...(this.#home ? [this.#home.path] : [])];
   }
@@ -73,18 +77,19 @@ export class FittedScript {
     clientOf: (machine: string) => EngineClient,
     sleep: (milliseconds: number) => Promise<void>,
   ): Promise<SwarmGuesses> {
-    return swarmGuesses(this.expected, clientOf, sleep, this.say);
+    return swarmGuesses(this.expected, clientOf, sleep, this.#say);
   }
 
   /** The shell's machine with its guesses. `make` is absent where a person or the wall's clock sets the pace. */
   onMachine(machine: ShellMachine, engines: Engines, make: SwarmGuesses['meet'] | undefined): ShellMachine {
     const files = machine.isReal?.() ? machine.files : this.#withFolders(machine.files);
     const hasOldTools = /\bifconfig\b.*\binet addr\b/.test(this.#script);
+    if (hasOldTools) this.#say('# This script looks for "inet addr": its machines have the old ifconfig\n');
     if (!make)
       return {
         ...machine,
         files,
-        guesses: { ...promptGuesses, forShell: (shell) => ({ ...promptGuesses.forShell(shell), hasOldTools }) },
+        guesses: { ...promptGuesses, forShell: () => ({ ...usualGuesses(this.#say), hasOldTools }) },
       };
     const meet = (host: string, serves = false) => make(host, placeOf(host, files.read('/etc/hosts')), serves);
     // Docker Toolbox brings the machine `default`.
@@ -104,13 +109,14 @@ export class FittedScript {
       : undefined;
     return withScriptGuesses(
       { ...machine, files, engine: (address, tls) => engineAt(meeting, address, tls) },
-      { meet, page, hasOldTools },
+      { meet, page, hasOldTools, say: this.#say },
     );
   }
 
   /** A page may begin in its author's home folder. */
   start({ argv, cwd, env }: Start): Start {
     if (!this.#home) return { argv, cwd, env };
+    this.#say(`# This page begins in ${this.#home.path}, which shows the current folder\n`);
     const variables = new Map(Object.entries(env));
     moveHome(variables, this.#home.path);
     return {
@@ -123,9 +129,14 @@ export class FittedScript {
   /** The simulated machine has the folders of the script's author. */
   #withFolders(shown: Files): Files {
     const usual = withVagrant(shown, this.cwd);
+    if (usual !== shown && this.#script.includes(vagrantFolder))
+      this.#say(`# ${vagrantFolder} shows the folder of the Vagrantfile on all machines\n`);
     const files = this.#home ? withHome(usual, this.#home, shownPath(this.cwd)) : usual;
     for (const home of homesIn(this.#script))
-      if (!files.exists(home) && !`${process.env.HOME}/`.startsWith(`${home}/`)) files.makeFolder(home);
+      if (!files.exists(home) && !`${process.env.HOME}/`.startsWith(`${home}/`)) {
+        files.makeFolder(home);
+        this.#say(`# This script names ${home}: its machine has that folder\n`);
+      }
     return files;
   }
 }

@@ -9,12 +9,14 @@ import { ctrlCDelay, withCtrlC } from './commands/ctrl-c';
 import { withDockerGuesses } from './commands/docker';
 import { Pace } from './commands/pace';
 import { atReadersPace } from './commands/reader';
+import type { Say } from './notes';
 import { withRemarkedMachines } from './pages/machine-remarks';
 import { withoutPrompts } from './pages/prompts';
 import { givesEngines, withTypedLines } from './pages/typed-lines';
-import { promptGuesses } from './prompt-guesses';
+import { usualGuesses } from './prompt-guesses';
 
 interface Script extends Pick<ShellGuesses, 'hasOldTools' | 'meet'> {
+  readonly say: Say;
   /** The file, where it was copied from a page. `hasPerson`: a person can type into its commands. */
   readonly page?: { readonly text: string; readonly cwd: string; readonly hasPerson: boolean } | undefined;
 }
@@ -26,11 +28,15 @@ const wrapping =
     return program && wrap(program);
   };
 
-function guessesFor(machine: ShellMachine, shell: GuessingShell, { page, meet, hasOldTools }: Script): ShellGuesses {
+function guessesFor(
+  machine: ShellMachine,
+  shell: GuessingShell,
+  { page, meet, hasOldTools, say }: Script,
+): ShellGuesses {
   const pace = new Pace(machine.clock, page !== undefined);
   const ofScript = (program: Program) => pace.noting(withCtrlC(program, machine, shell.running));
   const usual: ShellGuesses = {
-    ...promptGuesses.forShell(shell),
+    ...usualGuesses(say),
     ...(meet && { meet, hostFor: hostsForAddresses(shell.client) }),
     hasOldTools,
     ctrlCAfter: ctrlCDelay * millisecond,
@@ -43,9 +49,13 @@ function guessesFor(machine: ShellMachine, shell: GuessingShell, { page, meet, h
     hasPerson: page.hasPerson,
     hasEngines: givesEngines(page.text, machine.files, page.cwd),
   });
+  if (text.trim() !== page.text.trim())
+    say(
+      '# This file has no #! line, so the shell reads it as a page: it leaves out prompts and output, and types answers\n',
+    );
   const typed = () => text;
   const named = withOwnNames(page.text, typed, (host) => machine.engine(parseHost(host ?? '')));
-  const { paced, disturbed } = atReadersPace(machine, () => pace.begin(), shell.stderr, typed);
+  const { paced, disturbed } = atReadersPace(machine, () => pace.begin(), say, typed);
   return {
     ...usual,
     text,
@@ -59,8 +69,8 @@ function guessesFor(machine: ShellMachine, shell: GuessingShell, { page, meet, h
 }
 
 /** The same machine for a script that no person watches: it does what the reader of a tutorial would do. */
-export const withScriptGuesses = (machine: ShellMachine, script: Script = {}): ShellMachine => ({
+export const withScriptGuesses = (machine: ShellMachine, script: Script): ShellMachine => ({
   ...machine,
-  programs: { ...machine.programs, docker: withDockerGuesses(machine.programs.docker!) },
+  programs: { ...machine.programs, docker: withDockerGuesses(machine.programs.docker!, script.say) },
   guesses: { forShell: (shell) => guessesFor(machine, shell, script) },
 });

@@ -17,6 +17,8 @@ interface Account {
 
 /** The places at which the docker command of a script takes a guess, and the events that those guesses follow. */
 export interface DockerGuesses {
+  /** Announces a guess. */
+  say(line: string): void;
   /** A new swarm was made. */
   forgetRoles(cli: Cli): void;
   noteRole(cli: Cli, role: Role, isRotated: boolean): void;

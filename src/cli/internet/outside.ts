@@ -7,6 +7,7 @@ import { hostOf } from '../../network/address';
 import { ofWorld, siteAddress, wildcardAddress } from '../../network/resolver/upstream';
 import type { Micros } from '../../sim';
 import { millisecond } from '../../sim';
+import { noteUnchecked } from '../../sim/unchecked';
 import type { HttpOutcome, HttpRequest, Process } from '../../unix';
 import { derive } from '../../unix/derive';
 import { normalizePath } from '../../unix/files/file-system';
@@ -176,6 +177,7 @@ function fromInternet(process: Process, request: HttpRequest, client: string, to
   const { host = '' } = request.headers;
   const url = host + request.path;
   const page = pageAt(host, request.path, client) ?? publishedFile(process, url, tools) ?? downloadedFile(process, url);
+  noteUnchecked(process.sim, 'download', url.replace(/[?#].*/, ''));
   if (!page)
     process.stderr(
       `# ${url} isn't in the simulated internet: download it in a terminal of your own, and remove this command\n`,
@@ -315,6 +317,7 @@ export function outside(
         hinted.add(process.signals);
         const isSite = siteAddress(`${name.toLowerCase()}.`) !== undefined && !told.has(name);
         told.add(name);
+        if (isSite) noteUnchecked(process.sim, 'download', name);
         const hint = isSite
           ? `# ${name} isn't in the simulated internet, and the real one isn't asked\n`
           : yield* waitFor(hintFor(client, name));

@@ -28,6 +28,8 @@ export interface GuessingShell {
 
 /** The places at which one shell takes a guess. Without one, a command does what it says. */
 export interface ShellGuesses {
+  /** Announces a guess. */
+  say?(line: string): void;
   /** The commands to run in place of the script's own text. */
   readonly text?: string | undefined;
   /** The time after which an endless loop gets Ctrl-C. */

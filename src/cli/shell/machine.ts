@@ -35,6 +35,8 @@ export interface ShellMachine {
   readonly edit?: Edit;
   readonly hostname: string;
   readonly user: string;
+  /** Runs around each program, without changing its work. */
+  observe?(program: Program): Program;
   readonly guesses?: Guesses;
   /** See `HostProcess`. With `present`, the client doesn't follow the editor into the past. */
   engine(address?: string, tls?: EngineTls, options?: { readonly present: boolean }): EngineClient;

@@ -217,7 +217,8 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
     if (isReal()) return program;
     // The editor may have come back from a real swarm, or have opened the simulation again.
     if (terminal) remoteCommands.listen();
-    return program && withUnknownWork(withSwarmFiles(withLogFiles(withProcessFiles(program)), show), machine);
+    const whole = program && withUnknownWork(withSwarmFiles(withLogFiles(withProcessFiles(program)), show), machine);
+    return whole && (machine.observe?.(whole) ?? whole);
   };
   const first = {
     pid: shellPid,

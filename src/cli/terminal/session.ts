@@ -13,6 +13,7 @@ import { Terminal } from '../../unix/terminal';
 import { mistakeIn } from '../aliases/mistake';
 import { terminalAlias } from '../aliases/shells';
 import { withAdvice } from '../shell/advice';
+import { approximateRemark } from '../shell/approximate';
 import type { Pasted } from '../shell/guesses';
 import type { ShellMachine } from '../shell/machine';
 import { startShell } from '../shell/shell';
@@ -88,6 +89,7 @@ export class Session {
     const { programs: own, advised } = withAdvice(machine, true);
     const programs = { ...own, ...builtIn.programs(), ...editorPrograms(machine.edit) };
     const docker = own.docker && withHints(own.docker, machine);
+    let hasRemarked = false;
     const reader = (shell: Shell): CommandReader => {
       let known: Readonly<Record<string, string>> = {};
       // What was changed in the settings holds from the next prompt on; what was typed here stays.
@@ -160,7 +162,10 @@ export class Session {
         session.#editor = editor;
         // The first prompt doesn't wait for the swarm to open.
         if (typeof typed === 'object') yield* exchangeFiles(machine, shell);
-        const remarks = options.finished?.() ?? [];
+        const mayRemark = typeof typed === 'object' && !hasRemarked && machine.syncAtPrompt !== undefined;
+        const approximate = mayRemark ? yield* waitFor(approximateRemark(machine, shell.process)) : undefined;
+        hasRemarked ||= approximate !== undefined;
+        const remarks = [...(approximate ? [approximate] : []), ...(options.finished?.() ?? [])];
         if (remarks.length > 0) device.write(`${lineStart ? '' : '\n'}${dimmed(remarks)}`);
         // A Ctrl-C during that exchange is too late for the last command, and isn't for the next.
         shell.interrupted = false;

@@ -317,8 +317,14 @@ export const scp: Program = function* (process): Run {
         status = 1;
         continue;
       }
-      if (!isFolder && target.endsWith('/') && to.machine !== undefined && !to.fs.exists(to.path))
-        (process.outside as ShellOutside).guesses.missingFolder?.(to);
+      const folder = !isFolder && target.endsWith('/') ? to.path : normalizePath('..', to.path);
+      const isMissing = () => to.machine !== undefined && !to.fs.exists(folder);
+      if (isMissing()) (process.outside as ShellOutside).guesses.missingFolder?.({ ...to, path: folder });
+      if (isMissing()) {
+        process.stderr(`scp: dest open "${target.replace(/^[^:]*:/, '')}": No such file or directory\n`);
+        status = 1;
+        continue;
+      }
       // `site/.` means the folder's contents.
       const name = /(?:^|[/:])\.$/.test(word) ? '.' : from.path.slice(from.path.lastIndexOf('/') + 1);
       // A home folder there shows the folder of here, but the machine has it only after the first copy.

@@ -21,6 +21,8 @@ export interface TerminalFilesOptions {
   readonly env: Readonly<Record<string, string>>;
   /** The user's files beside a simulation: with backups, or with their changes in memory. */
   readonly guarded?: Files;
+  /** Other machines don't show the user's files. */
+  readonly isPrivate?: boolean;
   /** See `DockerFolderOptions`. */
   simulation(): LabClient | undefined;
   now(): number;
@@ -80,6 +82,7 @@ function outsideOf(folder: string, homes: readonly string[]): (path: string) => 
 export function terminalFiles({
   env,
   guarded = disk,
+  isPrivate = false,
   before,
   settings,
   folders,
@@ -134,7 +137,10 @@ export function terminalFiles({
   const removed = new Set<string>();
   const simulated = withGatheredAppends({
     ...besideDisk(real, own, isOwn, { kept, changed, removed, isSimulated: isSetting }),
-    elsewhere: withHidden(real, (path) => isInstalled(path, shown)),
+    elsewhere: withHidden(
+      real,
+      (path) => isInstalled(path, shown) || (isPrivate && isOwn(path) && !/^\/(?:dev\/.*|tmp)?$/.test(path)),
+    ),
   });
   return {
     files: {

@@ -87,6 +87,8 @@ export class Registry {
   readonly #byDigest = new Map<string, Manifest>();
   /** Text of the error while the registry cannot be reached; undefined while all is well. */
   down: string | undefined;
+  /** Decides whether an image exists that wasn't pushed here. Without it, most names do. */
+  assumes: ((reference: Reference) => boolean) | undefined;
   /** Pulls take this many times as long. */
   slowness = 1;
   /** Familiar `repository:tag` -> error text of every pull of it. */
@@ -135,6 +137,10 @@ export class Registry {
     if (before && before.digest !== image.digest)
       this.#give(`${parseReference(name).repository}@${before.digest}`, before);
     this.#give(name, image);
+  }
+
+  hasPushed(repository: string): boolean {
+    return [...this.#pushed.keys()].some((name) => name.startsWith(`${repository}@`));
   }
 
   /** The repositories of the catalogue. */
@@ -233,8 +239,9 @@ export class Registry {
     const failure = this.failures.get(familiarName(reference));
     if (failure !== undefined) throw new DaemonError('system', failure);
     const manifest = this.known(reference);
-    if (manifest) return manifest;
-    if (this.catalogue.has(reference.repository)) {
+    const isPushed = this.#pushed.has(`${reference.repository}@${manifest?.digest}`);
+    if (manifest && (isPushed || (this.assumes?.(reference) ?? true))) return manifest;
+    if (this.catalogue.has(reference.repository) || (manifest && this.hasPushed(reference.repository))) {
       throw new DaemonError(
         'not found',
         `manifest for ${familiarName(reference)} not found: manifest unknown: manifest unknown`,

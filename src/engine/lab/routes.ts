@@ -4,6 +4,7 @@ import { doesUnknownWork, isPassing, isStarting } from '../../daemon/containers/
 import { bootMark, notesFile, vagrantNameFile } from '../../formats/paths';
 import { parseReference } from '../../formats/reference';
 import { timestamp } from '../../sim';
+import { uncheckedIn } from '../../sim/unchecked';
 import type { StoredTask } from '../../swarm/objects';
 import type { Store } from '../../swarm/store';
 import type { Cluster } from '../cluster';
@@ -37,6 +38,7 @@ export const labRoutes: readonly NodeRoute[] = [
   ...timelineRoutes,
   ...resolverRoutes,
   ...upstreamRoutes,
+  reads('GET', '/lab/unchecked', ({ engine }) => ok(uncheckedIn(engine.cluster.sim))),
   ...dockerFolderRoutes,
   ...machineFileRoutes,
   ...processRoutes,

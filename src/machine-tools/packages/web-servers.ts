@@ -54,7 +54,8 @@ function* takenPort(process: Process, name: MachineServer, { ports }: StartedSer
 
 function* run(process: Process, name: MachineServer, started: StartedServer): Run {
   for (const [host, address] of started.hosts)
-    if (isAddress(host)) process.stderr(`# ${host} isn't a machine of this simulation: ${address} answers instead\n`);
+    if (isAddress(host))
+      outsideOf(process).guesses.say?.(`# ${host} isn't a machine of this simulation: ${address} answers instead\n`);
   process.fs.write(serverMark(name), startedText(started, process.sim.now));
   yield* keep(process, process.hostname);
   return 0;

@@ -1,5 +1,6 @@
 import os from 'node:os';
 import { withAdvice } from '../../cli/shell/advice';
+import { approximateRemark } from '../../cli/shell/approximate';
 import { engineAt } from '../../cli/shell/engines';
 import type { ShellMachine } from '../../cli/shell/machine';
 import { hostPrograms } from '../../cli/shell/programs';
@@ -17,6 +18,7 @@ import type { Running } from '../../unix';
 import { checkWritable } from '../write-files';
 import { interactive } from './interactive';
 import { readShellOptions, shellUsage } from './options';
+import { Rehearsal } from './rehearsal';
 import { pipedScript, withFirstLine } from './script-file';
 import { StandardInput } from './standard-input';
 import { connected, simulated, simulatedAside } from './world';
@@ -81,13 +83,15 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
   };
   // A note begins below a line that a program draws again and again, as curl's meter.
   const say = (text: string): void => print(isInMeter ? `\n${text}` : text);
-  const script = new FittedScript(given, place.cwd, piped, say);
-  const wanted = { ...given, ...script.expected };
-  const own = prompts ? simulatedAside : simulated;
+  const rehearsal = given.isStrict ? new Rehearsal() : undefined;
+  const script = rehearsal ? undefined : new FittedScript(given, place.cwd, piped, say);
+  const wanted = { ...given, ...script?.expected, ...(prompts && { speed: given.speed ?? 1 }) };
+  const own = prompts && !rehearsal ? simulatedAside : simulated;
   const backup = new Backup(shownPath(place.cwd), wanted.argv[1] ?? 'prompt');
+  const guarded = (rehearsal ?? backup).files;
   const world =
     wanted.host === undefined
-      ? await own(wanted, { cwd: place.cwd, guarded: backup.files, script, say })
+      ? await own(wanted, { cwd: place.cwd, guarded, rehearsal, script, say })
       : await connected(wanted.host);
   const input = new StandardInput(world.clock.hold);
   const env = environment(world.simulated);
@@ -102,13 +106,14 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
   const hostname = await world.hostname();
   const { files, sync } = terminalFiles({
     env,
-    guarded: backup.files,
+    guarded,
+    isPrivate: !script,
     folders: [place.cwd, os.tmpdir()],
-    ...(!prompts && world.simulated && { scriptFolder: place.cwd, keeps }),
-    machine: wanted.host === undefined ? wanted.machine : hostname,
+    ...(script && !prompts && world.simulated && { scriptFolder: place.cwd, keeps }),
+    machine: hostname,
     writeBack: async () => world.writeBack,
     bring: async (...changes) => world.userFiles?.bring(...changes),
-    ...(!prompts && { settings: script.settings }),
+    ...(script && !prompts && { settings: script.settings }),
     simulation: () => (world.simulated ? world.engines.here.lab : undefined),
     now: () => world.clock.now(),
   });
@@ -118,7 +123,8 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
     sync,
     syncAtPrompt: sync,
     isReal: () => !world.simulated,
-    withoutSwarm: () => (wanted.host === undefined && wanted.swarm.init === true ? withoutSwarm : undefined),
+    withoutSwarm: () =>
+      (wanted.host ?? wanted.cluster) === undefined && wanted.swarm.init === true ? withoutSwarm : undefined,
     network: () => import('../../client/node/real-network'),
     clock: world.clock,
     timers: world.timers,
@@ -129,7 +135,7 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
     user: userName(),
     engine: (address, tls) => engineAt(world.engines, address, tls),
   };
-  const machine = script.onMachine(plain, world.engines, world.meet);
+  const machine = (script ?? rehearsal!).onMachine(plain, world.engines, world.meet);
   let shell: Running | undefined;
   let isCut = false;
   const interrupted = (): void => {
@@ -150,7 +156,7 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
       shell = startShell(
         { ...machine, programs },
         {
-          ...script.start(start),
+          ...(script?.start(start) ?? start),
           stdin: input,
           piped,
           isTerminal: (descriptor) =>
@@ -183,6 +189,9 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
     input.close();
     await sync().catch(() => {});
     await world.writeBack?.close();
+    const approximate = shell && !rehearsal && (await approximateRemark(machine, shell.process));
+    if (approximate) say(`# ${approximate}\n`);
+    if (rehearsal) say(rehearsal.report(cwd));
     const count = backup.end();
     if (count > 0)
       say(`# This run changed ${count} existing ${count === 1 ? 'file' : 'files'}. To undo that: swarmscope restore\n`);

@@ -11,13 +11,16 @@ Run a shell whose docker command uses its own simulated swarm
 
 Options:
   -c COMMANDS       Run these commands instead of a file
+      --strict      Rehearse a script: make no guesses, keep writes in memory, and list what wasn't checked
+      --cluster FILE
+                    With --strict: run on a copy of the swarm in a description or snapshot, on a manager
       --host ADDRESS
                     Use the engine at this address, simulated or real
       --nodes N     Number of nodes of the simulated swarm (default 3), or their names: node1,node2.
                     The shell is on the first one
       --managers N  Number of managers among them (default 1)
       --no-init     Start the nodes without a swarm, for docker swarm init and join. A script file that types
-                    docker swarm init begins so by itself
+                    docker swarm init begins so by itself, unless --strict is given
       --profile NAME
                     Version of the simulated engine: ${either(profileNames)} (default ${defaultProfile})
       --limit TIME  End a script that has run for this long in the swarm's time (default 12h)
@@ -35,6 +38,11 @@ export interface Wanted extends Given {
   /** Microseconds of virtual time that a script may take. */
   readonly limit: number;
   readonly speed?: number;
+  readonly isStrict: boolean;
+  /** The file that describes the swarm, in place of the options for its machines. */
+  readonly cluster?: string | undefined;
+  /** The user has named the engine's version. */
+  readonly hasProfile: boolean;
   readonly tty: boolean;
   /** Changes of containers below the current folder reach the real files. */
   readonly writesFiles: boolean;
@@ -43,6 +51,8 @@ export interface Wanted extends Given {
 /** Reads it; the shell's own words begin behind `-c` or with the script. Undefined: help was asked for. Throws UsageError. */
 export function readShellOptions(args: readonly string[]): Wanted | undefined {
   const options = {
+    strict: { type: 'boolean' },
+    cluster: { type: 'string' },
     host: { type: 'string' },
     nodes: { type: 'string' },
     managers: { type: 'string' },
@@ -58,11 +68,19 @@ export function readShellOptions(args: readonly string[]): Wanted | undefined {
   } as const;
   let own = 0;
   while (own < args.length && /^--?[a-z]/.test(args[own]!) && args[own] !== '-c')
-    own += /=|^(--help|-h|--tty|--no-init|--write-files)$/.test(args[own]!) ? 1 : 2;
+    own += /=|^(--help|-h|--strict|--tty|--no-init|--write-files)$/.test(args[own]!) ? 1 : 2;
   const { values } = readArguments(args.slice(0, own), options, false);
   if (values.help) return undefined;
   if (values['write-files'] && values.host !== undefined)
     throw new UsageError("--write-files is for the shell's own swarm: with --host, give it to swarmscope serve");
+  const refuse = (option: 'cluster' | 'strict', others: readonly (keyof typeof options)[], why: string): void => {
+    const other = values[option] !== undefined && others.find((name) => values[name] !== undefined);
+    if (other) throw new UsageError(`--${option} and --${other} don't go together: ${why}`);
+  };
+  refuse('strict', ['host'], 'a rehearsal has its own swarm. Give it a snapshot with --cluster');
+  refuse('strict', ['write-files'], 'a rehearsal changes no real file');
+  refuse('cluster', ['nodes', 'managers', 'no-init'], 'the file names the machines');
+  if (values.cluster !== undefined && !values.strict) throw new UsageError('--cluster needs --strict');
   const speed = values.speed === undefined ? undefined : Number(values.speed);
   if (speed !== undefined && !(speed > 0)) throw new UsageError('--speed must be a positive number');
   const names = /[a-z]/i.test(values.nodes ?? '') ? values.nodes!.split(',') : undefined;
@@ -86,6 +104,9 @@ export function readShellOptions(args: readonly string[]): Wanted | undefined {
     },
     limit,
     ...(speed === undefined ? {} : { speed }),
+    isStrict: values.strict ?? false,
+    cluster: values.cluster,
+    hasProfile: values.profile !== undefined,
     tty: values.tty ?? false,
     writesFiles: values['write-files'] ?? false,
   };

@@ -3,6 +3,7 @@ import { userFiles } from '../../client/node/user-files';
 import type { Transport } from '../../client/transport';
 import type { Ask, UserFiles } from '../../client/user-files';
 import { bringsService, routeOf } from '../../client/user-files';
+import type { Files } from '../../unix/files';
 
 /**
  * VirtualBox shares the user's home folder with its machines. A container that one of them makes gets what it mounts from `folders`,
@@ -12,6 +13,7 @@ export function sharedFolders(
   folders: readonly string[],
   { lab }: EngineClient,
   transportFor: (name: string) => Transport,
+  files: Files,
 ): (asked: string) => UserFiles['before'] {
   return (asked) => async (method, path, body) => {
     const route = routeOf(path);
@@ -19,6 +21,6 @@ export function sharedFolders(
     const ask: Ask = async (method, path, body) => transportFor(asked).request({ method, path, body });
     for (const { Hostname: machine, hasNat } of await lab.nodes())
       if (hasNat && (machine === asked || bringsService(route)))
-        await userFiles(folders, ask, { machine }).before(method, path, body);
+        await userFiles(folders, ask, { machine }, files).before(method, path, body);
   };
 }

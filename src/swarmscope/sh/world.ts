@@ -24,6 +24,7 @@ import type { Files } from '../../unix/files';
 import { writeBackTo } from '../write-files';
 import { FastForward } from './fast-forward';
 import type { Wanted } from './options';
+import type { Rehearsal } from './rehearsal';
 import { sharedFolders } from './shared-folders';
 
 /** The engines around the shell, and their time. */
@@ -48,6 +49,7 @@ interface Around {
   readonly cwd: string;
   /** The user's files. */
   readonly guarded: Files;
+  readonly rehearsal?: Rehearsal | undefined;
   readonly script?: FittedScript | undefined;
   say(text: string): void;
 }
@@ -86,7 +88,7 @@ function withFiles(
     { machine: own, writeBack },
     script?.mountable(guarded) ?? guarded,
   );
-  const shared = sharedFolders([cwd, homeFolder()], new EngineClient(first), transportFor);
+  const shared = sharedFolders([cwd, homeFolder()], new EngineClient(first), transportFor, guarded);
   const machine = (name: string) => {
     const guess = guesses?.before(name);
     const before: UserFiles['before'] = async (...request) => {
@@ -100,12 +102,19 @@ function withFiles(
 
 /** A simulated swarm of the shell's own. */
 export async function simulated(wanted: Wanted, around: Around): Promise<World> {
-  const { swarm, machine: own, speed, limit } = wanted;
+  const { swarm, speed, limit } = wanted;
+  const journal = await around.rehearsal?.journalFor(wanted);
   const simulation = await openSimulation({
     config: swarm,
+    ...(journal && { journal }),
     host: nodeTimers,
     ...(speed === undefined ? { paused: true } : { speed, wallClock }),
   });
+  around.rehearsal?.onCluster(simulation.cluster);
+  const { engines } = simulation.cluster;
+  const own = journal
+    ? (engines.find(({ isManager, power }) => isManager && power === 'on') ?? engines[0]!).name
+    : wanted.machine;
   // Engines make docker_gwbridge a moment after they join.
   if (speed === undefined && swarm.init)
     await simulation.live.pacer.advanceTo(simulation.live.cluster.sim.now + second);
@@ -116,7 +125,7 @@ export async function simulated(wanted: Wanted, around: Around): Promise<World> 
   const transportFor = (name: string) => simulation.transportFor(name);
   const clientOf = (name: string) => new EngineClient(transportFor(name));
   const guesses = await around.script?.onSwarm(clientOf, simulation.clock.sleep);
-  const { machine, writeBack, files } = withFiles(transportFor, wanted, around, time && guesses);
+  const { machine, writeBack, files } = withFiles(transportFor, { ...wanted, machine: own }, around, time && guesses);
   const timers = time ? { ...nodeTimers, now: () => (turns += 10) } : nodeTimers;
   return {
     engines: { here: machine(own), machine, real: realTransport, way },

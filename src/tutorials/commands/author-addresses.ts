@@ -10,6 +10,7 @@ import { overlaps } from '../../network/ipam';
 import type { Process } from '../../unix';
 import { derive } from '../../unix/derive';
 import type { Run } from '../../unix/run-command';
+import { sayGuess } from '../notes';
 
 const isPrivate = /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01]))\./;
 
@@ -99,7 +100,8 @@ export function hostsForAddresses(engine: (process: Process) => EngineClient) {
     const answering = other ?? machines.find((one) => isCalled(one, process.hostname));
     const name = answering?.renamed ?? answering?.Hostname ?? process.hostname;
     const key = `${address} ${other?.Hostname}`;
-    if (!foreign.has(key)) process.stderr(`# ${address} isn't a machine of this simulation: ${name} answers instead\n`);
+    if (!foreign.has(key))
+      sayGuess(process, `# ${address} isn't a machine of this simulation: ${name} answers instead\n`);
     foreign.add(key);
     return other?.Address ?? 'localhost';
   };

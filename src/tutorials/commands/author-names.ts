@@ -5,6 +5,7 @@ import { stackLabel } from '../../stack/convert/namespace';
 import type { Process, Program } from '../../unix';
 import type { Run } from '../../unix/run-command';
 import { derive, finish } from '../../unix/run-command';
+import { sayGuess } from '../notes';
 import {
   containerID,
   fewOfID,
@@ -22,6 +23,7 @@ import { typedVariable } from '../pages/typed-lines';
 import { withLastMade } from './last-made';
 import { isAskedFor, namedBy, ofImageIn, ofSecretsIn } from './meant-services';
 import { onLeavers } from './page-leaves';
+import { isRemoval } from './removals';
 
 const commands = {
   service: /^docker service (?:inspect|logs|ps|remove|rm|rollback|scale|update) /,
@@ -92,14 +94,12 @@ function isMadeBy(line: string, name: string): boolean {
   return line.startsWith('docker service create ') && (given ? given === name : madeUp.test(name));
 }
 
-/** Whether a command means another node than before: that one is gone, it removes one while one is down, or gives a label a second value. */
+/** Whether a command means another node than before: that one is gone, or it gives a label a second value. */
 async function meansAnother(id: string, argv: readonly string[], client: EngineClient): Promise<boolean> {
   const all = await client.nodes.list().catch(() => []);
   const before = all.find(({ ID }) => ID === id);
   if (!before) return all.length > 0;
-  return /^(?:remove|rm)$/.test(argv[2]!)
-    ? all.some(({ Status }) => Status.State === 'down')
-    : hasOtherLabel(before, argv);
+  return hasOtherLabel(before, argv);
 }
 
 /** Whether a node has another value for a label that a command adds. */
@@ -280,11 +280,7 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
     if (isNamed || known.some(({ Id }) => Id.replace('sha256:', '').startsWith(word))) return { own: word };
     if (all.some(({ Names }) => Names.includes(`/${row?.at(-1)}`))) return { own: row!.at(-1)! };
     const ended = all.find(({ State }) => State === 'exited');
-    if (
-      ended &&
-      isPlaceholder(word) &&
-      /^docker (?:container )?(?:rm|start) (?!(?:.* )?-(?:v?f|-force))/.test(argv.join(' '))
-    )
+    if (ended && isPlaceholder(word) && /^docker (?:container )?start /.test(argv.join(' ')))
       return { own: ended.Id.slice(0, 12) };
     const running = all.filter(({ State }) => State === 'running');
     const serviceOf = ({ Labels }: (typeof all)[number]) => Labels?.['com.docker.swarm.service.id'];
@@ -432,7 +428,7 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
         : kind + (await networks.inspect(name)).Id.slice(0, id.length);
     if (own === file) return word;
     meanings.set(file, { own });
-    process.stderr(`# ${file} is a namespace of the page's author: here it is ${own}\n`);
+    sayGuess(process, `# ${file} is a namespace of the page's author: here it is ${own}\n`);
     return word.replace(file, own);
   }
 
@@ -449,7 +445,7 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
   }
 
   async function translated(process: Process, asked: Kind): Promise<Partial<Process>> {
-    const { argv, env, stderr } = process;
+    const { argv, env } = process;
     const isOfPage = (word: string) => isTyped(process, word, typed());
     // The other words are the container's command, a port, a new name, or options of ps.
     const takesOne = /^(?:container )?(?:commit|exec|port|rename|top) /.test(argv.slice(1).join(' '));
@@ -459,11 +455,10 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
       const given = argv[at]!;
       if (given.startsWith('-')) {
         if (!plainFlag.test(given)) at++;
-        const isOfNetwork =
-          /^--network-(?:add|rm)$/.test(given) && isPlaceholder(argv[at] ?? '') && isOfPage(argv[at]!);
+        const isOfNetwork = given === '--network-add' && isPlaceholder(argv[at] ?? '') && isOfPage(argv[at]!);
         const found = isOfNetwork && (await network(engine(env.get('DOCKER_HOST')), argv[at]!).catch(() => undefined));
         if (!found) continue;
-        stderr(`# ${argv[at]} is a placeholder of the page: here it is ${found.own}\n`);
+        sayGuess(process, `# ${argv[at]} is a placeholder of the page: here it is ${found.own}\n`);
         result[at] = found.own;
         continue;
       }
@@ -475,10 +470,19 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
         if (takesOne) break;
         continue;
       }
+      if (isRemoval(argv)) {
+        // Only the page's own list can name the target of a removal.
+        const name = rowOf(word)?.at(asked === 'container' ? -1 : 0);
+        if (name) sayGuess(process, `# The page lists ${word} as ${name}: here it is the ${asked} of that name\n`);
+        else if (isPlaceholder(word))
+          sayGuess(process, `# ${word} is a placeholder of the page: write the name of a ${asked} there\n`);
+        result[at] = name ?? given;
+        continue;
+      }
       const takesTasks =
         argv[1] === 'inspect' || (asked === 'service' && argv[2] === 'logs' && kindOf(word) === 'task');
       const kind = ofStack ? 'stack' : ofTask.test(given) ? 'service' : takesTasks ? kindOf(word, argv) : asked;
-      // A placeholder may mean another container or service each time, and a node that is down when it is removed.
+      // A placeholder may mean another container or service each time.
       if (
         isPlaceholder(word) &&
         (kind !== 'node' ||
@@ -509,8 +513,9 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
         if (found) meanings.set(word, { ...found, kind });
         const place = found?.machine ? ` on ${found.machine}` : '';
         const what = isPlaceholder(word) ? 'placeholder of the page' : `${kind} of the page's author`;
-        if (found && found.own !== word) stderr(`# ${word} is a ${what}: here it is ${found.own}${place}\n`);
-        if (!found && isPlaceholder(word)) stderr(`# ${word} is a ${what}: write the name of a ${kind} there\n`);
+        if (found && found.own !== word) sayGuess(process, `# ${word} is a ${what}: here it is ${found.own}${place}\n`);
+        if (!found && isPlaceholder(word))
+          sayGuess(process, `# ${word} is a ${what}: write the name of a ${kind} there\n`);
       }
       result[at] = given.replace(word, () => meanings.get(word)?.own ?? word);
       machine ??= meanings.get(word)?.machine;
@@ -521,7 +526,7 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
 
   /** The words of a service's command with this swarm's nodes in its constraints and filters. */
   async function withNodes(process: Process): Promise<readonly string[]> {
-    const { argv, env, stderr } = process;
+    const { argv, env } = process;
     const client = engine(env.get('DOCKER_HOST'));
     const result = [...argv];
     for (const [at, given] of argv.entries()) {
@@ -532,7 +537,7 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
       if (!meant || meant.own === word) continue;
       meanings.set(word, { ...meant, kind: 'node' });
       const own = key === 'hostname' ? (await client.nodes.inspect(meant.own)).Description.Hostname! : meant.own;
-      stderr(`# ${word} is a node of the page's author: here it is ${own}\n`);
+      sayGuess(process, `# ${word} is a node of the page's author: here it is ${own}\n`);
       result[at] = given.slice(0, -word.length) + own;
     }
     return result;
@@ -557,8 +562,12 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
         shown = yield* waitFor(list().catch(() => []));
       }
       if (/^docker swarm leave(?: -f| --force)?$/.test(line)) return yield* leave(program, process);
-      if (/^docker(?:-compose)? (?:.* )?swarm join(?: |$)/.test(line))
-        return yield* finish(program, derive(process, { argv: wholeJoin(page, process.argv) }));
+      if (/^docker(?:-compose)? (?:.* )?swarm join(?: |$)/.test(line)) {
+        const argv = wholeJoin(page, process.argv);
+        if (argv.join(' ') !== line)
+          sayGuess(process, '# The page leaves out a part of its join: the shell fills it in\n');
+        return yield* finish(program, derive(process, { argv }));
+      }
       if (process.argv[0] === 'nsenter' && line.includes('/netns/')) {
         const files = (yield* process.outside!.kernel(process)).namespaces.map(({ name }) => name);
         const words = Promise.all(process.argv.map((word) => namespace(process, word, files).catch(() => word)));

@@ -1,5 +1,7 @@
 import { parseHost } from '../../cli/docker/hosts';
 import type { HostProcess } from '../../cli/host-process';
+import { sayGuess } from '../notes';
+import { isRemoval } from './removals';
 
 /** The container of a service's task, also behind `container:`, and maybe a path in it: `web.1.7k2wfu4gr6yn1pj9h3bt52x46:/etc`, `web.1.<ID>`. */
 const ofTask =
@@ -25,8 +27,9 @@ async function managerOf({ engine, env }: HostProcess) {
  * another ID. Where the first one is on another machine, the command goes there, as its author had logged in there.
  */
 export async function withOwnTask(process: HostProcess): Promise<HostProcess> {
-  const { env, stderr } = process;
+  const { env } = process;
   if (!process.args.some((word) => ofTask.test(word))) return process;
+  if (isRemoval(['docker', ...process.args])) return process;
   const swarm = await managerOf(process).catch(() => undefined);
   if (!swarm) return process;
   const { manager, here, containers, services, tasks } = swarm;
@@ -59,7 +62,7 @@ export async function withOwnTask(process: HostProcess): Promise<HostProcess> {
     }
     const own = `${name}.${task.Slot || task.NodeID}.${task.ID}`;
     const { Hostname } = (await manager.nodes.inspect(task.NodeID)).Description;
-    stderr.write(`# ${given} is a container of the script's author: here it is ${own} on ${Hostname}\n`);
+    sayGuess({ process }, `# ${given} is a container of the script's author: here it is ${own} on ${Hostname}\n`);
     args[at] = word.replace(given, own);
     place ??= task.NodeID === here ? env : { ...env, DOCKER_HOST: `tcp://${Hostname}:2375` };
   }

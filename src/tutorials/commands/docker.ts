@@ -1,6 +1,7 @@
 import type { DockerGuesses } from '../../cli/docker/guesses';
 import type { HostProgram } from '../../cli/host-process';
 import { madeUpPassword } from '../../unix/programs/passwords';
+import type { Say } from '../notes';
 import { isPlaceholder } from '../pages/author-words';
 import { withOwnTask } from './author-tasks';
 import {
@@ -14,10 +15,11 @@ import {
 } from './next-machine';
 
 /** The docker command of one script, with its guesses. */
-export function withDockerGuesses(docker: HostProgram): HostProgram {
+export function withDockerGuesses(docker: HostProgram, say: Say): HostProgram {
   /** The last unlock key that the script was shown. It stands for a key that a page has shortened. */
   let shownKey: string | undefined;
   const guesses: DockerGuesses = {
+    say,
     endTokens,
     forgetRoles,
     joinNextMachine,
@@ -31,12 +33,12 @@ export function withDockerGuesses(docker: HostProgram): HostProgram {
     unlockKeyFor(cli, typed) {
       if (!shownKey || !/^SWMKEY-.*(?:\.\.\.|\u2026|xxx)/i.test(typed)) return undefined;
       if (!cli.process.stdin.isTerminal) cli.out('Enter unlock key: \n');
-      cli.error('# The shell types the key that the swarm showed last\n');
+      say('# The shell types the key that the swarm showed last\n');
       return shownKey;
     },
     accountFor(cli, { username, password }) {
       if (cli.process.stdin.isTerminal) cli.error('\n');
-      cli.error('# No account was typed: the simulation makes one up\n');
+      say('# No account was typed: the simulation makes one up\n');
       const name = username || 'user';
       return { username: name, password: password || madeUpPassword(name) };
     },

@@ -3,12 +3,13 @@
 import type { Program } from '../../unix';
 import type { Run } from '../../unix/run-command';
 import { derive, finish } from '../../unix/run-command';
+import { sayGuess } from '../notes';
 import { placeholder } from '../pages/placeholders';
 import { roleByName } from '../pages/roles';
 
-const takesImage = /^docker (?:(?:container )?(?:create|run)|history|rmi|tag|image (?:history|inspect|rm|tag)) /;
+const takesImage = /^docker (?:(?:container )?(?:create|run)|history|tag|image (?:history|inspect|tag)) /;
 const ofImage = /^<(?!.*\b(?:new|target))[^>]*(?:image|\u955c\u50cf)[^>]*>$|^IMAGE[_-]ID$/i;
-const takesMachine = /^docker-machine (?:env|inspect|ip|kill|restart|rm|ssh|start|status|stop|url)$/;
+const takesMachine = /^docker-machine (?:env|inspect|ip|kill|restart|ssh|start|status|stop|url)$/;
 const ofMachine = new RegExp(`^(?:${placeholder.source}|(?:machine|vm)[_-]?name)$`, 'iu');
 
 /** Gives such placeholders, and the author's ID of an image behind `docker tag`, their meaning. */
@@ -40,7 +41,7 @@ export function withLastMade(page: string) {
   return (program: Program): Program =>
     function* (process): Run {
       const [at, own] = meant(process.argv);
-      if (own) process.stderr(`# ${process.argv[at]} stands for a name of your own: here it is ${own}\n`);
+      if (own) sayGuess(process, `# ${process.argv[at]} stands for a name of your own: here it is ${own}\n`);
       const argv = own ? process.argv.with(at, own) : process.argv;
       const status = yield* finish(program, own ? derive(process, { argv }) : process);
       if (status !== 0) return status;

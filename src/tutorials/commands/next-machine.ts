@@ -5,6 +5,7 @@ import type { JoinBody, Role } from '../../cli/docker/guesses';
 import { isBeside } from '../../cli/machine/machines';
 import { hasAddress } from '../../cli/shell/engines';
 import { joinHostPort, splitHostPort } from '../../formats/host-port';
+import { sayGuess } from '../notes';
 import { roleByName } from '../pages/roles';
 import { managersByAddress } from './author-addresses';
 
@@ -170,7 +171,8 @@ export async function joinOwnSwarm<Request extends JoinBody>(
     if (!ControlAvailable) continue;
     const swarm = await manager.swarm.inspect();
     if (isKnown && (isIssued(cli, request.JoinToken) || !isForeign(request.JoinToken, swarm))) return undefined;
-    cli.error(
+    sayGuess(
+      cli,
       isKnown
         ? `# This token is of another swarm: the one of ${renamed} is taken instead\n`
         : `# ${host || 'An empty address'} isn't a machine of this simulation: ${renamed} is the manager instead\n`,
@@ -217,7 +219,7 @@ export async function joinNextMachine(cli: Cli, api: Api, wish: JoinBody): Promi
     Availability: wish.Availability as NonNullable<JoinRequest['Availability']>,
   };
   await engine(`tcp://${next.Hostname}:2375`).swarm.join(request);
-  cli.error(`# This machine is in the swarm already: ${name} joins it\n`);
+  sayGuess(cli, `# This machine is in the swarm already: ${name} joins it\n`);
   return role;
 }
 
@@ -240,7 +242,7 @@ export async function leaveNextMachine(cli: Cli, api: Api): Promise<boolean> {
     if (state?.LocalNodeState !== 'active' || state.ControlAvailable) continue;
     await swarm.leave();
     const called = machines.find(({ Hostname }) => Hostname === name)?.renamed ?? name;
-    cli.error(`# A manager doesn't leave without --force: ${called}, which joined in this shell, leaves instead\n`);
+    sayGuess(cli, `# A manager doesn't leave without --force: ${called}, which joined in this shell, leaves instead\n`);
     return true;
   }
   return false;

@@ -5,6 +5,7 @@ import type { EngineClient } from '../../client/engine-client';
 import type { Process, Program } from '../../unix';
 import type { Run } from '../../unix/run-command';
 import { derive, finish } from '../../unix/run-command';
+import { sayGuess } from '../notes';
 import { travels } from '../pages/machine-remarks';
 import { ofManager } from '../pages/step-machines';
 
@@ -58,7 +59,8 @@ export function onLeavers(
     const names = yield* waitFor(leaving(process).catch(() => []));
     let status = names.length === 0 ? yield* finish(program, process) : 0;
     for (const name of names) {
-      process.stderr(
+      sayGuess(
+        process,
         process.argv.length > 3
           ? `# The page goes on with this manager: ${name} leaves instead\n`
           : `# A manager doesn't leave without --force: ${name}, which is removed next, leaves instead\n`,

@@ -3,6 +3,7 @@ import type { Process, Program } from '../../unix';
 import { TextQueue } from '../../unix/pipe';
 import type { Run } from '../../unix/run-command';
 import { derive, finish } from '../../unix/run-command';
+import { sayGuess } from '../notes';
 import { noEditor } from '../pages/edited-lines';
 import { client, ctrlC, detachKeys, insteadMark, quit, statement, typedVariable } from '../pages/typed-lines';
 import { ctrlCDelay, inside } from './ctrl-c';
@@ -34,8 +35,8 @@ function* givenPassword(program: Program, process: Process, lines: readonly stri
   const script = `echo "$MYSQL_${name}$MARIADB_${name}"; cat $MYSQL_${name}_FILE $MARIADB_${name}_FILE /dev/null`;
   const argv = [...exec.slice(0, exec.indexOf('exec') + 1), exec.at(-1)!, 'sh', '-c', script];
   let password = '';
-  // The command itself reports errors; notes about a page's names come only once.
-  const stderr = (text: string) => text.startsWith('# ') && process.stderr(text);
+  // The command itself reports errors.
+  const stderr = () => {};
   const status = yield* finish(program, derive(process, { argv, stdout: (text) => (password += text), stderr }));
   return status === 0 ? password.trim() : '';
 }
@@ -124,7 +125,7 @@ export const withTypedInput = (program: Program, page: () => string): Program =>
         // Pages don't show what their author typed there.
         const [next = 'exit'] = lines;
         if (isSecret && password && (statement.test(next) || quit.test(next) || next.endsWith(';'))) {
-          process.stderr('# The page shows no password: the shell types the one that the container was given\n');
+          sayGuess(process, '# The page shows no password: the shell types the one that the container was given\n');
           lines.unshift(password);
         }
         if (question.test(text) && !/^\s*(?:y|yes|n|no)\s*$/i.test(next)) lines.unshift('y');

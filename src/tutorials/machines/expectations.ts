@@ -41,3 +41,19 @@ export function expectedBy(script: string, page: string, given: Given): Expected
   );
   return withOwnAddress(registryAddress(script) ?? returnAddress(script), fitted);
 }
+
+/** Sentences for all differences between the machines that the user has asked for and those that the script gets. */
+export function notesOn(given: Given, { swarm, machine }: Expected, note: string | undefined): readonly string[] {
+  const nodes = typeof swarm.nodes === 'number' || swarm.nodes === given.swarm.nodes ? [] : swarm.nodes;
+  const fitted = nodes
+    .filter(({ name, address }) => address || (name && !note?.includes(name)))
+    .map(({ name, address }) => [name, address].filter(Boolean).join(' at '));
+  return [
+    note ??
+      (swarm.init !== given.swarm.init &&
+        'This script makes its swarm elsewhere: the usual machines begin without one'),
+    fitted.length > 0 && `The machines have names and addresses that fit this script: ${fitted.join(', ')}`,
+    swarm.cpus !== undefined &&
+      `This script stays on ${machine}, which gets ${swarm.cpus} processors and ${swarm.memoryGiB} GiB`,
+  ].flatMap((line) => line || []);
+}

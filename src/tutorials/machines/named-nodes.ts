@@ -30,10 +30,10 @@ const unnamed = /^swarm-[1-9]\d*$/;
 /** Seconds within which a swarm knows a node by its new name. */
 const longest = 30;
 
-/** Names of nodes in a request: the one that it asks for, or those of a service's constraints. */
+/** Names of nodes in a request: the one that it looks at, or those of a service's constraints. */
 function namesIn(method: string, path: string, body: unknown): readonly string[] {
   const route = routeOf(path);
-  const asked = method === 'GET' || method === 'DELETE' ? /^\/nodes\/([^/]+)$/.exec(route)?.[1] : undefined;
+  const asked = method === 'GET' ? /^\/nodes\/([^/]+)$/.exec(route)?.[1] : undefined;
   if (asked !== undefined) return [asked];
   return constrained(method, path, body, /\bnode\.hostname ?== ?([\w.-]+)/g);
 }
@@ -176,7 +176,7 @@ export class NamedNodes {
   readonly before: UserFiles['before'] = async (method, path, body) => {
     for (const name of constrained(method, path, body, /\bnode\.hostname ?[=!]= ?([\w.-]+)/g)) this.kept.add(name);
     const names = [
-      ...(routeOf(path).startsWith('/nodes') ? this.sought.splice(0) : []),
+      ...(method !== 'DELETE' && routeOf(path).startsWith('/nodes') ? this.sought.splice(0) : []),
       ...namesIn(method, path, body),
     ];
     const isStack = names.length > 0 && JSON.stringify(body ?? '').includes('com.docker.stack.namespace');
@@ -231,7 +231,10 @@ export class NamedNodes {
       role === 'worker' || /(?:[2-9]|[1-9]\d)$/.test(name) ? undefined : this.#nodeFor('', members, 'manager');
     const node = leader ?? this.#nodeFor(name, members, 'worker');
     if (!node) return false;
-    if (role === 'manager' && !leader) await nodes.update(node.ID, node.Version.Index, { ...node.Spec, Role: role });
+    if (role === 'manager' && !leader) {
+      await nodes.update(node.ID, node.Version.Index, { ...node.Spec, Role: role });
+      this.say(`# ${node.Description.Hostname} is a manager from now on, as this script needs\n`);
+    }
     await this.#rename(node.Description.Hostname!, name);
     return true;
   }

@@ -4,6 +4,7 @@ import type { Process, Program } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
 import type { Run } from '../../unix/run-command';
 import { derive, finish } from '../../unix/run-command';
+import { sayGuess } from '../notes';
 
 /** The place where a page wants its reader's own value, as `<MANAGER-IP>` and `<id of the node>`, but not `<dump.sql 2>&1`. */
 export const placeholder =
@@ -169,13 +170,13 @@ export const withAddresses = (program: Program, commands: () => string): Program
           value = word.slice(1, -1);
         if (value === undefined) continue;
         argv[at] = argv[at]!.replace(name, value + (/:\d+(?=>$)/.exec(name)?.[0] ?? ''));
-        process.stderr(`# ${name} is a placeholder of the page: here it is ${value}\n`);
+        sayGuess(process, `# ${name} is a placeholder of the page: here it is ${value}\n`);
       }
     for (const [at, word] of argv.entries()) {
       const name = countIn(argv, at);
       if (name === undefined || !isTyped(process, name, commands())) continue;
       argv[at] = `${word.slice(0, -name.length)}3`;
-      process.stderr(`# ${name} is a placeholder of the page: here it is 3\n`);
+      sayGuess(process, `# ${name} is a placeholder of the page: here it is 3\n`);
     }
     return yield* finish(program, derive(process, { argv }));
   };

@@ -16,7 +16,8 @@ export const runScript = (cwd: string, script: string, ...options: string[]): Pr
   runShell(cwd, [...options, '-c', script]);
 
 /** Remarks that any script may get, and that have tests of their own. */
-const usualRemarks = /# This run changed \d+ existing .*\n/g;
+const usualRemarks =
+  /# This run changed \d+ existing .*\n|# The simulation runs programs in .*\n|# This file .* reads it as a page.*\n| \(a guess: .*\)/g;
 
 /** Runs `swarmscope sh` in a folder. Its errors come without the usual remarks. */
 export async function runShell(cwd: string, args: readonly string[]): Promise<Ran> {

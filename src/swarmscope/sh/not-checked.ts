@@ -1,0 +1,45 @@
+import type { LabUnchecked } from '../../api/lab-unchecked';
+import type { ShellMachine } from '../../cli/shell/machine';
+import { refusalOf } from '../../cli/shell/real-engine';
+import { noteUnchecked } from '../../sim/unchecked';
+import type { Process } from '../../unix';
+import { toolName } from '../../unix';
+import { noteImitated } from '../../unix/built-program';
+import { derive } from '../../unix/derive';
+
+const texts: Readonly<Record<LabUnchecked['kind'], (subject: string) => string>> = {
+  image: (name) => `image ${name}: taken to exist`,
+  package: (name) => `package ${name}: taken as installed`,
+  download: (url) => `download ${url}: the real site wasn't asked`,
+  compiler: (name) => `compiler ${name}: didn't run, so the code may not compile`,
+  sql: (name) => `SQL for ${name}: ran in an imitation`,
+  language: (name) => `program in ${name}: ran in the simulation's own interpreter, so its results are approximate`,
+  program: (name) => `program ${name}: only imitated`,
+  other: (sentence) => sentence,
+};
+
+/** A line for each thing, in the order of their kinds. */
+export const uncheckedLines = (all: readonly LabUnchecked[]): readonly string[] => [
+  ...new Set(
+    Object.entries(texts).flatMap(([kind, text]) =>
+      all.filter((one) => one.kind === kind).map(({ subject }) => text(subject)),
+    ),
+  ),
+];
+
+/** Imitations name their limits in such lines. */
+const remark = /(?<=^# )(?!.*simulated internet).*(?:\bsimulat|\btakes .* as |isn't mounted).*/gm;
+
+/** Notes a machine tool that only imitates its work. The result notes the program's remarks, also where the script hides them. */
+export function observed(process: Process, machine: ShellMachine): Process {
+  const { argv, sim } = process;
+  const name = toolName(argv[0] ?? '');
+  if (Object.hasOwn(machine.tools.programs, name) && refusalOf(name, argv.slice(1), machine)) noteImitated(process);
+  const stderr = (text: string): void => {
+    // A whole command may have a password.
+    for (const line of text.match(remark) ?? [])
+      noteUnchecked(sim, 'other', line.replace(/^"(\S+ \S+) .*":/, '"$1 …":'));
+    process.stderr(text);
+  };
+  return derive(process, { stderr });
+}

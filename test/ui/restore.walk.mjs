@@ -1,0 +1,42 @@
+// A command in the Swarm terminal changes real files, and Restore Files… undoes that.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
+
+export const follows = 'terminal';
+
+export default async function walk(workbench, step) {
+  const at = (name) => path.join(workbench.folder, name);
+  const shots = async (name) => {
+    for (const theme of ['light', 'dark']) {
+      await workbench.themeOfShots(theme);
+      await workbench.shot(`${name}-${theme}`);
+    }
+  };
+
+  await step('the terminal says that it has changed files', async () => {
+    for (const name of ['dump.sql', 'unlock.key']) fs.writeFileSync(at(name), 'real\n');
+    await workbench.runCommand('Swarmscope: Open Swarm Terminal');
+    await workbench.terminalShows(/\$$/);
+    await workbench.terminalType(`perl -e 'print 1' | tee dump.sql unlock.key made.txt`);
+    await workbench.terminalShows(/approximate[\s\S]*Existing files changed: 2/);
+    await shots('remark');
+  });
+
+  await step('Restore Files… brings them back, and compares one that has changed since', async () => {
+    fs.writeFileSync(at('unlock.key'), 'newer\n');
+    await workbench.runCommand('Swarmscope: Restore Files…');
+    await workbench.question('Choose the changes to undo');
+    await workbench.shot('runs');
+    await workbench.press('Enter');
+    await workbench.dialog('Undo these changes', 'Restore Files');
+    await workbench.notification('Files restored: 1. Removed: 1. Left alone: 1.');
+    await workbench.shot('result');
+    await workbench.notificationButton('Left alone', 'Show Files');
+    await workbench.pick('Choose a file to compare', 'unlock.key');
+    await workbench.activeTab('unlock.key');
+    await shots('compared');
+    assert.equal(fs.readFileSync(at('dump.sql'), 'utf8'), 'real\n');
+    assert.equal(fs.existsSync(at('made.txt')), false);
+  });
+}
