@@ -102,7 +102,7 @@ export class FittedScript {
         isUnmade(host) || (isAddress(host) && !(await isForeign(engines.here, host))) ? undefined : meet(host),
     };
     const cwd = shownPath(this.cwd);
-    const text = this.#page && (this.piped ?? files.read(normalizePath(this.expected.argv[1]!, cwd)));
+    const text = this.#page && (this.piped ?? files.read(normalizePath(shownPath(this.expected.argv[1]!), cwd)));
     // A terminal takes pasted lines with any line ends.
     const page = text
       ? { text: text.replaceAll('\r\n', '\n'), cwd, hasPerson: Boolean(process.stdin.isTTY) }

@@ -16,8 +16,8 @@ it("an author's IDs mean listed containers of the service that the page looks at
 docker service create -q --name web --replicas 2 nginx > /dev/null
 docker service create -q --name other nginx > /dev/null
 docker ps > /dev/null
-docker rm -f 842abf8ca1c6 > /dev/null
-docker rm -f f926dc409422 > /dev/null
+docker kill 842abf8ca1c6 > /dev/null
+docker kill f926dc409422 > /dev/null
 docker service ps web -f desired-state=shutdown --format {{.Name}}`);
   expect(out).toBe('web.1\nweb.2\n');
 });
@@ -27,7 +27,7 @@ it("an author's token means the swarm whose token was shown last, and keeps that
     `docker swarm join --token SWMTKN-1-${`${letter}1`.repeat(25)}-${'c2'.repeat(12)} 10.9.9.9:2377`;
   const { err } = await run(
     `hostnamectl set-hostname first; docker swarm init; ssh swarm-3 ${join('a')}
-    ssh swarm-2 docker swarm init; ssh swarm-4 ${join('b')}; ssh swarm-5 ${join('a')}`,
+    ssh swarm-2 docker swarm init; ssh swarm-4 ${join('b')}; ssh swarm-5 ${join('a').replace('10.9.9.9', '10.9.9.8')}`,
     ...['--no-init', '--nodes', '5'],
   );
   expect(err.match(/\S+(?= is the manager instead)/g)).toEqual(['first', 'swarm-2', 'first']);

@@ -65,7 +65,7 @@ docker service ps qwrtzpsdf123 --format {{.Image}}
 docker node update --availability drain <NODE-ID> > /dev/null
 docker node ls | grep -v Leader | grep -c Drain`);
   expect(out).toBe('Box-3\nnode1\nnode2\n1\nredis:latest\n1\n');
-  expect(err).toContain('is a cluster manager');
+  expect(err).toContain('write the name of a node there');
 });
 
 it("dots and a token from the manager stand for the workers' token", async () => {

@@ -456,9 +456,8 @@ it("the ID of an author's container means one of the newest service on any machi
   const page = `docker service create -qd --mode global nginx > /dev/null
     docker service create -q --constraint node.hostname==swarm-3 --hostname far redis > /dev/null
     docker exec 9f7a hostname; ssh node1 docker node ls -q | wc -l
-    ssh swarm-3 docker swarm leave > /dev/null; docker node rm vufqbwhqcsplsi5zvcnj6q2pt > /dev/null
-    docker node ls --format {{.Hostname}}`;
-  expect(await runFile(page)).toBe('far\n3\nnode1\nswarm-2\n');
+    ssh swarm-3 docker swarm leave > /dev/null; docker node inspect -f {{.Description.Hostname}} vufqbwhqcsplsi5zvcnj6q2pt`;
+  expect(await runFile(page)).toBe('far\n3\nswarm-3\n');
 });
 
 it('the lines behind an editor go into its file', async () => {

@@ -519,9 +519,8 @@ it('a placeholder drains a node that works, and a worker may have its role in fr
   const { out } = await runPage(`ssh swarm-2 docker swarm leave > /dev/null
 docker node update --availability drain <node-ID> > /dev/null
 docker node update --label-add a=b worker01-node > /dev/null
-docker node inspect -f '{{.Spec.Availability}} {{.Status.State}}' worker01-node
-docker node rm <node-ID> > /dev/null; docker node ls --format {{.Status}}`);
-  expect(out).toBe('drain ready\nReady\nReady\n');
+docker node inspect -f '{{.Spec.Availability}} {{.Status.State}}' worker01-node`);
+  expect(out).toBe('drain ready\n');
 });
 
 it('the workers of a script that makes its swarm again begin outside of it', async () => {

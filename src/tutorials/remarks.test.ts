@@ -44,7 +44,10 @@ it.each([
 it('a worker takes a forced leave that the manager outlives', async () => {
   const leave = 'docker swarm leave --force';
   const state = "docker info -f '= {{.Swarm.LocalNodeState}}'";
-  expect(await shown('docker swarm init', join, leave, 'docker node rm <node>', nodes)).toEqual(['swarm-1 Ready']);
+  expect(await shown('docker swarm init', join, leave, 'docker node rm <node>', nodes)).toEqual([
+    'swarm-1 Ready',
+    'swarm-2 Down',
+  ]);
   expect(await shown('docker swarm init', join, leave, leave, 'echo "= $?"', state)).toEqual(['0', 'inactive']);
 });
 
@@ -70,7 +73,7 @@ it('a client or an image shows which service a placeholder means', async () => {
       'docker exec <container-id> redis-cli echo "= here"',
       'docker service update --image redis:7 <service>',
       "docker service ls --format '= {{.Image}}'",
-      'docker service rm <service1> <service2>',
+      'docker service ps <service1> <service2>',
       'echo "= $?"',
     ),
   ).toEqual(['here', 'redis:7', 'httpd:latest', '0']);
@@ -246,7 +249,7 @@ it('placeholders mean the last image, the last machine and the container that ha
       'docker service create --name web --constraint node.role==manager httpd',
       'docker exec web.1.6bby8rd8rw4u echo = in',
       'docker kill <container_id>',
-      'docker rm <container_id>',
+      'docker start <container_id>',
       'echo = $?',
       'docker-machine create -d virtualbox m1',
       'docker-machine stop <machine name>',
@@ -358,7 +361,7 @@ it('a page names machines with flags, tries a list on a worker, and mends its sw
     'docker swarm init --advertise-addr 10.1.1.1',
     join,
     'docker node promote worker1',
-    "docker swarm init --force-new-cluster --advertise-addr <IP> 2>&1 | sed -n 's/.*here it is/=/p'",
+    "docker swarm init --force-new-cluster --advertise-addr <IP>; docker info -f '= {{.Swarm.NodeAddr}}'",
     "docker node inspect -f '= {{.Description.Hostname}}' <name-of-master>",
     nodes,
   );

@@ -238,7 +238,9 @@ it('a script file that makes its swarm begins without one', async () => {
   const place = { cwd, stdout: (bytes: Uint8Array) => out.push(bytes), stderr: (bytes: Uint8Array) => err.push(bytes) };
   expect(await sh(['init.sh'], place)).toBe(0);
   expect(Buffer.concat(out).toString()).toBe('swarm-1\n');
-  expect(Buffer.concat(err).toString()).toBe('# This script makes its swarm itself: its machines begin without one\n');
+  expect(Buffer.concat(err).toString()).toBe(
+    '# This script makes its swarm itself: its machines begin without one (a guess: swarmscope sh --strict makes none)\n',
+  );
   const needsWorkers = 'docker service create --constraint node.role==worker nginx';
   const lacking = `set -e\ndocker swarm init > /dev/null\n${needsWorkers} > /dev/null\ndocker node ls -f role=worker -q | wc -l`;
   fs.writeFileSync(path.join(cwd, 'init.sh'), lacking);

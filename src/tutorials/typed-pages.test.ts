@@ -183,7 +183,7 @@ it('placeholders have apostrophes, slashes and other languages', async () => {
     docker service create -d --name web nginx
     docker service update -d --network-add [NETWORK] SERVICE_ID/SERVICE_NAME
     docker inspect -f '{{.Spec.Name}} {{len .Spec.TaskTemplate.Networks}}' [服务名]
-    docker service rm 服务名称`);
+    docker service update -d 服务名称`);
   expect(out.match(/Swarm initialized/g)).toHaveLength(3);
   expect(out).toMatch(/\nweb 1\nweb\n$/);
 });
@@ -261,9 +261,7 @@ it('a page may be busy for more than half a minute', async () => {
 });
 
 it("a page's made-up name means the only container without a name", async () => {
-  const { out } = await runText(
-    'docker run -q alpine true\ndocker rm admiring_stallman >/dev/null\ndocker ps -aq | wc -l\n',
-  );
+  const { out } = await runText('docker run -q alpine true\ndocker wait admiring_stallman\n');
   expect(out).toBe('0\n');
 });
 

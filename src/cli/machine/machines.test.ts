@@ -284,7 +284,7 @@ it('nodes get the names that a script has for them, unless its machines have nam
   );
   expect(err).toContain('# swarm-2 is called worker1 from now on, as in this script\n');
   expect((await run('docker node inspect worker1', '--nodes', 'a,b')).err).toContain('node worker1 not found');
-  expect((await run('docker node rm -f worker2; docker node ls -q | wc -l')).out).toBe('worker2\n2\n');
+  expect((await run('docker node rm -f worker2; docker node ls -q | wc -l')).out).toBe('3\n');
   const failover = await run(`ssh worker1 poweroff; sleep 20; docker node ls --format '{{.Hostname}} {{.Status}}'`);
   expect(failover.out).toBe('swarm-1 Ready\nswarm-3 Ready\nworker1 Down\n');
 });

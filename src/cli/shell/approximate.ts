@@ -5,7 +5,7 @@ import type { ShellMachine } from './machine';
 /** A remark for a shell in which, or in whose swarm, a user's program has run in one of our interpreters. */
 export async function approximateRemark(machine: ShellMachine, { sim }: Process): Promise<string | undefined> {
   const ask = async () =>
-    machine.isReal?.() ? [] : machine.engine(undefined, undefined, { present: true }).lab.unchecked();
+    machine.isReal?.() ? [] : [...(await machine.engine(undefined, undefined, { present: true }).lab.unchecked())];
   const all = [...uncheckedIn(sim), ...(await ask().catch(() => []))];
   const languages = new Set(all.filter(({ kind }) => kind === 'language').map(({ subject }) => subject));
   if (languages.size === 0) return undefined;

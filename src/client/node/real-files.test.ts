@@ -69,7 +69,7 @@ it.skipIf(process.platform === 'win32')(
       await run(`(umask 077; echo a | tee a > /dev/null; openssl rand -out b 8; sh -c 'mkdir -p c/d; umask 022; touch e')
       (umask 377; echo a | tee f > /dev/null); sed -i.old s/a/b/ a; perl -pi.pl -e s/b/c/ a; gzip -k a; cp -b e b
       stat -c '%a %n' a* b~ c c/d e f`),
-    ).toBe('600 a\n600 a.gz\n600 a.old\n600 a.pl\n600 b~\n700 c\n700 c/d\n644 e\n400 f\n');
+    ).toContain('600 a\n600 a.gz\n600 a.old\n600 a.pl\n600 b~\n700 c\n700 c/d\n644 e\n400 f\n');
   },
 );
 

@@ -12,6 +12,7 @@ import { terminalFiles } from '../../client/node/terminal-files';
 import { useShellLibrary } from '../../engine/listeners/shell-library';
 import { formatDuration } from '../../formats/duration';
 import { bytesOf } from '../../formats/octets';
+import { shellVariables, shellWords } from '../../formats/windows-paths';
 import { machineTools } from '../../machine-tools';
 import { FittedScript } from '../../tutorials/fitted-script';
 import type { Running } from '../../unix';
@@ -26,8 +27,11 @@ import { connected, simulated, simulatedAside } from './world';
 /** What leads the user's docker elsewhere: to an engine that isn't meant here unless it is named. */
 const leading = ['DOCKER_HOST', 'DOCKER_CONTEXT', 'DOCKER_TLS', 'DOCKER_TLS_VERIFY', 'DOCKER_CERT_PATH'];
 
+const windows = process.platform === 'win32';
+
 function environment(simulated: boolean): Record<string, string> {
-  const { DOCKER_HOST: _, ...env } = process.env as Record<string, string>;
+  const given = process.env as Record<string, string>;
+  const { DOCKER_HOST: _, ...env } = windows ? shellVariables(given) : given;
   if (!simulated) return { ...env, DOCKER_CONTEXT: 'default' };
   return Object.fromEntries(Object.entries(env).filter(([name]) => !leading.includes(name)));
 }
@@ -146,7 +150,8 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
     isCut = true;
     shell?.end(143);
   };
-  const start = { argv: withFirstLine(wanted.argv, place.cwd, piped), env, cwd };
+  const words = withFirstLine(wanted.argv, place.cwd, piped);
+  const start = { argv: windows ? shellWords(words) : words, env, cwd };
   try {
     // The machine's own files are there from the beginning. The first command reports an engine that fails.
     await sync().catch(() => {});

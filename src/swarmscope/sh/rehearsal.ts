@@ -50,7 +50,9 @@ export class Rehearsal {
     this.#sources.add(sim);
     const tasks = () => [...swarms].flatMap(({ store }) => [...store.all('task')]);
     const imagesOf = (some: ReturnType<typeof tasks>) =>
-      new Set(some.flatMap(({ Spec }) => Spec.ContainerSpec?.Image || []).map((image) => familiarName(parseReference(image))));
+      new Set(
+        some.flatMap(({ Spec }) => Spec.ContainerSpec?.Image || []).map((image) => familiarName(parseReference(image))),
+      );
     const running = imagesOf(tasks().filter(({ Status }) => Status.State === 'running'));
     // A service may describe its image itself.
     const described = () => imagesOf(tasks().filter(({ Spec }) => Spec.ContainerSpec?.Labels?.[descriptionLabel]));
@@ -62,7 +64,8 @@ export class Rehearsal {
         : officialImages.has(repository);
       const mayExist =
         running.has(name) ||
-        (!registry.hasPushed(repository) && (isPublic || registry.catalogue.find(repository, tag) !== undefined || described().has(name)));
+        (!registry.hasPushed(repository) &&
+          (isPublic || registry.catalogue.find(repository, tag) !== undefined || described().has(name)));
       if (mayExist) noteUnchecked(sim, 'image', name);
       return mayExist;
     };

@@ -472,7 +472,8 @@ export function withOwnNames(page: string, typed: () => string, engine: (host: s
       }
       if (isRemoval(argv)) {
         // Only the page's own list can name the target of a removal.
-        const name = rowOf(word)?.at(asked === 'container' ? -1 : 0);
+        const name =
+          /^[0-9a-z]+$/.test(word) && !isGiven(word) ? rowOf(word)?.at(asked === 'container' ? -1 : 0) : undefined;
         if (name) sayGuess(process, `# The page lists ${word} as ${name}: here it is the ${asked} of that name\n`);
         else if (isPlaceholder(word))
           sayGuess(process, `# ${word} is a placeholder of the page: write the name of a ${asked} there\n`);

@@ -1,4 +1,5 @@
 import { millisecond } from '../../../sim';
+import { noteUnchecked } from '../../../sim/unchecked';
 import { normalizePath } from '../../../unix/files/file-system';
 import { readAll } from '../../../unix/input';
 import { hostnameOf } from '../../../unix/machine';
@@ -46,6 +47,7 @@ function* run(process: Process, given: NodeCommand, otherwise?: Program): Run {
   const ports = new Map<number, (() => void) | undefined>();
   let asked: object | undefined;
   let reply: HttpAnswer | undefined;
+  noteUnchecked(process.sim, 'language', 'JavaScript');
   const host = new ProgramHost(process, program, (kind, words, value) => {
     if (kind === 'read' && value === '/dev/stdin') return input;
     if (kind === 'request') return asked;
