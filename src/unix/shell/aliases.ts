@@ -6,7 +6,7 @@ import { parseShell } from './syntax';
 /** The alias that a command begins with; undefined when it is none, is quoted, or is at work already. */
 function aliasOf({ name }: SimpleCommandNode, shell: Shell): string | undefined {
   // In scripts, bash passes them over.
-  if (shell.isBash && !shell.interactive && !shell.shopts.has('expand_aliases')) return undefined;
+  if (shell.isBash && !shell.first.interactive && !shell.shopts.has('expand_aliases')) return undefined;
   const [part, ...others] = name?.parts ?? [];
   if (part?.type !== 'Literal' || others.length > 0) return undefined;
   return shell.aliases.has(part.value) && !shell.expanding.has(part.value) ? part.value : undefined;
