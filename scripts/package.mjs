@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import { files, node, root } from './lib.mjs';
-import { manifest, repository, shippedManifest, shippedReadme } from './shipped.mjs';
+import { manifest, repository, shippedChangelog, shippedManifest, shippedReadme } from './shipped.mjs';
 
 const types = {
   css: 'text/css',
@@ -21,7 +21,7 @@ const types = {
 };
 
 /** Files that are changed on their way into the package. */
-const changed = { 'package.json': shippedManifest, 'README.md': shippedReadme };
+const changed = { 'package.json': shippedManifest, 'README.md': shippedReadme, 'CHANGELOG.md': shippedChangelog };
 /** Names under which the Marketplace looks for documents. */
 const documents = { 'README.md': 'readme.md', 'CHANGELOG.md': 'changelog.md', LICENSE: 'LICENSE.txt' };
 

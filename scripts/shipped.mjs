@@ -17,13 +17,18 @@ export function shippedManifest(...drop) {
 }
 
 /**
- * README.md for pages outside the repository: links and pictures lead there. While it has no address, links are plain text and
- * pictures are left out: VS Code and npm show none that are in the file itself.
+ * The Markdown of a file for pages outside the repository: links and pictures lead to its address. Without an address, links name
+ * their files. VS Code and npm load pictures only from the web, so the `.txt` file beside a picture then takes its place.
  */
-export function shippedReadme() {
-  const text = fs.readFileSync(path.join(root, 'README.md'), 'utf8');
-  return text.replace(/(!?)\[([^\]]*)\]\((?!\w+:|#)([^)\s]+)\)(\n*)/g, (_, picture, words, target, end) => {
-    if (repository) return `${picture}[${words}](${repository}/${picture ? 'raw' : 'blob'}/HEAD/${target})${end}`;
-    return picture ? '' : words + end;
+export function forOtherPages(text, file, address) {
+  return text.replace(/(!?)\[([^\]]*)\]\((?!\w+:)([^)\s#]*)(#[^)\s]*)?\)/g, (_, picture, words, target, part = '') => {
+    if (address) return `${picture}[${words}](${address}/${picture ? 'raw' : 'blob'}/HEAD/${target || file}${part})`;
+    if (!picture) return words.includes(target) ? words : `${words} (\`${target}\`)`;
+    const drawing = path.join(root, target.replace(/\.\w+$/, '.txt'));
+    return fs.existsSync(drawing) ? `\`\`\`text\n${fs.readFileSync(drawing, 'utf8')}\`\`\`` : '';
   });
 }
+
+const shippedPage = (file) => forOtherPages(fs.readFileSync(path.join(root, file), 'utf8'), file, repository);
+export const shippedReadme = () => shippedPage('README.md');
+export const shippedChangelog = () => shippedPage('CHANGELOG.md');
