@@ -327,14 +327,15 @@ describe('the extension', function () {
       const list = await vscode.commands.executeCommand<vscode.CompletionList>(
         'vscode.executeCompletionItemProvider',
         document.uri,
-        new vscode.Position(0, typed.length),
+        document.positionAt(typed.length),
       );
       return list.items.map(({ label }) => (typeof label === 'string' ? label : label.label));
     };
-    const stack = await offered('yaml', 'swarm-');
-    for (const name of ['service', 'network', 'dnsrr', 'global', 'update', 'secrets', 'configs', 'placement']) {
-      assert.ok(stack.includes(`swarm-${name}`), `swarm-${name} among ${stack}`);
-    }
+    assert.ok((await offered('yaml', 'swarm-')).includes('swarm-stack'));
+    const inDeploy = await offered('yaml', 'services:\n  web:\n    deploy:\n      swarm-');
+    assert.ok(inDeploy.includes('swarm-update') && !inDeploy.includes('swarm-stack'), String(inDeploy));
+    assert.ok(!(await offered('yaml', 'apiVersion: v1\nkind: Pod\nswarm-')).includes('swarm-stack'));
+    assert.ok(!(await offered('shellscript', 'make\nd')).some((label) => label.startsWith('docker')));
     assert.ok((await offered('shellscript', 'docker-')).includes('docker-service-update'));
   });
 

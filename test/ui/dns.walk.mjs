@@ -1,6 +1,9 @@
 // The DNS panel as one who works with it: keyboard, completion, history, many questions, small and narrow, in all colours.
 import assert from 'node:assert/strict';
 import { Resolver } from 'node:dns/promises';
+import path from 'node:path';
+import Docker from 'dockerode';
+import { connect, serve } from './real-engine.mjs';
 import { createService, makeNetwork, makeWeb } from './web-service.mjs';
 
 export const options = { theme: 'light', viewport: { width: 1280, height: 800 }, settings: { 'swarmscope.speed': 10 } };
@@ -149,7 +152,7 @@ export default async function walk(workbench, step) {
       await ask('http://web/', 'which leads to 4 tasks');
       assert.match(
         await frame.locator('.picture').innerText(),
-        /web\s+virtual address on backend\s+[\d.]+ web\s+swarm-1\s+[\d.]+ web\.\d/,
+        /web\s+virtual address on backend\s+[\d.]+ web\s+[\d.]+\s+web\.1\s+swarm-\d/,
       );
       assert.equal(await frame.locator('#answer [data-owner=web]').count(), 1);
       await workbench.shot('picture');
@@ -221,5 +224,42 @@ export default async function walk(workbench, step) {
     await workbench.until(async () => (await frame.locator('#from').inputValue()) === second, 'who asked to be chosen');
     assert.equal(await count(), before);
     await workbench.shot('after-reload');
+  });
+
+  await step('a real swarm gets the expected answer, and Ask for Real only where changes are allowed', async () => {
+    const socketPath = path.join(workbench.dataDir, 'dns.sock');
+    const engine = await serve(socketPath);
+    try {
+      const docker = new Docker({ socketPath });
+      await docker.createNetwork({ Name: 'shop', Driver: 'overlay' });
+      const TaskTemplate = { ContainerSpec: { Image: 'nginx' }, Networks: [{ Target: 'shop' }] };
+      await docker.createService({ Name: 'api', TaskTemplate, Mode: { Replicated: { Replicas: 2 } } });
+      const frame = await panel();
+      const button = frame.getByRole('button', { name: 'Ask for Real' });
+      for (const [access, theme] of [
+        ['Read only', 'light'],
+        ['Allow changes', 'dark'],
+      ]) {
+        await workbench.themeOfShots(theme);
+        await connect(workbench, socketPath, access);
+        await workbench.until(
+          async () => (await frame.locator('#from option', { hasText: 'api' }).count()) === 2,
+          'api',
+        );
+        await ask('api', 'which leads to 2 tasks');
+        await frame.locator('#findings h2', { hasText: 'Expected, from a copy of' }).waitFor();
+        await workbench.until(async () => (await button.isDisabled()) === (access === 'Read only'), 'the button');
+        await workbench.shot('expected');
+      }
+      await button.click();
+      await workbench.dialog('Ask the DNS of the real swarm', 'Ask for Real');
+      await frame.locator('#real-answer', { hasText: 'Both answers agree' }).waitFor();
+      assert.equal((await docker.listServices()).length, 1, 'the job is removed');
+      await workbench.shot('real');
+      await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
+      await frame.locator('#summary', { hasText: 'the virtual address of web' }).waitFor();
+    } finally {
+      engine.kill();
+    }
   });
 }

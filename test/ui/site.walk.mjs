@@ -24,6 +24,21 @@ export default async function walk(site, step) {
     await more.waitFor();
   });
 
+  await step('the DNS panel and the topology’s trace name a closed port, and its fix', async () => {
+    const [dns, topology] = [page.frameLocator('#dns'), page.frameLocator('#topology')];
+    await site.type('iptables -A INPUT -p udp --dport 4789 -j DROP; echo closed-$?');
+    await page.locator('.screen', { hasText: 'closed-0' }).waitFor();
+    await dns.locator('#name').press('Enter');
+    await site.shows('dns', 'Open 4789/udp');
+    await topology.locator('#trace-open').click();
+    await topology.locator('#trace-what').fill('go-demo');
+    await topology.locator('#trace-what').press('Enter');
+    await site.shows('topology', 'Open 4789/udp');
+    await site.shot('trouble');
+    await topology.locator('#trace-open').click();
+    await site.type('iptables -F');
+  });
+
   await step('the DNS panel follows the terminal, and its fix types a command', async () => {
     const dns = page.frameLocator('#dns');
     await dns.locator('#watch-toggle').click();

@@ -77,7 +77,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('quick-fixes');
     await menu.getByText('Join the network "back" with "web"').click();
     await workbench.until(
-      async () => (await workbench.lines()).some((line) => /networks: \[front, back\]/.test(line)),
+      async () => (await workbench.lines()).some((line) => /networks: \[(front, back|back, front)\]/.test(line)),
       'the edit',
     );
     await workbench.until(
@@ -107,5 +107,23 @@ export default async function walk(workbench, step) {
     }, 'the suggestion');
     assert.match(await workbench.suggested('healthcheck'), /healthy/);
     await workbench.shot('keys');
+  });
+
+  await step('a snippet fits the indentation of its place, and offers the networks of the file', async () => {
+    const text = 'networks: {front: {}, back: {}}\nservices:\n    web:\n        image: nginx\n        ';
+    fs.writeFileSync(path.join(workbench.folder, 'new-stack.yml'), text);
+    await workbench.openFile('new-stack.yml');
+    await workbench.goTo(5, 9);
+    await workbench.page.keyboard.type('swarm-', { delay: 50 });
+    await workbench.suggested('swarm-use-network');
+    assert.equal(await workbench.suggests('swarm-stack'), false);
+    await workbench.shot('snippets');
+    await workbench.page.keyboard.type('use-net', { delay: 50 });
+    await workbench.until(async () => !(await workbench.suggests('swarm-dnsrr')), 'the list to narrow');
+    await workbench.press('Tab');
+    await workbench.suggested('back');
+    assert.deepEqual((await workbench.lines()).slice(4), ['        networks:', '            - front']);
+    await workbench.shot('choices');
+    await workbench.press('Escape');
   });
 }

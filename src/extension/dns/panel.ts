@@ -3,11 +3,13 @@ import { DnsHost } from '../../views/dns/host';
 import { dnsHtml } from '../../views/dns/html';
 import type { ToPage } from '../../views/dns/protocol';
 import { readFromPage } from '../../views/dns/protocol';
+import type { RealSwarm } from '../../views/dns/real';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { hasMachine } from '../cluster/reach';
 import { attachNetwork } from '../topology/attach';
 import { showPage } from '../ui/webview-page';
+import { realSwarm } from './real';
 
 /** The DNS panel as a view of the editor. */
 export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
@@ -22,6 +24,7 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
     this.#app = app;
     const isVisible = () => this.#view?.visible ?? false;
     const post = (message: ToPage) => void this.#view?.webview.postMessage(message);
+    let real: RealSwarm | undefined;
     this.host = new DnsHost(app, {
       get visible() {
         return isVisible();
@@ -31,6 +34,10 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
       },
       get opensResolvers() {
         return hasMachine && app.real === undefined;
+      },
+      get real() {
+        if (real?.name !== app.real) real = app.real === undefined ? undefined : realSwarm(app, app.real);
+        return real;
       },
       memory: app.context.workspaceState,
       start: () => app.start(),
@@ -46,7 +53,10 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
     this.#disposables = [
       { dispose: app.model.onDidChange(() => this.host.changed()) },
       app.onDidChangeLab((path) => this.host.changed(path)),
-      app.onWillSwitch(() => this.host.leave()),
+      app.onWillSwitch(() => {
+        real = undefined;
+        this.host.leave();
+      }),
     ];
   }
 

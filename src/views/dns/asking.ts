@@ -46,8 +46,9 @@ export const replyOf = ({ rcode, answers }: Pick<LabDnsLookup, 'rcode' | 'answer
 });
 
 export function viewpointOf(asker: Asker, { resolver, directory }: AskOptions): Viewpoint {
+  // A copy knows no more than the managers' lists.
   const lookUp = async (name: string, type: string) =>
-    (await resolver.lookUp({ from: asker.id, name, type })).answers.map(({ data }) => data);
+    resolver.real ? [] : (await resolver.lookUp({ from: asker.id, name, type })).answers.map(({ data }) => data);
   return { asker, directory, lookUp, isExpected: resolver.real !== undefined };
 }
 
@@ -196,8 +197,10 @@ async function askEach(
     });
   const absent = by === 'node' ? t('no container on these networks') : t('no running task');
   const answers: Omit<NodeAnswer, 'differs'>[] = [];
-  for (const [node, asker] of [...askers].sort(([a], [b]) => byName(a, b))) {
-    const response = asker && !signal?.aborted && (await ask(asker));
+  const rows = [...askers].sort(([a], [b]) => byName(a, b));
+  const fromCopy = resolver.real && (await Promise.all(rows.map(([, asker]) => asker && ask(asker))));
+  for (const [index, [node, asker]] of rows.entries()) {
+    const response = asker && !signal?.aborted && (fromCopy ? fromCopy[index] : await ask(asker));
     if (!response) {
       answers.push({ node, asker: '', answer: '', learned: signal?.aborted ? t('not asked') : absent });
       continue;

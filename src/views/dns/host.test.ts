@@ -54,7 +54,7 @@ it.each([
 });
 
 it('tries the port of `web:80` and of a URL, and keeps no password', async () => {
-  expect(await panel.ask('web:80')).toMatchObject({ isGood: true, causes: [{ text: 'web:80 takes connections.' }] });
+  expect((await panel.ask('web:80')).causes[0]).toEqual({ text: 'web:80 takes connections.', isNote: true });
   expect((await panel.ask('http://web/')).causes[0]?.text).toBe('Request to http://web/: status 200.');
   expect(await panel.ask('web:8080')).toMatchObject({
     isGood: false,
@@ -93,6 +93,21 @@ it('names a container that isn’t a task', async () => {
   await Promise.all([post('/containers/box/start'), panel.settle()]);
   expect((await panel.ask('box')).sentence).toMatch(/\(box on swarm-1\)/);
   expect((await panel.ask('box', { from: 'shop_db' })).causes[0]?.text).toMatch(/^No shared network: box is on front/);
+});
+
+it('shows a trouble of the network with its fix, also where the name resolves', async () => {
+  const { id } = await panel.client.lab.addFault({ kind: 'checksum offload', node: 'swarm-2' });
+  const { isGood, causes, targets } = await panel.ask('web');
+  expect([isGood, targets.length]).toEqual([false, 1]);
+  expect(causes).toMatchObject([
+    { text: expect.stringContaining('swarm-2'), advice: expect.stringContaining('ethtool') },
+  ]);
+  await panel.press('watch', 'web');
+  expect((await panel.line(1)).bad).toBe(true);
+  await panel.client.lab.removeFault(id);
+  await panel.settle();
+  expect((await panel.line(2)).bad).toBe(false);
+  await panel.send({ kind: 'unwatch' });
 });
 
 it('Connect joins the network, and then watches the name from the new task', async () => {

@@ -7,12 +7,12 @@ import { askDns, askEveryNode, askEveryService, viewpointOf } from './asking';
 import type { LastAsker } from './model/asker';
 import { describeAsker, successorOf } from './model/asker';
 import { ClientCaches } from './model/client-cache';
-import { digArguments } from './model/dig';
+import { digArguments, questionName } from './model/dig';
 import { Directory } from './model/directory';
 import { knownNames, shortName } from './model/names';
 import type { Answer, Asker, Everywhere, FromPage, OpenResolver, Question, ToPage } from './protocol';
 import type { RealSwarm } from './real';
-import { compared } from './real';
+import { compared, expectedResolver } from './real';
 import { pageStrings } from './strings';
 import { NameWatch } from './watch';
 
@@ -81,7 +81,10 @@ export class DnsHost {
 
   /** Fills the form as far as given. */
   async fill(form: { readonly from?: string; readonly name?: string }): Promise<void> {
-    this.#pending.push({ kind: 'fill', ...form });
+    // A row names its task by the container, and a real swarm's tasks ask by their own IDs.
+    const tasks = this.#place.real && form.from ? this.#shown.model.objects.tasks.values() : [];
+    const task = tasks.find(({ Status }) => Status.ContainerStatus?.ContainerID === form.from);
+    this.#pending.push({ kind: 'fill', ...form, from: task?.ID ?? form.from });
     await this.#sendState();
   }
 
@@ -173,11 +176,11 @@ export class DnsHost {
   /** Lists the containers again, for the next question. */
   async #options(signal?: AbortSignal): Promise<AskOptions> {
     await this.#place.start();
-    const resolver: Resolver = this.#place.real?.resolver(signal) ?? this.#shown.client.lab;
+    const { real } = this.#place;
+    const resolver: Resolver = real ? expectedResolver(real, this.#shown.model, signal) : this.#shown.client.lab;
     this.#askers = (await resolver.containers())
       .filter(({ state }) => state === 'running')
-      .map(({ id, name, node, networks }) => ({ id, name, node, networks }))
-      .sort((a, b) => byName(a.node, b.node) || byName(a.name, b.name));
+      .map(({ id, name, node, networks }) => ({ id, name, node, networks }));
     return { resolver, signal, directory: new Directory(this.#shown.model.objects, this.#askers) };
   }
 
@@ -213,7 +216,8 @@ export class DnsHost {
     if (!real) return;
     if (readOnly) throw new Error(t('This swarm is read only.'));
     const asker = this.#asker(question.from);
-    const got = await real.ask(question, asker, options.signal);
+    const { name, type } = question;
+    const got = await real.ask({ task: asker.id, name: questionName(name, type), type }, options.signal);
     if (got) await this.#ask(question, options, (answer) => compared(answer, got, viewpointOf(asker, options)));
   }
 
@@ -277,6 +281,8 @@ export class DnsHost {
     const last = describeAsker(first.id, [first]);
     this.#watch = new NameWatch(question, {
       changed: () => this.#refreshSoon(),
+      // Each look lists all containers, and copies a real swarm.
+      rest: (this.#place.real ? 2_000 : 0) + this.#askers.length / 10,
       look: async () => {
         const options = await this.#options();
         const own = this.#askers.filter(({ name }) => name === container || name.startsWith(`${last.service}.`));
@@ -345,6 +351,7 @@ export class DnsHost {
     }
     const { services, tasks, networks } = this.#shown.model.objects;
     const wanted = tasks.values().filter((task) => task.DesiredState === 'running');
+    this.#askers = this.#askers.toSorted((a, b) => byName(a.node, b.node) || byName(a.name, b.name));
     const { selected, told } = this.#choose();
     const watch = this.#watch;
     place.post({

@@ -16,10 +16,10 @@ const caches: readonly (readonly [ClientCache, string])[] = [
 export function dnsHtml(options: PageOptions): string {
   const body = `<form id="form" aria-labelledby="question-title">
 <h1 id="question-title" data-text="question">DNS question</h1>
-<label><span data-text="from">Ask from</span><select id="from"></select></label>
-<label><span data-text="name">Name</span><input id="name" list="names" autocomplete="off" spellcheck="false" maxlength="300" data-hint="nameHint"></label>
+<label class="wide"><span data-text="from">Ask from</span><select id="from"></select></label>
+<label class="wide"><span data-text="name">Name</span><input id="name" list="names" autocomplete="off" spellcheck="false" maxlength="300" data-hint="nameHint"></label>
 <datalist id="names"></datalist>
-<label><span data-text="type">Type</span><select id="type">${recordTypes.map((type) => `<option>${type}</option>`).join('')}</select></label>
+<label><span class="unseen" data-text="type">Type</span><select id="type">${recordTypes.map((type) => `<option>${type}</option>`).join('')}</select></label>
 <button class="ask primary" data-text="ask">Ask</button>
 <button type="button" id="watch-toggle" data-text="watch">Watch</button>
 <button class="ask" type="button" id="every-service" data-text="everyService">Ask from Everywhere</button>
@@ -32,8 +32,7 @@ export function dnsHtml(options: PageOptions): string {
 <label id="cache-label"><span data-text="cache">Client caches</span><select id="cache">${caches.map(([value, text]) => `<option value="${value}" data-text="${text}">${value}</option>`).join('')}</select></label>
 </div>
 </details>
-<button type="button" id="cancel" hidden data-text="cancel">Cancel</button>
-<strong id="real" hidden></strong>
+<span id="busy" hidden><span id="progress"></span><button type="button" id="cancel" data-text="cancel">Cancel</button></span>
 <span id="status" role="status"></span>
 <span id="spoken" class="unseen" role="status"></span>
 </form>
@@ -55,7 +54,7 @@ export function dnsHtml(options: PageOptions): string {
 </div>
 <div id="side">
 <div class="column" id="watch-column" hidden><h2 id="watch-title"><span data-text="watchTitle">Watched name</span><button type="button" id="watched"></button></h2><div class="scroll" tabindex="0" role="region" aria-labelledby="watch-title"><div role="log" aria-labelledby="watch-title"><ol id="watch"></ol></div><p class="quiet" data-text="watching"></p></div></div>
-<div class="column"><h2 id="history-title"><span data-text="history">History</span><button type="button" id="clear" data-text="clear">Clear</button></h2><div class="scroll" tabindex="0" role="region" aria-labelledby="history-title"><ul id="history"></ul></div></div>
+<div class="column" id="history-column"><h2 id="history-title"><span data-text="history">History</span><button type="button" id="clear" data-text="clear">Clear</button></h2><div class="scroll" tabindex="0" role="region" aria-labelledby="history-title"><ul id="history"></ul></div></div>
 </div>
 </main>`;
   return pageHtml('DNS', body, options);

@@ -1,43 +1,107 @@
+import type { DnsRcode, DnsReply, LabDnsResponse } from '../../api';
+import { EngineApiError } from '../../client/transport';
+import type { DnsQuestion, RealAnswer } from '../../diagnosis/probe/ask';
+import type { ClusterModel } from '../model/cluster-model';
 import { t } from '../model/l10n';
+import { nodeName, taskName } from '../model/task-rows';
 import type { Asked, Resolver } from './asking';
+import { replyOf } from './asking';
+import { isRunning } from './model/directory';
 import { answerText } from './model/everywhere';
 import type { Reply, Viewpoint } from './model/finding';
 import { findingOf } from './model/finding';
-import type { Answer, Asker, Cause, Question } from './protocol';
-
-/** The answer that a job got on a real swarm, and what it printed. */
-export interface RealReply {
-  readonly reply: Reply;
-  readonly text: string;
-}
+import type { Answer, Asker, Cause } from './protocol';
 
 /** A real swarm, as the panel needs it. */
 export interface RealSwarm {
   readonly name: string;
-  /** Answers from a copy of the swarm as it is now. It only reads the swarm. */
-  resolver(signal?: AbortSignal): Resolver;
+  /** Answers from a copy of the swarm as it is now; a task that doesn't run has none. It only reads the swarm. */
+  expect(questions: readonly DnsQuestion[], signal?: AbortSignal): Promise<(LabDnsResponse | undefined)[]>;
   /** Asks on the swarm itself. Undefined when the user declines. */
-  ask(question: Question, asker: Asker, signal?: AbortSignal): Promise<RealReply | undefined>;
+  ask(question: DnsQuestion, signal?: AbortSignal): Promise<RealAnswer | undefined>;
+}
+
+/** Lets the running tasks of a real swarm ask its copy. Questions of one turn share a copy. */
+export function expectedResolver(real: RealSwarm, model: ClusterModel, signal?: AbortSignal): Resolver {
+  let batch: { readonly questions: DnsQuestion[]; readonly answers: ReturnType<RealSwarm['expect']> } | undefined;
+  const dns: Resolver['dns'] = async ({ from, name, type }) => {
+    const questions = batch?.questions ?? [];
+    batch ??= {
+      questions,
+      answers: Promise.resolve().then(() => {
+        batch = undefined;
+        return real.expect(questions, signal);
+      }),
+    };
+    const index = questions.push({ task: from, name, type }) - 1;
+    const response = (await batch.answers.finally(() => signal?.throwIfAborted()))[index];
+    if (!response) throw new EngineApiError(404, t('The task that asks doesn’t run any more.'));
+    return withoutGuesses(response);
+  };
+  return {
+    real: real.name,
+    dns,
+    async lookUp(request) {
+      const { reply, troubles } = await dns(request);
+      return { rcode: reply.rcode, answers: reply.answers, troubles, now: model.now() };
+    },
+    // The answer changes only with the swarm's objects, so a watch needs no timer.
+    clock: async () => ({ now: model.now(), paused: true, speed: 1 }),
+    containers: async () =>
+      model.objects.tasks
+        .values()
+        .filter((task) => task.ServiceID && isRunning(task))
+        .map((task) => ({
+          id: task.ID,
+          name: `${taskName(model, task)}.${task.ID}`,
+          node: nodeName(model, task.NodeID),
+          image: task.Spec.ContainerSpec?.Image ?? '',
+          state: 'running',
+          networks: (task.NetworksAttachments ?? []).map(({ Network }) => Network.Spec.Name),
+        })),
+  };
+}
+
+/** Leaves out what only the copy has: its sockets, the times of its gossip, and its DNS servers outside the swarm. */
+function withoutGuesses({ reply, trace, troubles }: LabDnsResponse): LabDnsResponse {
+  const isOwn = trace.some(({ hop }) => hop === 'resolver') && !trace.some(({ hop }) => hop === 'forward');
+  const kept = ['ask', 'resolver', 'candidate', 'network', 'record', ...(isOwn ? ['answer'] : [])];
+  return {
+    reply: isOwn ? reply : { ...reply, silent: false, rcode: 'NXDOMAIN', answers: [], authority: [] },
+    trace: trace
+      .filter(({ hop }) => kept.includes(hop))
+      .map((hop) =>
+        hop.hop === 'record' ? { ...hop, records: hop.records.map((one) => ({ ...one, since: '' })) } : hop,
+      ),
+    troubles,
+  };
 }
 
 /** The real answer beside the expected one. */
-export async function compared(expected: Asked, got: RealReply, view: Viewpoint): Promise<Answer['real']> {
-  const found = await findingOf(expected.question, got, { ...view, isExpected: false });
+export async function compared(expected: Asked, got: RealAnswer, view: Viewpoint): Promise<Answer['real']> {
+  const { name, type } = expected.question;
+  const answers = got.answers.map((data) => ({ name, type, ttl: 0, data }));
+  const reply = replyOf({ rcode: got.rcode as DnsRcode, answers });
+  const found = await findingOf(expected.question, { reply }, { ...view, isExpected: false });
   // The job has seen addresses, not the tasks behind a virtual one.
   const targets = found.targets.map(({ behind: _, ...target }) => target);
   const addresses = targets.map(({ address, owner }) => `${address} (${owner})`).join(', ');
   const hasVip = found.targets.some(({ behind }) => behind);
   const sentence = hasVip ? t('{0} resolves to {1}.', found.name, addresses) : found.sentence;
-  const verdict = verdictOf(expected.replies[0]!, got.reply, view.asker);
-  const isGood = got.reply.answers.length > 0 && verdict.isNote === true;
+  const verdict = verdictOf(expected.replies[0]!, reply, view.asker);
+  const isGood = answers.length > 0 && verdict.isNote === true;
   return { finding: { ...found, sentence, targets, causes: [], isGood }, verdict, text: got.text };
 }
 
-function verdictOf(expected: Reply, real: Reply, { node }: Asker): Cause {
-  if (answerText(expected) === answerText(real) || expected.answers.length + real.answers.length === 0)
-    return { text: t('Both answers agree.'), isNote: true };
+function verdictOf(expected: DnsReply, real: Reply, { node }: Asker): Cause {
+  if (answerText(expected) === answerText(real)) return { text: t('Both answers agree.'), isNote: true };
   if (expected.answers.length === 0)
     return { text: t('The copy doesn’t know this name, so it can’t confirm the answer.'), isNote: true };
+  const known = new Set(expected.answers.map(({ data }) => data));
+  // A message over UDP has 512 bytes, and a record takes its name and 16 more.
+  const isFull = (real.answers.length + 2) * (expected.question.name.length + 16) > 512;
+  if (isFull && real.answers.length > 0 && real.answers.every(({ data }) => known.has(data)))
+    return { text: t('These addresses are expected. The rest wasn’t checked: UDP cuts long answers.'), isNote: true };
   return {
     text: t('The real answer differs from the expected one.'),
     advice: t(

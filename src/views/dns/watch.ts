@@ -21,6 +21,8 @@ const mostLines = 200;
 export interface WatchOptions {
   /** The container that asks now: the first one, or its successor. Undefined while there is none. */
   readonly look: () => Promise<{ readonly resolver: Resolver; readonly view: Viewpoint } | undefined>;
+  /** The least wall time between two looks, in milliseconds. */
+  readonly rest: number;
   /** Called after each look. */
   readonly changed: () => void;
 }
@@ -74,11 +76,6 @@ export class NameWatch {
     return this.#finding;
   }
 
-  /** Whether nothing is planned before something happens. */
-  get isResting(): boolean {
-    return this.#timer === undefined && !this.#looking;
-  }
-
   /** Something happened in the cluster. */
   touch(): void {
     this.#wait = pace.fastest;
@@ -116,9 +113,12 @@ export class NameWatch {
       if (delay !== undefined && !this.#timer) this.#plan(delay);
     } catch (error) {
       // A container that ended during the look has its successor at the next one.
-      if (error instanceof EngineApiError && error.status === 404) this.#plan(pace.fastest);
-      else this.#note('', error instanceof Error ? error.message : String(error), true);
+      if (error instanceof EngineApiError && error.status === 404 && this.#finding) {
+        this.#finding = undefined;
+        this.#plan(pace.fastest);
+      } else this.#note('', error instanceof Error ? error.message : String(error), true);
     } finally {
+      await new Promise((resolve) => setTimeout(resolve, this.#options.rest));
       this.#looking = false;
       if (this.#again) {
         this.#again = false;
@@ -137,7 +137,7 @@ export class NameWatch {
     }
     const { resolver, view } = look;
     const request = { from: view.asker.id, name: questionName(name, type), type };
-    const found = await resolver.lookUp(request);
+    const found = await resolver.lookUp(request, true);
     const clock = await resolver.clock();
     const now = parseTimestamp(found.now);
     this.#since ||= now;
@@ -150,8 +150,13 @@ export class NameWatch {
       this.#caches.put(key, cache, reply, now);
       kept = this.#caches.get(key, now);
     }
-    const finding = await findingOf(this.question, { reply }, view);
-    const text = reply.answers.length > 0 && finding.targets.length > 0 ? briefText(finding) : truth;
+    const finding = await findingOf(this.question, { reply, troubles: found.troubles }, view);
+    const text =
+      reply.answers.length > 0 && finding.targets.length > 0
+        ? briefText(finding)
+        : view.isExpected
+          ? finding.sentence
+          : truth;
     if (kept && answerText(kept.reply) !== truth)
       this.#note(
         found.now,
@@ -182,7 +187,7 @@ export class NameWatch {
     if (this.#over) return;
     const ends = finding ? endsOf(finding) : this.#ends;
     const [added, removed] = [missingIn(this.#ends, ends), missingIn(ends, this.#ends)];
-    if (text !== this.#lines[0]?.text || added.length + removed.length > 0)
+    if (text !== this.#lines[0]?.text || bad !== this.#lines[0].bad || added.length + removed.length > 0)
       this.#lines = [{ at: at && moment(at).slice(11), text, bad, added, removed }, ...this.#lines].slice(0, mostLines);
     // A task that goes keeps the name under which it came.
     this.#ends = [...missingIn(removed, this.#ends), ...added];

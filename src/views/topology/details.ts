@@ -136,7 +136,7 @@ function actionsOf({ context }: Row, simulated: boolean): Action[] {
     [/ service replicated /, 'scaleService', t('Scale')],
     [/ service /, 'updateImage', t('Update Image')],
     [/ service /, 'showLogs', t('Logs')],
-    [/ task /, 'explainTask', t('Why Here?'), true],
+    [/ task /, 'explainTask', t('Why Here?')],
     [/ task /, 'showLogs', t('Logs')],
     [/ task .*container /, 'openShell', t('Shell')],
     [/^ container running /, 'openShell', t('Shell')],

@@ -6,6 +6,7 @@ import { t } from '../../model/l10n';
 import { isByDesign, troubleText } from '../../model/trouble-text';
 import type { Asker, Cause, Fix } from '../protocol';
 import type { Directory } from './directory';
+import { isRunning } from './directory';
 import { shortName } from './names';
 
 const same = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
@@ -15,11 +16,10 @@ export const askFor = (name: string): Fix => ({ kind: 'ask', label: t('Ask for {
 
 /** The troubles that the simulation met on the way of a name or a request. */
 export function troubleCauses(troubles: readonly Trouble[] = []): Cause[] {
-  const causes = troubles.map((trouble): Cause => {
+  return troubles.map((trouble) => {
     const { cause, fix } = troubleText(trouble, t);
-    return { text: cause, advice: fix, ...(isByDesign(trouble) && { isNote: true }) };
+    return { text: cause, advice: fix, isNote: isByDesign(trouble) };
   });
-  return [...new Map(causes.map((cause) => [cause.text, cause])).values()];
 }
 
 /** Undefined where nothing in the cluster has this name or a similar one. */
@@ -103,8 +103,7 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
 /** Undefined while a task of the service runs. */
 export function whyNoTask({ ID, Spec }: Service, { state }: Directory): Cause | undefined {
   const tasks = state.tasksOfService(ID).sort((a, b) => (a.CreatedAt < b.CreatedAt ? 1 : -1));
-  const wanted = tasks.filter(({ DesiredState }) => DesiredState === 'running');
-  if (wanted.some(({ Status }) => Status.State === 'running')) return undefined;
+  if (tasks.some(isRunning)) return undefined;
   if (Spec.Mode?.Replicated?.Replicas === 0) {
     return {
       text: t('{0} is scaled to 0, and a service without tasks has no name.', Spec.Name),

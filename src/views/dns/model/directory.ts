@@ -1,5 +1,6 @@
 import ipaddr from 'ipaddr.js';
 import type { NetworkResource, Service, Task } from '../../../api';
+import { isTerminal } from '../../../api';
 import { familyOf, hostOf } from '../../../network/address';
 import type { ClusterState } from '../../model/cluster-state';
 import { t } from '../../model/l10n';
@@ -19,8 +20,7 @@ export interface Owner {
   readonly network: string;
 }
 
-const hasEnded = ({ Status }: Task): boolean =>
-  /^(complete|shutdown|failed|rejected|remove|orphaned)$/.test(Status.State);
+export const isRunning = (task: Task): boolean => task.DesiredState === 'running' && task.Status.State === 'running';
 
 /** The names and addresses of a cluster at one moment, as its managers list them. */
 export class Directory {
@@ -87,6 +87,15 @@ export class Directory {
     return found;
   }
 
+  /** The addresses of the running tasks behind a virtual address. */
+  tasksBehind({ service, network }: Owner): string[] {
+    const tasks = this.state.tasksOfService(service.ID).filter(isRunning);
+    const attachments = tasks.flatMap(({ NetworksAttachments }) => NetworksAttachments ?? []);
+    return attachments.flatMap(({ Network, Addresses }) =>
+      Network.Spec.Name === network && Addresses?.[0] ? hostOf(Addresses[0]) : [],
+    );
+  }
+
   /** Words for an address that no service and no container has. */
   placeOf(address: string): string {
     const node = this.state.nodes.values().find(({ Status }) => Status.Addr === address);
@@ -104,7 +113,7 @@ export class Directory {
     const name = task.Slot ? `${Spec.Name}.${task.Slot}` : Spec.Name;
     const node = this.state.nodes.get(task.NodeID ?? '');
     const place = { address, ...(node && { node: hostname(node) }) };
-    return hasEnded(task)
+    return isTerminal(task.Status.State)
       ? { ...place, kind: 'gone', owner: t('{0}, gone', name) }
       : { ...place, kind: 'task', owner: name };
   }

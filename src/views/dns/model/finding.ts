@@ -84,7 +84,10 @@ async function success(
       continue;
     }
     // The asker's node balances over the tasks that it has heard of, which may differ from the managers' list.
-    const behind = await targetsOf(await view.lookUp(`tasks.${target.owner}.${owner.network}`, 'A'), view);
+    const addresses = view.isExpected
+      ? directory.tasksBehind(owner)
+      : await view.lookUp(`tasks.${target.owner}.${owner.network}`, 'A');
+    const behind = await targetsOf(addresses, view);
     targets.push({ ...target, network: owner.network, behind });
     if (behind.length === 0) causes.push(whyNoTask(owner.service, directory) ?? notLearned(owner.service, asker));
   }
@@ -163,9 +166,7 @@ function failure(
   if (isExplained) return { sentence, targets: [], causes: [] };
   const cause = whyUnknown(name, asker, directory) ?? {
     text: t('No service, alias or container has this name.'),
-    advice: /^(NXDOMAIN|NODATA)$/.test(outcome)
-      ? undefined
-      : t('No DNS server outside the swarm answered either. The steps below show why.'),
+    advice: /^(NXDOMAIN|NODATA)$/.test(outcome) ? undefined : t('No DNS server outside the swarm answered either.'),
   };
   return { sentence, targets: [], causes: [cause] };
 }

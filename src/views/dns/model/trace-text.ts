@@ -101,7 +101,9 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
         title: kindText(hop.kind, t),
         detail: hop.records
           .map((record) =>
-            t('{0}, learned from {1} at {2}', record.address, record.learnedFrom, record.since.slice(11, 19)),
+            record.since === ''
+              ? record.address
+              : t('{0}, learned from {1} at {2}', record.address, record.learnedFrom, record.since.slice(11, 19)),
           )
           .join('; '),
       };

@@ -12,9 +12,7 @@ import type { ToPage } from '../protocol';
 import { readFromPage } from '../protocol';
 
 /** A panel on a paused swarm with the networks `front` and `shop_back`. Its container `client` is on `front`. */
-export async function openPanel(
-  more: (shown: { client: EngineClient; model: ClusterModel }) => Partial<DnsPlace> = () => ({}),
-) {
+export async function openPanel() {
   const simulation = await openSimulation({ host: nodeTimers, paused: true });
   const client = new EngineClient(simulation.transportFor('swarm-1'));
   const model = new ClusterModel(client);
@@ -47,21 +45,18 @@ export async function openPanel(
     await settle();
   };
   const posted: ToPage[] = [];
-  const host = new DnsHost(
-    { client, model },
-    {
-      visible: true,
-      readOnly: false,
-      opensResolvers: false,
-      memory: { get: () => undefined, update: () => {} },
-      start: async () => {},
-      post: (message) => posted.push(message),
-      copy: async () => {},
-      connect: (service, network) => update(service.id, (spec) => withNetwork(spec, network.id)).then(() => true),
-      run: async () => {},
-      ...more({ client, model }),
-    },
-  );
+  const place: { -readonly [Key in keyof DnsPlace]: DnsPlace[Key] } = {
+    visible: true,
+    readOnly: false,
+    opensResolvers: false,
+    memory: { get: () => undefined, update: () => {} },
+    start: async () => {},
+    post: (message) => posted.push(message),
+    copy: async () => {},
+    connect: (service, network) => update(service.id, (spec) => withNetwork(spec, network.id)).then(() => true),
+    run: async () => {},
+  };
+  const host = new DnsHost({ client, model }, place);
   await model.start();
   await settle();
 
@@ -76,6 +71,7 @@ export async function openPanel(
   const watched = async () => (await send({ kind: 'ready' })).watch!;
   return {
     client,
+    place,
     settle,
     update,
     send,

@@ -29,9 +29,10 @@ export function findingView(finding: Finding, title: string, fixer: Fixer): HTML
   if (title) view.append(make('h2', '', title));
   view.append(
     make('p', `sentence ${finding.isGood ? 'good' : 'bad'}`, finding.sentence),
-    ...finding.causes.map((cause) => causeView(cause, fixer)),
+    ...finding.causes.filter(({ isNote }) => !isNote).map((cause) => causeView(cause, fixer)),
   );
   if (finding.targets.length > 0 || !finding.isGood) view.append(picture(finding));
+  view.append(...finding.causes.filter(({ isNote }) => isNote).map((cause) => causeView(cause, fixer)));
   return view;
 }
 
@@ -49,7 +50,14 @@ export function causeView({ text, advice, fixes = [], isNote }: Cause, fixer: Fi
 function picture({ name, from, targets }: Finding): HTMLElement {
   const next = (stage: HTMLElement) => box('next', box('arrow'), stage);
   const ends = (tasks: readonly Target[], none: string) =>
-    next(tasks.length > 0 ? few(tasks, 15, byNode) : box('stage none', say(none)));
+    next(
+      tasks.length > 0
+        ? box(
+            'stage tasks',
+            few(tasks, 8, (some) => some.map((task) => targetView(task, task.node))),
+          )
+        : box('stage none', say(none)),
+    );
   const ways = targets.flatMap((target) => {
     if (!target.behind) return [];
     const vip = box('stage vip', make('small', '', say('virtual', target.network ?? '')), targetView(target));
@@ -62,16 +70,6 @@ function picture({ name, from, targets }: Finding): HTMLElement {
     box('stage', make('small', '', say('askedFrom', from)), make('strong', '', name)),
     box('ways', ...ways),
   );
-}
-
-function byNode(targets: readonly Target[]): HTMLElement[] {
-  const nodes = [...new Set(targets.map(({ node = '' }) => node))].sort(
-    new Intl.Collator('en', { numeric: true }).compare,
-  );
-  return nodes.map((name) => {
-    const here = targets.filter(({ node = '' }) => node === name);
-    return box('stage node', make('small', '', name), ...here.map((target) => targetView(target)));
-  });
 }
 
 export function targetView({ address, owner, kind }: Target, detail = ''): HTMLElement {

@@ -1,13 +1,13 @@
 /** The DNS panel's page: a form, the answer with its picture and steps, the watched name and the history. */
 
-import { element, make, say, showReal, speak } from '../../webview/dom';
+import { element, make, say, speak } from '../../webview/dom';
 import { shortName } from '../model/names';
 import { isAddress, typedText } from '../model/typed';
 import type { Answer, Asker, FromPage, Question, ToPage } from '../protocol';
 import { showDetails } from './details';
 import { everywhereView, showResolvers, showWatch } from './extras';
 import type { Fixer } from './finding';
-import { button, causeView, findingView } from './finding';
+import { button, causeView, findingView, ownersIn, withOwners } from './finding';
 import '../../webview/page.css';
 import './style.css';
 import './finding.css';
@@ -101,6 +101,12 @@ function bringToFront(next: typeof shown): void {
   element('spoken').textContent = document.getElementById('summary')?.textContent ?? '';
 }
 
+/** A few names to try: services first, then the tasks of one. */
+function examplesOf(names: readonly string[]): string[] {
+  const plain = names.filter((one) => !one.includes('.'));
+  return [...plain.slice(0, 6), ...plain.slice(0, 1).map((one) => `tasks.${one}`)];
+}
+
 function showResult(): void {
   if (!state) return;
   const { real, readOnly, names, askers } = state;
@@ -111,7 +117,7 @@ function showResult(): void {
   for (const [index, entry] of [...history.querySelectorAll('.entry')].entries())
     entry.setAttribute('aria-current', String(index === shown));
   const question = (answer ?? everywhere ?? watch)?.question;
-  const examples = question || askers.length === 0 ? undefined : names.slice(0, 6);
+  const examples = question || askers.length === 0 ? undefined : examplesOf(names);
   const live = watch && (watch.finding ?? watch.lines[0]?.text);
   if (!isNew('result', [answer, everywhere, live, examples, real, readOnly])) return;
 
@@ -124,13 +130,14 @@ function showResult(): void {
   const expected = real && say('expected', real);
   const views: HTMLElement[] = [];
   if (typeof live === 'string') views.push(make('p', 'quiet', live));
-  else if (live) views.push(findingView(live, [say('live'), expected].filter(Boolean).join(' · '), fixer));
+  else if (live) views.push(findingView(live, expected, fixer));
   if (answer?.finding) views.push(findingView(answer.finding, expected, fixer));
   if (answer && real) views.push(realView(answer, fixer));
   views[0]?.querySelector('.sentence')?.setAttribute('id', 'summary');
   element('findings').replaceChildren(...views);
   element('everywhere').replaceChildren(...(everywhere ? [everywhereView(everywhere, real, fixer)] : []));
   showDetails(answer);
+  element('history-column').hidden = watch !== undefined;
   element('start').hidden = question !== undefined;
   element('start').replaceChildren(
     make('p', 'quiet', say(examples ? 'nothingYet' : 'startFirst')),
@@ -145,15 +152,16 @@ function realView({ question, real }: Answer, fixer: Fixer): HTMLElement {
   const view = real ? findingView(real.finding, say('measured'), fixer) : make('section', 'offer');
   view.id = 'real-answer';
   if (real) {
-    view.append(causeView(real.verdict, fixer), make('pre', '', real.text));
+    view.querySelector('.sentence')?.after(causeView(real.verdict, fixer));
+    view.append(withOwners(make('pre'), real.text, ownersIn(real.finding)));
     return view;
   }
   const ask = button(say('askForReal'), () => repeat(question, 'askForReal'));
   ask.disabled = fixer.readOnly;
   view.append(
     make('h2', '', say('measured')),
-    make('p', 'quiet', say(fixer.readOnly ? 'readOnly' : 'askForRealHint')),
     ask,
+    make('p', 'quiet', say(fixer.readOnly ? 'readOnly' : 'askForRealHint')),
   );
   return view;
 }
@@ -165,7 +173,11 @@ function showHistory(answers: readonly Answer[]): void {
     const entry = make('button', 'entry');
     entry.append(
       make('span', `outcome ${(answer.finding?.isGood ?? answer.outcome === 'NOERROR') ? 'good' : 'bad'}`),
-      make('span', 'what', `${typedText({ ...answer.question, host: answer.question.name })} ${answer.question.type}`),
+      make(
+        'span',
+        'what',
+        `${typedText({ ...answer.question, host: answer.question.name })} ${answer.question.type.replace(/^A$/, '')}`,
+      ),
       make('span', 'who', `${shortName(answer.asker)} · ${answer.outcome}`),
     );
     entry.addEventListener('click', () => {
@@ -203,19 +215,18 @@ function choose(): void {
 }
 
 function setBusy(busy: boolean): void {
-  if (!busy && !cancel.hidden) status.textContent = '';
-  cancel.hidden = !busy;
+  element('busy').hidden = !busy;
   for (const one of form.querySelectorAll<HTMLButtonElement>('button.ask')) one.disabled = busy;
 }
 
 function showState(next: State): void {
   state = next;
   if (isNew('strings', next.strings)) speak(next.strings);
-  showReal(next.real);
   element('open-resolver').hidden = !next.opensResolvers;
   for (const id of ['many', 'cache-label']) element(id).hidden = next.real !== '';
   if (isNew('watch', [next.watch?.question, next.watch?.lines])) showWatch(next.watch);
-  watchToggle.textContent = say(next.watch ? 'unwatch' : 'watch');
+  watchToggle.title = say(next.watch ? 'unwatch' : 'watching');
+  watchToggle.setAttribute('aria-pressed', String(next.watch !== undefined));
   if (isNew('resolvers', next.resolvers)) showResolvers(next.resolvers, send);
   if (isNew('askers', [next.askers, next.selected])) showAskers(next.askers, next.selected);
   if (isNew('names', next.names))
@@ -235,7 +246,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       break;
     case 'busy':
       setBusy(true);
-      status.textContent = data.of > 1 ? `${data.done}/${data.of}` : say('asking');
+      element('progress').textContent = data.of > 1 ? `${data.done}/${data.of}` : say('asking');
       break;
     case 'told':
       status.textContent = data.message;
@@ -287,8 +298,10 @@ element('watched').addEventListener('click', () => bringToFront('watch'));
 element('copy-dig').addEventListener('click', () => sendQuestion('copyDig'));
 element('open-resolver').addEventListener('click', () => sendQuestion('openResolver'));
 watchToggle.addEventListener('click', () => {
-  if (state?.watch) send({ kind: 'unwatch' });
-  else sendQuestion('watch');
+  if (!state?.watch) return sendQuestion('watch');
+  send({ kind: 'unwatch' });
+  // The present answer takes the place of the live one, since the history's newest may be out of date.
+  if (shown === 'watch') send({ kind: 'ask', question: { ...state.watch.question, from: from.value } });
 });
 cancel.addEventListener('click', () => send({ kind: 'cancel' }));
 element('clear').addEventListener('click', () => send({ kind: 'clear' }));

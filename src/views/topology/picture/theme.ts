@@ -23,8 +23,8 @@ export interface Theme {
  * stand out from the background (tested with the liveries). All are blue or violet: green, yellow and red mean health.
  */
 export const palettes: Readonly<Record<'dark' | 'light', readonly string[]>> = {
-  dark: ['#33aaff', '#bb22aa', '#aaeeff', '#4466ff', '#aa88aa'],
-  light: ['#0077ff', '#550055', '#ccaadd', '#1122bb', '#886688'],
+  dark: ['#6699aa', '#cc55ff', '#bbeeff', '#8855aa', '#ccaaff'],
+  light: ['#0000bb', '#9966aa', '#77bbff', '#440066', '#6644ff'],
 };
 
 export function serviceColour(theme: Theme, hue: number): string {

@@ -1,0 +1,42 @@
+import { askForReal } from '../../diagnosis/probe/ask';
+import { LeftBehind, probeImage } from '../../diagnosis/probe/temporary';
+import { readCluster } from '../../stack/snapshot/read-swarm';
+import type { RealSwarm } from '../../views/dns/real';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import { profileOf } from '../cluster/profile';
+import { timers } from '../cluster/simulation';
+import { trials } from '../thread/trials';
+import { showError } from '../ui/errors';
+import { confirm } from '../ui/undo';
+
+/** One connection to a real swarm, for the DNS panel. The user confirms its jobs once. */
+export function realSwarm(app: App, name: string): RealSwarm {
+  let isConfirmed = false;
+  return {
+    name,
+    async expect(questions, signal) {
+      const client = app.session.clientForCommand();
+      const [cluster, profile] = await Promise.all([readCluster(client), profileOf(client)]);
+      return trials.run('expectedAnswers', { cluster, profile, host: timers, signal, questions });
+    },
+    async ask(question, signal) {
+      isConfirmed ||= await confirm(
+        t('Ask the DNS of the real swarm {0}?', name),
+        t('Ask for Real'),
+        t(
+          'Each question runs as a short job of the image {0}, on the node and networks of the chosen task. The job is removed afterwards. You confirm this once for each connection.',
+          probeImage,
+        ),
+      );
+      if (!isConfirmed || signal?.aborted) return undefined;
+      try {
+        return await app.withOwnConnection((client) => askForReal(client, question, { signal }));
+      } catch (error) {
+        // The panel may be closed by now.
+        if (error instanceof LeftBehind) void showError(app.log, error);
+        throw error;
+      }
+    },
+  };
+}

@@ -1,0 +1,63 @@
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { newestProfile } from '../../api';
+import { nodeTimers } from '../../engine/listeners/host-timers';
+import { expectedAnswers } from '../../stack/doctor/expected';
+import { readCluster } from '../../stack/snapshot/read-swarm';
+import type { RealSwarm } from './real';
+import type { Panel } from './testing/testbed';
+import { openPanel } from './testing/testbed';
+
+// The testbed's swarm stands in for the real one.
+let panel: Panel;
+const copy = vi.fn<RealSwarm['expect']>(async (questions) =>
+  expectedAnswers({ cluster: await readCluster(panel.client), profile: newestProfile, host: nodeTimers, questions }),
+);
+const job = vi.fn<RealSwarm['ask']>();
+beforeAll(async () => {
+  panel = await openPanel();
+  panel.place.real = { name: 'prod', expect: copy, ask: job };
+});
+afterAll(() => panel.close());
+
+it('gives the expected answer with the swarm’s own addresses, and only reads the swarm', async () => {
+  const before = await panel.client.lab.journal();
+  const [answer] = (await panel.press('ask', 'web:80')).history;
+  const { answers } = await panel.client.lab.lookUp({ from: 'client', name: 'web' });
+  expect(answer).toMatchObject({ expectedOn: 'prod', finding: { targets: [{ address: answers[0]!.data }] } });
+  expect(answer!.finding!.targets[0]!.behind).toHaveLength(3);
+  expect(answer!.finding!.causes[0]?.text).toContain('wasn’t tried');
+  expect(JSON.stringify(answer!.trace)).not.toContain('learned');
+  expect(await panel.client.lab.journal()).toBe(before);
+});
+
+it('doesn’t pass the simulated outside off as the real one', async () => {
+  const [answer] = (await panel.press('ask', 'docker.com')).history;
+  expect(answer).toMatchObject({ outcome: 'unknown', text: '', finding: { targets: [] } });
+  expect(answer!.finding!.causes[0]?.text).toMatch(/^Not checked/);
+});
+
+it('asks for every service on one copy', async () => {
+  copy.mockClear();
+  const { everywhere } = await panel.press('everyService', 'db');
+  expect(everywhere!.answers.filter(({ finding }) => finding?.isGood).map(({ node }) => node)).toEqual(['shop_db']);
+  expect(copy).toHaveBeenCalledTimes(1);
+});
+
+it('compares the real answer with the expected one', async () => {
+  const all = (await panel.ask('tasks.web')).targets.map(({ address }) => address);
+  const verdict = async (answers: string[]) => {
+    job.mockResolvedValueOnce({ rcode: 'NOERROR', answers, text: '' });
+    return (await panel.press('askForReal', 'tasks.web')).history[0]?.real?.verdict.text;
+  };
+  expect(await verdict(all.reverse())).toBe('Both answers agree.');
+  expect(await verdict(all.slice(1))).toMatch(/differs/);
+});
+
+it('runs no job on a read-only connection, and shows its answers on no other swarm', async () => {
+  job.mockClear();
+  panel.place.readOnly = true;
+  await expect(panel.press('askForReal', 'web')).rejects.toThrow('read only');
+  expect(job).not.toHaveBeenCalled();
+  panel.place.real = undefined;
+  expect((await panel.send({ kind: 'ready' })).history).toEqual([]);
+});
