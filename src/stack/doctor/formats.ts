@@ -71,8 +71,12 @@ function tableText({ title, header, rows, legend }: Table): string[] {
   return [line(title), ...[...aligned.trimEnd().split('\n'), line(legend)].map((one) => `  ${one.trimEnd()}`)];
 }
 
+/** People read the source too, so signs that mean nothing inside a line stay as they are. */
+const prose = (text: string): string =>
+  escapeMarkdown(text).replace(/\\(.)/g, (escaped, sign: string) => ('.-:()+'.includes(sign) ? sign : escaped));
+
 export function reportMarkdown(report: Report): string {
-  const text = (message: Message) => escapeMarkdown(line(message));
+  const text = (message: Message) => prose(line(message));
   const row = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
   return blocks([
     [`### ${text(headlineOf(report))}`],
@@ -90,7 +94,7 @@ export function reportMarkdown(report: Report): string {
     ]),
     titled(
       '#### Notes\n',
-      notesOf(report).map((one) => `- ${escapeMarkdown(one)}`),
+      notesOf(report).map((one) => `- ${prose(one)}`),
     ),
     titled(
       '#### Not checked\n',

@@ -91,8 +91,10 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
       ),
     );
   if (doubts.length > 0) unchecked.push(say("Objects that couldn't be copied: {0}", shownText(someOf(doubts, 3))));
-  if (!state && losses.some(({ dataLeft }) => dataLeft.length > 0))
-    unchecked.push(say('Shared storage behind a folder or a local volume. Run "findmnt -T PATH" on the node.'));
+  if (!state && counted.some(({ Spec }) => Spec.ContainerSpec?.Mounts?.length))
+    unchecked.push(
+      say('Mounted folders on the other nodes, and shared storage behind them. Run "findmnt -T PATH" there.'),
+    );
   return { losses, unchecked };
 }
 
