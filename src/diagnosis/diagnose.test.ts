@@ -1,5 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { english } from '../formats/message';
+import { expiryOf } from '../swarm/ca/authority';
+import { certificateOne, keyOne } from '../swarm/ca/testing/certificates';
 import { diagnose } from './diagnose';
 import { read } from './read';
 import type { TestSwarm, Wishes } from './testing/swarm';
@@ -207,6 +209,17 @@ describe('a sick network', () => {
     await finds(swarm, /^error subnet-full tiny.*app gets no network address for 5.*later gets/);
   });
 
+  it('a name points to a task that has gone', async () => {
+    const swarm = await testSwarm();
+    await swarm.network('front');
+    await swarm.create('app', { ...global, network: 'front' });
+    await swarm.pass(30);
+    const { id, name } = (await swarm.client.lab.containers()).find(({ node }) => node === 'swarm-2')!;
+    await swarm.client.lab.addFault({ kind: 'stale record', container: id });
+    await swarm.pass(30);
+    await finds(swarm, new RegExp(`^error stale-name front.*belonged to ${name}`));
+  });
+
   it('a subnet covers the nodes', async () => {
     const swarm = await testSwarm();
     await swarm.network('lan', '192.168.99.0/24');
@@ -269,6 +282,18 @@ describe('sick nodes', () => {
     await swarm.client.lab.power('swarm-2', 'off');
     await swarm.pass(60);
     await finds(swarm, /^error quorum-lost.*--force-new-cluster/);
+  });
+
+  it("the root certificate ends within 30 days of the engine's time", async () => {
+    const day = 86_400;
+    const swarm = await testSwarm({ start: expiryOf(certificateOne)! - 400 * day * 1e6 });
+    const { Version, Spec } = await swarm.client.swarm.inspect();
+    const body = { ...Spec, CAConfig: { ...Spec.CAConfig, SigningCACert: certificateOne, SigningCAKey: keyOne } };
+    await swarm.client.transport.request({ method: 'POST', path: `/swarm/update?version=${Version.Index}`, body });
+    for (let step = 0; step < 41; step++) await swarm.pass(9 * day);
+    await finds(swarm);
+    await swarm.pass(2 * day);
+    await finds(swarm, /^warning certificate-expiry.*2036-12.*swarm ca --rotate/);
   });
 
   it('two managers are a warning, and a worker gives no all-clear', async () => {
