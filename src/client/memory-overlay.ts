@@ -1,7 +1,7 @@
 import { asText } from '../formats/octets';
 import type { Files } from '../unix/files';
 import type { FileStat } from '../unix/files/file-facts';
-import { fileStat } from '../unix/files/file-facts';
+import { byteLength } from '../unix/files/file-facts';
 import { normalizePath, withoutLinks } from '../unix/files/paths';
 
 interface Entry {
@@ -50,16 +50,8 @@ export class MemoryOverlay {
       const { text, source } = this.#find(path) ?? {};
       return text ?? (source && this.below.read(source));
     },
-    write: (path, content) => {
-      const old = this.#find(path)?.stat;
-      if (old?.kind === 'device') return;
-      if (old?.kind === 'folder') throw failure('EISDIR');
-      if (this.#denies(old ? path : normalizePath('..', path), 2)) throw failure('EACCES');
-      const text = asText(content);
-      const stat = fileStat(text, this.#newFacts(old?.mode ?? 0o644));
-      this.#put(this.files.resolve(path), { stat, text, children: new Map() });
-    },
-    append: (path, text) => this.files.write(path, (this.files.read(path) ?? '') + text),
+    write: (path, content) => this.#write(path, asText(content), false),
+    append: (path, text) => this.#write(path, text, true),
     denies: (path, bit) => this.#denies(path, bit),
     isWritten: () => true,
     stat: (path, link) => this.#find(path, !link)?.stat,
@@ -111,6 +103,16 @@ export class MemoryOverlay {
       return within.length > 0 || old === now ? within : [{ path, kind: old ? 'deleted' : 'created' }];
     };
     return compare('/', { ...this.#root, children: new Map() }, this.#root);
+  }
+
+  #write(path: string, more: string, appends: boolean): void {
+    const old = this.#find(path)?.stat;
+    if (old?.kind === 'device') return;
+    if (old?.kind === 'folder') throw failure('EISDIR');
+    if (this.#denies(old ? path : normalizePath('..', path), 2)) throw failure('EACCES');
+    const [start = '', size] = appends && old ? [this.files.read(path), old.size] : ['', 0];
+    const stat: FileStat = { ...this.#newFacts(old?.mode ?? 0o644), kind: 'file', size: size + byteLength(more) };
+    this.#put(this.files.resolve(path), { stat, text: start + more, children: new Map() });
   }
 
   #areAlike(old: Entry, now: Entry): boolean {

@@ -7,6 +7,7 @@ import { readPasted } from './pages/pasted-page';
 /** The guesses of every shell that isn't strict. */
 export const usualGuesses = (say: Say): ShellGuesses => ({
   say,
+  ignoresDomains: true,
   upstreamFor,
   missingFolder({ fs, path, machine }) {
     fs.makeFolder(path);

@@ -68,11 +68,18 @@ async function containerFor(client: EngineClient, server: string): Promise<strin
 }
 
 /** What the machine's own resolver knows: machines of the simulation, and names of the world outside of it. */
-async function ownReply(client: EngineClient, name: string, type: string, loads: boolean): Promise<DnsReply> {
+async function ownReply(
+  client: EngineClient,
+  name: string,
+  type: string,
+  loads: boolean,
+  ignoresDomains = false,
+): Promise<DnsReply> {
   const bare = name.replace(/\.$/, '').toLowerCase();
-  // A machine has its name in each domain, as for `ssh`.
   const short = ofMachine.exec(bare)?.[1] ?? (addressOf(bare) ? bare : bare.replace(/\..*/, ''));
-  const machine = (await client.lab.nodes()).find((node) => isCalled(node, bare) || isCalled(node, short));
+  const machine = (await client.lab.nodes()).find(
+    (node) => isCalled(node, bare) || (ignoresDomains && isCalled(node, short)),
+  );
   // Programs that load a page fail at once for a site that the simulation doesn't have.
   const address =
     wildcardAddress(bare) ?? machine?.Address ?? addressOf(bare) ?? (loads ? undefined : siteAddress(`${bare}.`));
@@ -200,13 +207,18 @@ const ofMachine =
   /^((?:[a-z]+[-_])*(?:(?:node|worker|manager|master|m|w|mgr|wrk|vm|machine|host)[-_]?\d{1,3}|(?:manager|master|worker)$))(?:\.[a-z][\w-]*)*$/i;
 
 /** The simulated machine that a name or address means. */
-async function machineAt({ lab }: EngineClient, host: string, here: string): Promise<Neighbour | undefined> {
+async function machineAt(
+  { lab }: EngineClient,
+  host: string,
+  here: string,
+  ignoresDomains = false,
+): Promise<Neighbour | undefined> {
   const isOwn = /^(?:localhost|127\.0\.0\.1|::1)$/.test(host);
   const nodes = await lab.nodes();
   const named = nodes.find((node) =>
     isOwn
       ? isCalled(node, here)
-      : hasAddress(node, host) || [host, host.replace(/\..*/, '')].some((name) => isCalled(node, name)),
+      : hasAddress(node, host) || isCalled(node, host) || (ignoresDomains && isCalled(node, host.replace(/\..*/, ''))),
   );
   // A search domain lets a short name stand for a long one.
   const found = named ?? nodes.find(({ Hostname, renamed = Hostname }) => renamed.startsWith(`${host}.`));
@@ -243,7 +255,7 @@ export function outside(
   guesses: ShellGuesses,
   { clock, sync, network: real, tools }: ShellMachine,
 ): Outside {
-  const { meet } = guesses;
+  const { ignoresDomains, meet } = guesses;
   const shell = newName();
   const readers = new Map<string, DiskReader>();
   const hinted = new WeakSet<Process['signals']>();
@@ -296,7 +308,7 @@ export function outside(
       }
       if (server !== undefined && ofWorld.test(server)) {
         // Public resolvers know no machine of the swarm.
-        const reply = yield* waitFor(ownReply(client, name, type, false));
+        const reply = yield* waitFor(ownReply(client, name, type, false, ignoresDomains));
         const isKnown = reply.rcode === 'NOERROR' && /\.[^.]/.test(name);
         return { reply: { ...(isKnown ? reply : replyOf(name, type, [], false)), server }, forwarded: true, took: 0 };
       }
@@ -307,7 +319,7 @@ export function outside(
         const { reply } = yield* waitFor(client.lab.dns({ from, name, type }));
         return { reply, forwarded: false, took: 0 };
       }
-      const ask = () => ownReply(client, name, type, ['curl', 'wget'].includes(process.argv[0] ?? ''));
+      const ask = () => ownReply(client, name, type, ['curl', 'wget'].includes(process.argv[0] ?? ''), ignoresDomains);
       let reply = yield* waitFor(ask());
       if (reply.rcode === 'NXDOMAIN' && meet && ofMachine.test(name) && !(yield* waitFor(containerFor(client, name)))) {
         yield* waitFor(meet(name, /^(?:ab|curl|wget)$/.test(process.argv[0] ?? '')));
@@ -404,7 +416,7 @@ export function outside(
     },
     *machine(process, host, isAsking) {
       const client = engine(process);
-      const at = (name: string) => waitFor(machineAt(client, name, process.hostname));
+      const at = (name: string) => waitFor(machineAt(client, name, process.hostname, ignoresDomains));
       const manager = guesses.managerAt?.(host);
       const known = (yield* at(host)) ?? (manager === undefined ? undefined : yield* at(manager));
       // `ssh $MANAGER docker ps` without a value asks for a machine called docker.

@@ -10,6 +10,8 @@ import type { EngineTls } from '../host-process';
 export interface Engines {
   /** The address that `/etc/hosts` gives a name. */
   addressOf?(host: string): string | undefined;
+  /** `ssh://NAME.DOMAIN` doesn't lead to the machine NAME. */
+  readonly heedsDomains?: boolean;
   /** The one that the terminal is for. */
   readonly here: EngineClient;
   /** The simulated engine of a machine, by host name. */
@@ -109,7 +111,8 @@ export function engineAt(engines: Engines, address: string | undefined, tls?: En
     if (within === undefined && ownSocket.test(address)) return here.transport;
     const host = hostOf(address) ?? '';
     // A login names a new machine without its domain.
-    const isShort = (node: LabNode) => address.startsWith('ssh:') && isCalled(node, host.replace(/\..*/, ''));
+    const isShort = (node: LabNode) =>
+      !engines.heedsDomains && address.startsWith('ssh:') && isCalled(node, host.replace(/\..*/, ''));
     const meant = engines.addressOf?.(host) ?? host;
     const known = async () =>
       (await here.lab.nodes()).find(

@@ -34,6 +34,8 @@ export interface ShellGuesses {
   readonly text?: string | undefined;
   /** The time after which an endless loop gets Ctrl-C. */
   readonly ctrlCAfter?: Micros;
+  /** A machine has its name in each domain. */
+  readonly ignoresDomains?: boolean;
   readonly waitsForReboots?: boolean;
   readonly hasOldTools?: boolean | undefined;
   /** Changes the words or the pace of programs. */
@@ -50,7 +52,7 @@ export interface ShellGuesses {
   hostFor?(process: Process, address: string, port?: number): Promise<string | undefined>;
   /** The same for an address in the settings of a machine's web server. */
   upstreamFor?(process: Process, address: string): Run<string | undefined>;
-  /** `scp` is about to copy into a folder that the other machine lacks. */
+  /** `scp` or `rsync` is about to copy into a folder that the other machine lacks. */
   missingFolder?(target: Side): void;
 }
 

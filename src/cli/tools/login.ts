@@ -290,7 +290,14 @@ export function* sourcesOf(process: Process, given: string): Run<readonly Side[]
 export const keep = (process: Process, machine: string): Run<void> =>
   process.outside!.store(process, machine, writtenOn(process, machine));
 
-export const rsync = rsyncBetween({ sideOf, sourcesOf, keep });
+/** Whether another machine lacks the folder that a copy goes into. */
+function lacksFolder(process: Process, folder: Side): boolean {
+  if (folder.machine === undefined || folder.fs.exists(folder.path)) return false;
+  (process.outside as ShellOutside).guesses.missingFolder?.(folder);
+  return !folder.fs.exists(folder.path);
+}
+
+export const rsync = rsyncBetween({ lacksFolder, sideOf, sourcesOf, keep });
 
 /** `scp [-r] FROM... TO`, where a side may be `[USER@]NODE:PATH`. */
 export const scp: Program = function* (process): Run {
@@ -318,9 +325,7 @@ export const scp: Program = function* (process): Run {
         continue;
       }
       const folder = !isFolder && target.endsWith('/') ? to.path : normalizePath('..', to.path);
-      const isMissing = () => to.machine !== undefined && !to.fs.exists(folder);
-      if (isMissing()) (process.outside as ShellOutside).guesses.missingFolder?.({ ...to, path: folder });
-      if (isMissing()) {
+      if (lacksFolder(process, { ...to, path: folder })) {
         process.stderr(`scp: dest open "${target.replace(/^[^:]*:/, '')}": No such file or directory\n`);
         status = 1;
         continue;

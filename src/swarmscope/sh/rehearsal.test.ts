@@ -13,6 +13,7 @@ it('replaces no name, token or address, in a file as behind -c', async () => {
     try docker swarm init; try ssh worker1 true; try docker -H tcp://node2:2375 ps; try docker node inspect swram-2
     try curl -m 2 10.1.2.3; try docker service ps x2kq0v7d1m3n; try docker login
     try ssh swarm-2 cat page.sh; try scp page.sh swarm-2:/srv/none/; try scp page.sh swarm-2:; try ssh swarm-2 test -f page.sh
+    try ssh swarm-2.shop.test true; try docker -H ssh://swarm-2.shop.test ps; try curl swarm-2.shop.test; try rsync page.sh swarm-2:/a/b/
     try ssh swarm-3 docker swarm leave
     try ssh swarm-3 docker swarm join --token SWMTKN-1-${'0a'.repeat(25)}-${'b'.repeat(25)} swarm-1:2377
     try docker swarm join --token $(docker swarm join-token -q worker) swarm-1:2377

@@ -1,5 +1,8 @@
 import { descriptionLabel, profileFor } from '../../api';
+import type { Engines } from '../../cli/shell/engines';
+import { engineAt } from '../../cli/shell/engines';
 import type { ShellMachine } from '../../cli/shell/machine';
+import { rowsOf } from '../../cli/tools/login';
 import { MemoryOverlay } from '../../client/memory-overlay';
 import { disk } from '../../client/node/disk';
 import { officialImages } from '../../daemon/images/catalogue/official';
@@ -71,9 +74,11 @@ export class Rehearsal {
     };
   }
 
-  onMachine(machine: ShellMachine): ShellMachine {
+  onMachine(machine: ShellMachine, engines: Engines): ShellMachine {
+    const addressOf = (host: string) => rowsOf(machine.files, '/etc/hosts').find((row) => row.includes(host))?.[0];
     return {
       ...machine,
+      engine: (address, tls) => engineAt({ ...engines, addressOf, heedsDomains: true }, address, tls),
       observe: (program) => (process) => {
         this.#sources.add(process.sim);
         return program(observed(process, machine));

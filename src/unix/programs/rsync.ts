@@ -30,6 +30,7 @@ function isExcluded(path: string, patterns: readonly string[]): boolean {
 interface Remote {
   sideOf(process: Process, word: string): Run<Side | undefined>;
   sourcesOf(process: Process, word: string): Run<readonly Side[] | undefined>;
+  lacksFolder(process: Process, folder: Side): boolean;
   keep(process: Process, machine: string): Run<void>;
 }
 
@@ -78,6 +79,14 @@ function* rsync(process: Process, remote?: Remote): Run {
   const told: string[] = [];
   let size = 0;
   const isNew = !to.fs.exists(to.path);
+  if (
+    !isDry &&
+    !has(/^--(?:mkpath|rsync-path)/) &&
+    remote?.lacksFolder(process, { ...to, path: normalizePath('..', to.path) })
+  ) {
+    process.stderr(`rsync: [Receiver] mkdir "${to.path}" failed: No such file or directory (2)\n`);
+    return 11;
+  }
   const transfer = (from: Side, path: string, into: string): void => {
     // A folder may hold the target of its own copy.
     if (path !== '' && (isExcluded(path, excluded) || isSame(from, to))) return;
