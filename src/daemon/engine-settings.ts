@@ -27,10 +27,12 @@ export const serviceFiles: readonly string[] = [`/usr/lib/${unit}`, `/lib/${unit
 /** The same with the file in which a user replaces the service. */
 export const unitFiles: readonly string[] = [...serviceFiles, `/etc/${unit}`];
 
+const dropInFolder = `/etc/${unit}.d`;
+const flagFiles = [...unitFiles, '/etc/default/docker', '/etc/conf.d/docker', '/var/lib/boot2docker/profile'];
+
 /** Files that a user has added to the service. */
 export function dropIns(files: Pick<FileSystem, 'isFolder' | 'list'>): string[] {
-  const folder = `/etc/${unit}.d`;
-  return files.isFolder(folder) ? files.list(folder).map((name) => `${folder}/${name}`) : [];
+  return files.isFolder(dropInFolder) ? files.list(dropInFolder).map((name) => `${dropInFolder}/${name}`) : [];
 }
 
 export const serviceText = `[Unit]
@@ -71,7 +73,8 @@ type ServiceFiles = Pick<FileSystem, 'read' | 'isWritten' | 'isFolder' | 'list'>
 /** The texts of the files in which a user has given the engine flags. */
 function flagsOf(files: ServiceFiles): string {
   return (
-    [...unitFiles, '/etc/default/docker', '/etc/conf.d/docker', '/var/lib/boot2docker/profile', ...dropIns(files)]
+    flagFiles
+      .concat(dropIns(files))
       // The files that a machine comes with have none of these flags.
       .filter((path) => files.isWritten(path))
       .map((path) => (files.read(path) ?? '').replace(/^\s*#.*$/gm, ''))

@@ -21,13 +21,11 @@ export class QueuedEvent {
   }
 }
 
-function before(a: QueuedEvent, b: QueuedEvent): boolean {
-  return a.at < b.at || (a.at === b.at && a.sequence < b.sequence);
-}
-
 /** A binary heap of events, ordered by time and then by the order in which they were pushed. */
 export class EventQueue {
   readonly #heap: QueuedEvent[] = [];
+  /** The times of the heap's events, side by side: in a large swarm, each look into an event misses the processor's cache. */
+  readonly #times: Micros[] = [];
   #sequence = 0;
   #live = 0;
 
@@ -38,15 +36,14 @@ export class EventQueue {
 
   push(at: Micros, run: () => void): QueuedEvent {
     const event = new QueuedEvent(this, at, this.#sequence++, run);
-    const heap = this.#heap;
-    let index = heap.push(event) - 1;
+    this.#times.push(at);
+    let index = this.#heap.push(event) - 1;
     while (index > 0) {
       const parent = (index - 1) >> 1;
-      if (!before(event, heap[parent]!)) break;
-      heap[index] = heap[parent]!;
+      if (at >= this.#times[parent]!) break;
+      this.#swap(index, parent);
       index = parent;
     }
-    heap[index] = event;
     this.#live++;
     return event;
   }
@@ -75,31 +72,42 @@ export class EventQueue {
   }
 
   #take(): void {
-    const heap = this.#heap;
-    const last = heap.pop()!;
-    if (heap.length === 0) return;
-    this.#sink(0, last);
+    this.#swap(0, this.#heap.length - 1);
+    this.#heap.pop();
+    this.#times.pop();
+    this.#sink(0);
   }
 
-  #sink(start: number, event: QueuedEvent): void {
-    const heap = this.#heap;
-    let index = start;
-    for (;;) {
-      let child = 2 * index + 1;
-      if (child >= heap.length) break;
-      if (child + 1 < heap.length && before(heap[child + 1]!, heap[child]!)) child++;
-      if (!before(heap[child]!, event)) break;
-      heap[index] = heap[child]!;
-      index = child;
+  #sink(start: number): void {
+    const { length } = this.#heap;
+    for (let index = start, child = 2 * start + 1; child < length; index = child, child = 2 * child + 1) {
+      if (child + 1 < length && this.#isBefore(child + 1, child)) child++;
+      if (!this.#isBefore(child, index)) break;
+      this.#swap(child, index);
     }
-    heap[index] = event;
+  }
+
+  #isBefore(a: number, b: number): boolean {
+    return (this.#times[a]! - this.#times[b]! || this.#heap[a]!.sequence - this.#heap[b]!.sequence) < 0;
+  }
+
+  #swap(a: number, b: number): void {
+    const event = this.#heap[a]!;
+    const time = this.#times[a]!;
+    this.#heap[a] = this.#heap[b]!;
+    this.#times[a] = this.#times[b]!;
+    this.#heap[b] = event;
+    this.#times[b] = time;
   }
 
   /** Drops cancelled events, so that many cancelled timers do not pile up. */
   #compact(): void {
     const live = this.#heap.filter((event) => event.run);
-    this.#heap.length = 0;
-    for (const event of live) this.#heap.push(event);
-    for (let index = (live.length >> 1) - 1; index >= 0; index--) this.#sink(index, this.#heap[index]!);
+    this.#heap.length = this.#times.length = 0;
+    for (const event of live) {
+      this.#heap.push(event);
+      this.#times.push(event.at);
+    }
+    for (let index = (live.length >> 1) - 1; index >= 0; index--) this.#sink(index);
   }
 }

@@ -32,7 +32,8 @@ export function timestamp(time: Micros): Timestamp {
   lastTime = time;
   // V8 prints a small integer much sooner than the same value as a float.
   const digits = String((time - whole * minute) | 0).padStart(8, '0');
-  lastText = `${lastPrefix}${digits.slice(0, 2)}.${digits.slice(2)}000Z`;
+  // A joined text is one piece in memory; one from a template keeps all of its parts.
+  lastText = [lastPrefix, digits.slice(0, 2), '.', digits.slice(2), '000Z'].join('');
   return lastText;
 }
 

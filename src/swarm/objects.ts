@@ -108,5 +108,5 @@ export type ObjectKind = keyof StoredObjects;
 
 /** A task's name: `<service>.<slot>.<taskID>`, with slot 0 the node's ID in the middle (ORCH-15). */
 export function taskName(task: Pick<StoredTask, 'ID' | 'Slot' | 'NodeID' | 'ServiceAnnotations'>): string {
-  return `${task.ServiceAnnotations.Name}.${task.Slot ? task.Slot : task.NodeID}.${task.ID}`;
+  return [task.ServiceAnnotations.Name, task.Slot || String(task.NodeID), task.ID].join('.');
 }

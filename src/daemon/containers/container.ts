@@ -18,7 +18,7 @@ import type { Behaviour, ImageDefinition } from '../images/definition';
 import type { LocalImage } from '../images/image-store';
 import { describedBy } from '../images/label';
 import type { Volume } from '../volumes/volume-store';
-import { mergeArgv, mergeConfig, mergeLabels } from './configuration';
+import { mergeArgv, mergeConfig } from './configuration';
 import type { Exec } from './execs';
 import type { HealthMonitor } from './health';
 import type { Chunk } from './log-buffer';
@@ -317,7 +317,7 @@ export class Container {
   /** Attributes that all its events have (API-72). */
   get attributes(): Labels {
     // Not by spreading: an object that is spread and then grows gets a hidden class of its own each time.
-    this.#attributes ??= Object.assign({}, mergeLabels(this.given, this.definition), {
+    this.#attributes ??= Object.assign({}, this.definition.labels, this.given.Labels, {
       image: this.given.Image ?? '',
       name: this.name,
     });

@@ -4,7 +4,9 @@ import { guestOf } from '../installed-guests';
 import { toldPorts } from './answered-ports';
 import type { Container } from './container';
 
-const isOnHost = ({ sandbox }: Container): boolean => sandbox?.endpoints[0]?.networkName === 'host';
+/** A task with an address of the swarm is on another network: that saves the list of its endpoints. */
+const isOnHost = ({ sandbox, task }: Container): boolean =>
+  !task?.endpoints[0]?.address && sandbox?.endpoints[0]?.networkName === 'host';
 
 /** All that may choose a server's ports. */
 const settingsOf = ({ definition, argv, config, mounts }: Container): string =>

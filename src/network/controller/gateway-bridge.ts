@@ -6,7 +6,7 @@ import { gatewayBridgeName, gatewayBridgeOptions, localNetwork } from './predefi
 
 /** The name under which docker_gwbridge lists a sandbox. */
 export function gatewayName(sandboxID: string): string {
-  return `gateway_${sandboxID.slice(0, 12)}`;
+  return ['gateway', sandboxID.slice(0, 12)].join('_');
 }
 
 /** docker_gwbridge: the way out for those who are on overlays alone. It comes with the first of them, unless a user has made it. */

@@ -1,6 +1,7 @@
 import type { Profile, SubnetStatus } from '../../api';
 import { isAnySubnet } from '../../api';
 import type { Micros } from '../../sim';
+import { once } from '../../sim/once';
 import { hostOf } from '../address';
 import type { AssignedPool, Prefix } from '../ipam';
 import { Ipam, localDefaultPools, overlap, overlaps, parsePrefix, prefixesOverlap } from '../ipam';
@@ -26,8 +27,9 @@ export interface StoredLocalNetwork {
   readonly table?: StoredTable;
 }
 
-const prefixesOf = (subnets: readonly WantedSubnet[]): Prefix[] =>
-  subnets.map(({ subnet = '' }) => parsePrefix(subnet)).filter((prefix) => prefix !== undefined);
+const prefixesOf = once((subnets: readonly WantedSubnet[]): Prefix[] =>
+  subnets.map(({ subnet = '' }) => parsePrefix(subnet)).filter((prefix) => prefix !== undefined),
+);
 
 /** The networks of one node alone, with their addresses and their names. */
 export class LocalNetworks {

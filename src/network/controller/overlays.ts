@@ -1,6 +1,7 @@
 import type { NetworkResource } from '../../api';
 import type { Micros, Timer } from '../../sim';
 import { second } from '../../sim';
+import { once } from '../../sim/once';
 import { hostOf } from '../address';
 import { overlap, overlaps } from '../ipam';
 import type { LocalNetwork, Route, Stay, WantedSubnet } from '../libnetwork';
@@ -259,8 +260,8 @@ function balancerRecord(owner: EndpointOwner, address: string): EndpointRecord {
   };
 }
 
-function balancerOwner({ ingress, name }: LocalNetwork): EndpointOwner {
+const balancerOwner = once(({ ingress, name }: LocalNetwork): EndpointOwner => {
   const key = ingress ? `${name}-sbox` : `lb-${name}`;
   // docker_gwbridge shows the sandbox's real ID where the key is too long.
   return { key, name: `${name}-endpoint`, sandboxID: ingress && key.length > 12 ? 'ingress_sbox' : key };
-}
+});

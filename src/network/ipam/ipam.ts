@@ -115,7 +115,7 @@ export class Ipam {
     const text = wanted && hostOf(wanted);
     const address = text ? parseAddress(text) : undefined;
     if (text && !address) throw new NetworkError('invalid', `invalid address ${wanted}`);
-    return `${claim.pool.take(claim.range, address, options.serial ?? false)}/${claim.pool.prefix.length}`;
+    return [claim.pool.take(claim.range, address, options.serial ?? false), claim.pool.prefix.length].join('/');
   }
 
   /** What is in use of a pool, by its subnet; nothing for one that is not claimed. */

@@ -8,6 +8,7 @@ import { newStatus } from '../store';
 const annotationsOf = once(({ Name, Labels }: ServiceSpec) => ({ Name, Labels: Labels ?? {} }));
 const endpointOf = once((Spec: EndpointSpec): Endpoint => ({ Spec }));
 const noEndpoint: Endpoint = {};
+const noLabels = {};
 
 /**
  * A new task of a service with copies of what the service says now (ORCH-16): observed NEW, desired RUNNING.
@@ -26,7 +27,7 @@ export function newTask(
   const { given } = random;
   const task: Writable<NewObject<'task'>> = {
     ID: given.matters ? given.reuse(`task ${service.ID} ${slot || nodeID}`, drawn) : drawn,
-    Labels: {},
+    Labels: noLabels,
     ServiceAnnotations: annotationsOf(Spec),
     Spec: Spec.TaskTemplate,
     SpecVersion: service.SpecVersion,
