@@ -61,10 +61,10 @@ function hostTests() {
 }
 
 /** The files of the program behind its first one, each with the commands that src/swarmscope/main.ts loads from it. */
-const parts = ['check', 'lab', 'sh', 'simulations', 'swarms'];
+const parts = ['check', 'lab', 'serve', 'sh', 'simulations', 'swarms'];
 
 /** The `swarmscope` program. */
-const program = [
+const program = () => [
   {
     ...node,
     entryPoints: { swarmscope: 'src/swarmscope/main.ts' },
@@ -83,9 +83,9 @@ const program = [
 
 /** The bundles to make; a bundle without entry points is left out. */
 function bundles() {
-  if (options.program) return program;
+  if (options.program) return program();
   const all = [
-    ...program,
+    ...program(),
     sharing(
       'dist',
       {
@@ -147,7 +147,7 @@ function sharing(outdir, entryPoints, plugins = []) {
           outdir,
           // A script that comes out of V8's cache has `require` alone.
           supported: { 'dynamic-import': false },
-          plugins: [shorten, report()],
+          plugins: [plainExports, shorten, report()],
         });
         return undefined;
       });
@@ -161,6 +161,8 @@ function sharing(outdir, entryPoints, plugins = []) {
     entryPoints,
     outdir: modules,
     external: ['vscode', ...shellLibrary],
+    // Its form for Node loads threads at each start, for functions that we don't use.
+    alias: { fflate: 'fflate/browser' },
     plugins: [...plugins, commonJs, report()],
   };
 }
@@ -177,6 +179,17 @@ const loaderForBrowsers = {
   },
 };
 let loaderFiles = [];
+
+/** Exports values in place of the bundler's getters, two of which would stand before each call into another file. No export changes later. */
+const plainExports = {
+  name: 'plain-exports',
+  setup(build) {
+    const plain = (_, names) => `Object.assign(exports, {${names.replace(/([\w$]+) as ([\w$]+)/g, '$2: $1')}});`;
+    build.onLoad({ filter: /\.js$/ }, ({ path: file }) => ({
+      contents: `"use strict";${fs.readFileSync(file, 'utf8').replace(/\bexport ?\{([\w$,\s]*)\};(?=\s*(?:\/[/*]|$))/, plain)}`,
+    }));
+  },
+};
 
 /** Shortens the names within functions and classes. A script without a module's format keeps those at its top. */
 const shorten = {

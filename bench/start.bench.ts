@@ -6,6 +6,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { largeStack } from './large-stack';
 import type { Result } from './result';
 
 const root = process.cwd();
@@ -25,46 +26,6 @@ function time(command: string, args: readonly string[], runs: number): number {
   return times.slice(1).sort((a, b) => a - b)[Math.floor(runs / 2)]!;
 }
 
-const service = (index: number, count: number): string => `  service-${index}:
-    image: example/app-${index}:1.${index % 50}
-    command: ["serve", "--port", "8080"]
-    environment:
-      LOG_LEVEL: info
-      DATABASE_URL: postgres://service-${(index * 7) % count}:5432/app
-      UPSTREAM: http://service-${(index + 1) % count}:8080/api
-      REGION: eu-1
-      WORKERS: "4"
-    networks:
-      - back
-      - front
-    ports:
-      - "${10_000 + index}:8080"
-    volumes:
-      - data:/data
-    healthcheck:
-      test: ["CMD", "curl", "-f", "http://localhost:8080/health"]
-      interval: 30s
-      timeout: 5s
-      retries: 3
-    deploy:
-      replicas: 3
-      labels:
-        - "traefik.enable=true"
-        - "traefik.http.routers.app-${index}.rule=Host(\`app-${index}.example.com\`)"
-      placement:
-        constraints:
-          - node.role == worker
-      resources:
-        limits:
-          cpus: "0.5"
-          memory: 256M
-      update_config:
-        parallelism: 1
-        order: start-first
-      restart_policy:
-        condition: on-failure
-`;
-
 export default function bench(): Result[] {
   execFileSync(process.execPath, ['build.mjs', '--production', '--program', '--quiet'], {
     cwd: root,
@@ -79,9 +40,7 @@ export default function bench(): Result[] {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'start-'));
   const large = (count: number): string => {
     const file = path.join(folder, `${count}.yml`);
-    const services = Array.from({ length: count }, (_, index) => service(index, count));
-    const rest = 'networks:\n  back: {}\n  front: {}\nvolumes:\n  data: {}\n';
-    fs.writeFileSync(file, `version: "3.8"\nservices:\n${services.join('')}${rest}`);
+    fs.writeFileSync(file, largeStack(count));
     return file;
   };
   const checks = (count: number): Result => {

@@ -44,7 +44,7 @@ export const bothVariants = {
 };
 
 /** The modules of others that scripts/web-loader.mjs offers. */
-const offered = ['vscode', 'buffer', 'crypto', 'module', 'path', 'process'];
+const offered = ['vscode', 'buffer', 'crypto', 'path', 'process'];
 
 /** The files that a browser loads, by the names that others import. Throws where one needs something that a browser lacks. */
 function webFiles({ outputs }, folder) {

@@ -4,7 +4,7 @@ import path from 'node:path';
 
 const vscode = require('vscode');
 
-/** Packages ask for `crypto` and `module`, and work without them. */
+/** bcryptjs asks for `crypto`, and works without it. */
 const modules = new Map(
   Object.entries({
     vscode,
@@ -12,7 +12,6 @@ const modules = new Map(
     process,
     buffer: { Buffer },
     crypto: {},
-    module: { createRequire: () => () => ({}) },
   }).map(([name, exports]) => [name, { exports }]),
 );
 const globals = { process, setImmediate, clearImmediate, SWARMSCOPE_LESSONS };

@@ -47,7 +47,7 @@ export function parsePorts(text: string): PortMapping[] {
   }
   const protocol = word === '' ? 'tcp' : word.toLowerCase();
   if (!protocols.includes(protocol)) throw new Error(`invalid proto: ${word}`);
-  return Array.from({ length: last - first + 1 }, (_, place) => {
+  return new Array(last - first + 1).fill(0).map((_, place) => {
     const one = String(hostFirst + place);
     const among = first === last && hostFirst !== hostLast ? `${one}-${hostLast}` : one;
     return { port: `${first + place}/${protocol}`, hostIP, hostPort: hostPort === '' ? '' : among };

@@ -14,6 +14,9 @@ interface Code {
 }
 
 const folder = path.join(__dirname, 'program');
+const opening = Buffer.from('(function (exports, require, module, __filename, __dirname) {');
+const closing = Buffer.from('\n})');
+const outside = createRequire(path.join(folder, 'part.js'));
 
 /** Loaded parts by their names. */
 const modules = new Map<string, { readonly exports: unknown }>();
@@ -31,15 +34,14 @@ export function loadPart(name: string): unknown {
   const loaded = modules.get(name);
   if (loaded) return loaded.exports;
   const file = path.join(folder, name);
-  // The bundler writes ASCII only.
-  const source = fs.existsSync(file)
-    ? fs.readFileSync(file, 'latin1')
-    : gunzipSync(fs.readFileSync(`${file}.gz`)).toString('latin1');
-  const stamp = crc32(source);
+  const bytes = fs.existsSync(file) ? fs.readFileSync(file) : gunzipSync(fs.readFileSync(`${file}.gz`));
+  const stamp = crc32(bytes);
+  // The bundler writes ASCII only. Node keeps a long text from one buffer outside of the heap, and V8 needn't copy it.
+  const source = Buffer.concat([opening, bytes, closing]).toString('latin1');
   kept ??= read();
   const before = kept.get(name);
   const cachedData = before?.stamp === stamp ? before.code : undefined;
-  const script = new Script(`(function (exports, require, module, __filename, __dirname) {${source}\n})`, {
+  const script = new Script(source, {
     filename: file,
     cachedData,
   });
@@ -48,12 +50,23 @@ export function loadPart(name: string): unknown {
     if (fresh.size === 0) process.once('exit', write);
     fresh.set(name, { stamp, script });
   }
-  const outside = createRequire(file);
-  const need = (wanted: string): unknown => (isPart(wanted) ? loadPart(wanted) : outside(wanted));
   const module = { exports: {} };
   modules.set(name, module);
   script.runInThisContext()(module.exports, need, module, file, folder);
   return module.exports;
+}
+
+/** Modules of Node that take milliseconds to load, and that most runs of a command never use. */
+const seldomUsed = /^(?:node:)?(?:crypto|child_process|dgram|https?|readline(?:\/promises)?|stream\/consumers)$/;
+
+/** The `require` of parts. */
+function need(wanted: string): unknown {
+  if (modules.has(wanted) || isPart(wanted)) return loadPart(wanted);
+  if (!seldomUsed.test(wanted)) return outside(wanted);
+  // The bundler copies a module's own members at once, and keeps its prototype.
+  return Object.create(
+    new Proxy({}, { get: (_, name) => (name === '__esModule' ? undefined : outside(wanted)[name]) }),
+  );
 }
 
 const isPart = (name: string): boolean =>

@@ -29,7 +29,7 @@ type Command = (args: readonly string[]) => Promise<number>;
 
 /** The commands. Each import is a file of its own in the built program, so that a start loads only what the command needs. */
 const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
-  ['serve', async () => (await import('./simulations')).serve],
+  ['serve', async () => (await import('./serve')).serve],
   ['sh', async () => (await import('./sh')).sh],
   ['restore', async () => (await import('./sh')).restore],
   ['lab', async () => (await import('./lab')).lab],

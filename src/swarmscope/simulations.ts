@@ -5,4 +5,3 @@ export { chaos } from './chaos';
 export { dockerPlan } from './docker-plan';
 export { doctor } from './doctor';
 export { plan } from './plan';
-export { serve } from './serve';

@@ -108,7 +108,7 @@ function checkList(schema: Schema, value: readonly YamlValue[], path: Way, outco
   if (schema.items) {
     for (const [index, item] of value.entries()) outcome.enter(schema.items, item, path, index);
   }
-  if (schema.unique) {
+  if (schema.unique && value.length > 1) {
     const seen = new Map<string, number>();
     for (const [index, item] of value.entries()) {
       const key = typeof item === 'string' ? JSON.stringify(item) : JSON.stringify(item, withBigints);

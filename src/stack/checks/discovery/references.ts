@@ -42,6 +42,7 @@ const noHostWord =
 
 /** The hosts that a text names, in a stack with these names. */
 export function referencesIn(text: ServiceText, names: StackNames): Reference[] {
+  if (text.place === 'label' && !text.text.includes('://')) return [];
   if (text.place === 'environment' && noAddress.test(text.key)) return [];
   const found = new Map<number, Reference>();
   const add = (reference: Reference) => {
@@ -122,18 +123,16 @@ function urlsIn(text: ServiceText): Reference[] {
     const isCut = /[{$(<`[]/.test(text.text[end] ?? '');
     const user = authority!.lastIndexOf('@') + 1;
     let start = end - authority!.length + user;
-    return authority!
-      .slice(user)
-      .split(',')
-      .flatMap((part): Reference[] => {
-        const from = start;
-        start += part.length + 1;
-        const [host = '', port] = part.split(':');
-        // What ends in a colon begins the next URL of a list.
-        if (port === '' || host === '' || (isCut && start > end)) return [];
-        const number = port === undefined ? {} : { port: Number(port) };
-        return [{ in: text, host, ...number, scheme: scheme!.toLowerCase(), start: from, certainty: 'sure' }];
-      });
+    const hosts = authority!.slice(user);
+    return (hosts.includes(',') ? hosts.split(',') : [hosts]).flatMap((part): Reference[] => {
+      const from = start;
+      start += part.length + 1;
+      const [host = '', port] = part.split(':');
+      // What ends in a colon begins the next URL of a list.
+      if (port === '' || host === '' || (isCut && start > end)) return [];
+      const number = port === undefined ? {} : { port: Number(port) };
+      return [{ in: text, host, ...number, scheme: scheme!.toLowerCase(), start: from, certainty: 'sure' }];
+    });
   });
 }
 

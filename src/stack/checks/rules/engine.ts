@@ -60,8 +60,10 @@ function valueIn(value: YamlValue | undefined, message: string, path: Path): { t
 }
 
 function problemOf(view: StackView, name: string, service: ComposeService, engine: ProfileName) {
-  const plain = { ...service, secrets: undefined, configs: undefined, credential_spec: undefined };
-  const config = { ...view.config, services: { [name]: plain } };
+  const refers = service.secrets ?? service.configs ?? service.credential_spec;
+  const plain = refers ? { ...service, secrets: undefined, configs: undefined, credential_spec: undefined } : service;
+  // Most services need no copy, which takes as long as the check.
+  const config = plain === view.config.services[name] ? view.config : { ...view.config, services: { [name]: plain } };
   let spec: ReturnType<typeof convertService>;
   try {
     // Their identities are not known; whether they go together is.

@@ -1,0 +1,89 @@
+/**
+ * This checkout beside an earlier one, in turns: `EARLIER=FOLDER npm run bench -- earlier`. Run `npm run package` in both first.
+ * Nothing is written into that folder.
+ */
+import { execFileSync, spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import { createRequire } from 'node:module';
+import path from 'node:path';
+import { largeStack } from './large-stack';
+import type { Result } from './result';
+
+const { EARLIER } = process.env;
+const checkouts = [process.cwd(), path.resolve(EARLIER ?? '.')];
+const scratch = (name: string): string => path.join(__dirname, name);
+
+function row(name: string, unit: string, [value = 0, anchorValue = 0]: readonly number[]): Result {
+  return { name, unit, value, anchor: 'earlier', anchorValue };
+}
+
+/** The median time of a command in each checkout, in times of a peer. The first round fills the caches and doesn't count. */
+function timesOf(peer: readonly string[], args: readonly string[], rounds: number): number[] {
+  const commands = [peer, ...checkouts.map((one) => [process.execPath, path.join(one, 'dist/swarmscope.js'), ...args])];
+  const times = commands.map((): number[] => []);
+  for (let round = 0; round <= rounds; round++) {
+    for (const [index, [program, ...words]] of commands.entries()) {
+      const env = {
+        ...process.env,
+        XDG_CACHE_HOME: scratch(`cache-${index}`),
+        DOCKER_HOST: `unix://${scratch('none')}`,
+      };
+      const began = performance.now();
+      const { error, stdout, stderr } = spawnSync(program!, words, { env, maxBuffer: 2 ** 26 });
+      if (error || (stdout.length === 0 && stderr.length > 0)) throw error ?? new Error(String(stderr));
+      if (round > 0) times[index]!.push(performance.now() - began);
+    }
+  }
+  const [unit = 1, ...medians] = times.map((all) => all.sort((a, b) => a - b)[rounds >> 1]!);
+  return medians.map((median) => median / unit);
+}
+
+const size = (): Result =>
+  row(
+    'the .vsix',
+    'MB',
+    checkouts.map((one) => fs.statSync(path.join(one, 'out/swarmscope.vsix')).size / 1e6),
+  );
+
+function plan(): Result {
+  const times = timesOf([process.execPath, '-e', '0'], ['plan', 'examples/scenarios/edge-stack.yml'], 21);
+  return row('plan of a small stack', 'times node -e 0', times);
+}
+
+function check(): Result {
+  const file = scratch('large.yml');
+  fs.writeFileSync(file, largeStack(1_000));
+  const times = timesOf(['docker', 'stack', 'config', '-c', file], ['check', file], 7);
+  return row('check of 1,000 services', 'times docker stack config', times);
+}
+
+/** Runs each checkout's own `life` benchmark, for its largest swarm alone. */
+function life(): Result[] {
+  const esbuild = createRequire(__filename)('esbuild') as typeof import('esbuild');
+  const shape = JSON.stringify({ kind: 'usual', nodes: 1_000, tasks: 100_000 });
+  const measures = checkouts.map((resolveDir, index) => {
+    const files = ['./src/guests/install.ts', './bench/life.bench.ts'].filter((file) =>
+      fs.existsSync(path.join(resolveDir, file)),
+    );
+    const stdin = { resolveDir, contents: files.map((file) => `import '${file}';`).join('') };
+    const outfile = scratch(`life-${index}.cjs`);
+    esbuild.buildSync({
+      stdin,
+      outfile,
+      bundle: true,
+      platform: 'node',
+      external: ['*/just-bash.js', '*/just-bash.cjs'],
+    });
+    const text = execFileSync(process.execPath, ['--max-old-space-size=4096', outfile, '--life', shape]);
+    return JSON.parse(String(text)) as Readonly<Record<string, number>>;
+  });
+  return Object.entries({ wall: 's', cpu: 's', memory: 'MB' }).map(([key, unit]) =>
+    row(
+      `100,000 tasks on 1,000 nodes, ${key}`,
+      unit,
+      measures.map((measure) => measure[key]!),
+    ),
+  );
+}
+
+export const benchmarks = EARLIER ? [size, plan, check, life] : [];

@@ -1,0 +1,45 @@
+const service = (index: number, count: number): string => `  service-${index}:
+    image: example/app-${index}:1.${index % 50}
+    command: ["serve", "--port", "8080"]
+    environment:
+      LOG_LEVEL: info
+      DATABASE_URL: postgres://service-${(index * 7) % count}:5432/app
+      UPSTREAM: http://service-${(index + 1) % count}:8080/api
+      REGION: eu-1
+      WORKERS: "4"
+    networks:
+      - back
+      - front
+    ports:
+      - "${10_000 + index}:8080"
+    volumes:
+      - data:/data
+    healthcheck:
+      test: ["CMD", "curl", "-f", "http://localhost:8080/health"]
+      interval: 30s
+      timeout: 5s
+      retries: 3
+    deploy:
+      replicas: 3
+      labels:
+        - "traefik.enable=true"
+        - "traefik.http.routers.app-${index}.rule=Host(\`app-${index}.example.com\`)"
+      placement:
+        constraints:
+          - node.role == worker
+      resources:
+        limits:
+          cpus: "0.5"
+          memory: 256M
+      update_config:
+        parallelism: 1
+        order: start-first
+      restart_policy:
+        condition: on-failure
+`;
+
+/** A stack file with so many services, of 39 lines each. */
+export function largeStack(count: number): string {
+  const services = Array.from({ length: count }, (_, index) => service(index, count));
+  return `version: "3.8"\nservices:\n${services.join('')}networks:\n  back: {}\n  front: {}\nvolumes:\n  data: {}\n`;
+}
