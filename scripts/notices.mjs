@@ -7,9 +7,8 @@ const folderOf = (input) =>
   /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/.][^/]*(?=\/)/.exec(input.replaceAll('\\', '/'))?.[0];
 
 /** Packages whose own files contain others already, so that the bundler cannot see those. Their dependencies count, too. */
-const bundledBefore = {
-  'just-bash': ['re2js', 'file-type', 'smol-toml', 'fast-xml-parser', 'ini', 'modern-tar', 'papaparse'],
-};
+// minimatch is in the earlier just-bash of format-1.cjs.gz, which is shipped wherever the present one is.
+const bundledBefore = { 'just-bash': ['re2js', 'file-type', 'minimatch'] };
 
 /** The copyright lines of packages that bring no licence text, as their repositories have them. */
 const holders = {

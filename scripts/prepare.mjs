@@ -20,8 +20,10 @@ function needed() {
       .filter(([line]) => !/^import type/.test(line))
       .map(([, name]) => name),
   );
-  // This one reads files of packages, instead of importing them.
-  const text = fs.readFileSync(path.join(root, 'scripts/interpreters.mjs'), 'utf8');
+  // These read files of packages, instead of importing them.
+  const text = ['interpreters', 'notices']
+    .map((name) => fs.readFileSync(path.join(root, `scripts/${name}.mjs`), 'utf8'))
+    .join();
   const { devDependencies } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'));
   return new Set([...imports, ...Object.keys(devDependencies).filter((name) => text.includes(name))]);
 }

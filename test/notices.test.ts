@@ -27,7 +27,7 @@ describe('notices', () => {
   it('tell of packages that a package has in its own files', () => {
     const text = notices([bundle({ 'node_modules/just-bash/dist/bundle/browser.js': 9 })], root);
     expect(text).toMatch(/^- just-bash /m);
-    expect(text).toMatch(/^- smol-toml /m);
+    expect(text).toMatch(/^- re2js /m);
     expect(text).not.toMatch(/^- undici /m);
   });
 });

@@ -94,7 +94,8 @@ const given = {
   'shop.swarmtest.yml':
     'stacks: {shop: shop.yml}\ntests:\n  runs:\n    steps:\n      - deploy: shop\n      - expect: {running: {web: 1}}\n',
   'up.sh': '#!/bin/sh\nset -e\ncd "$(dirname "$0")"\ndocker stack deploy -d -c "$1" shop\nsleep 30\n./bin/ask.sh\n',
-  'bin/ask.sh': '#!/bin/sh\ncurl -s 127.0.0.1\necho " $HOME" >/tmp/home\ncat /tmp/home\n',
+  'bin/ask.sh':
+    '#!/bin/sh\ncurl -s 127.0.0.1\necho " $HOME" >/tmp/home\ncp /tmp/home /opt 2>/dev/null\nf=$(mktemp)\ncat /opt/home /dev/null >"$f"\ncat "$f"\n',
 };
 
 const tests = {
@@ -116,7 +117,7 @@ const tests = {
     served('tcp://127.0.0.1:0', async (host) => {
       await expectRun(['sh', ...host, '-c', 'docker stack deploy -q --detach=false -c shop.yml shop'], /shop_web/);
       await expectRun(['lab', ...host, 'clock'], /"now"/);
-      await expectRun(['diff', ...host, 'shop.yml'], /shop/);
+      await expectRun(['diff', ...host, 'shop.yml'], /^$/);
       await expectRun(['export', ...host, 'shop'], /nginx:1\.27/);
       await expectRun(['doctor', ...host], /1 node/);
       await expectRun(['snapshot', ...host, '-o', at('snapshot.json')], /^/);

@@ -16,6 +16,9 @@ const traces = {
   '@micropython/micropython-webassembly-pyscript': 'loadMicroPython',
   '@ruby/prism': 'pm_serialize_parse',
   '@lezer/python': 'FormatReplacement',
+  minimatch: 'nobrace',
+  'file-type': 'EndOfStreamError',
+  turndown: 'headingStyle',
   sucrase: 'disableESTransforms',
   handlebars: 'Handlebars',
 };

@@ -1,4 +1,5 @@
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import { bytesOfFile } from '../../engine/listeners/far-file';
 import { makeFolder } from '../../engine/listeners/make-folder';
@@ -50,7 +51,8 @@ const factsAt = (place: fs.PathLike, link = false): fs.Stats | undefined =>
 const windows = process.platform === 'win32';
 
 /** A path of the simulation as this machine writes it. */
-export const nativePath = (shown: string): string => (windows ? toWindows(shown) : shown);
+export const nativePath = (shown: string): string =>
+  windows ? toWindows(shown.replace(/^\/tmp(?=\/|$)/, () => os.tmpdir())) : shown;
 
 /** A path of this machine as the simulation writes it. */
 export const shownPath = (native: string): string => (windows ? fromWindows(native) : native);

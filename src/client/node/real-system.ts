@@ -61,3 +61,21 @@ export function withFirstUser(files: Files, isSimulated: () => boolean): Files {
     },
   };
 }
+
+/** The files of Windows, beside the empty folders that scripts expect of any machine with Linux. */
+export function withLinuxFolders(files: Files): Files {
+  const usual = new FileSystem();
+  for (const folder of 'bin dev/shm etc home media mnt opt root run srv usr/bin usr/local/bin usr/share var/tmp'.split(
+    ' ',
+  ))
+    usual.makeFolder(`/${folder}`);
+  const at = (path: string): Files => (usual.exists(path) ? usual : files);
+  return {
+    ...files,
+    stat: (path, link) => at(path).stat(path, link),
+    resolve: (path) => at(path).resolve(path),
+    isFolder: (path) => at(path).isFolder(path),
+    exists: (path) => at(path).exists(path),
+    list: (path) => at(path).list(path),
+  };
+}

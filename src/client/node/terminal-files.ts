@@ -13,7 +13,7 @@ import { disk, shownPath } from './disk';
 import { filesInTime } from './file-times';
 import { withGatheredAppends } from './gathered-appends';
 import { homeFolder, temporaryFolder } from './home';
-import { isInstalled, isOfPackage, systemPath, withFirstUser, withHidden } from './real-system';
+import { isInstalled, isOfPackage, systemPath, withFirstUser, withHidden, withLinuxFolders } from './real-system';
 import type { WriteBack } from './write-back';
 
 export interface TerminalFilesOptions {
@@ -59,7 +59,7 @@ const isOfSystem = (path: string): boolean => systemPath.test(path) || isOfPacka
 export function isUsers(path: string, folders: readonly string[]): boolean {
   if (isBelowOne(path, folders)) return true;
   if (isOfSystem(path)) return false;
-  if (process.platform === 'win32') return /^\/[a-z](?:\/|$)/.test(path);
+  if (process.platform === 'win32') return /^\/(?:[a-z]|unc)(?:\/|$)/.test(path);
   for (let at = path; ; at = normalizePath(`${at}/..`)) {
     const facts = disk.stat(at);
     if (facts) return facts.uid !== 0 || facts.kind === 'device';
@@ -115,7 +115,10 @@ export function terminalFiles({
   });
   const shown = [...folders, ...homes].map((folder) => shownPath(folder!));
   const real = withHidden(
-    withFirstUser(docker.files, () => options.simulation() !== undefined),
+    withFirstUser(
+      process.platform === 'win32' ? withLinuxFolders(docker.files) : docker.files,
+      () => options.simulation() !== undefined,
+    ),
     (path) =>
       options.simulation() !== undefined &&
       !isBelowOne(path, shown) &&

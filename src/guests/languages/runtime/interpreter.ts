@@ -24,7 +24,7 @@ export function compiledOnce(program: string): object {
 }
 
 /** Millions of steps that an interpreter may take before its program waits or ends: a few seconds. */
-const mostSteps = 800;
+const mostSteps = 1_200;
 
 /** An interpreter's WebAssembly with a budget: see `scripts/metered.mjs`. */
 export class MeteredProgram {
