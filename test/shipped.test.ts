@@ -1,0 +1,32 @@
+import fs from 'node:fs';
+import { marked } from 'marked';
+import { expect, it } from 'vitest';
+
+// A script has no types.
+const { forOtherPages } = await import('../scripts/shipped.mjs' as string);
+
+const address = 'https://example.com/swarmscope';
+const targetsIn = (markdown: string): string[] =>
+  [...marked.parse(markdown, { async: false }).matchAll(/<\w[^>]* (?:href|src)="([^"]*)"/g)].map(([, url]) => url!);
+
+it.each(['README.md', 'CHANGELOG.md'])('the packaged %s has no dead link, with or without a repository', (file) => {
+  const text = fs.readFileSync(file, 'utf8');
+  const linked = targetsIn(forOtherPages(text, file, address));
+  expect(linked).toHaveLength(targetsIn(text).length);
+  for (const url of [...linked, ...targetsIn(forOtherPages(text, file))]) {
+    expect(url).toMatch(/^https:/);
+    if (url.startsWith(address)) expect(fs.existsSync(url.replace(/.*\/HEAD\/|#.*/g, '')), url).toBe(true);
+  }
+});
+
+it('shows a picture from the repository, and its text without one', () => {
+  const text = '![DNS](docs/discovery.gif)\n\nSee [the site](docs/site.md#publish-it), [below](#limits).\n';
+  expect(targetsIn(forOtherPages(text, 'README.md', address))).toEqual([
+    `${address}/raw/HEAD/docs/discovery.gif`,
+    `${address}/blob/HEAD/docs/site.md#publish-it`,
+    `${address}/blob/HEAD/README.md#limits`,
+  ]);
+  const alone = forOtherPages(text, 'README.md');
+  expect(alone).toMatch(/^```text\nweb resolves to /);
+  expect(alone).toContain('See the site (`docs/site.md`), below.');
+});
