@@ -2,10 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
 import chinese from '../l10n/bundle.l10n.zh-cn.json';
 
 interface Snippet {
-  readonly prefix: string;
+  readonly word: string;
   readonly description: string;
   readonly body: readonly string[];
 }
@@ -30,21 +31,26 @@ function expand(body: readonly string[]): string {
 }
 
 describe('snippets', () => {
+  it.each(read('stack.json'))('%s is YAML, and stays out of completion', (_, snippet) => {
+    expect(parse(expand(snippet.body))).toBeTypeOf('object');
+    expect(snippet).not.toHaveProperty('prefix');
+  });
+
   it.each(read('shell.json'))('%s is a script that bash accepts', (_, snippet) => {
     const text = expand(snippet.body);
     expect(() => execFileSync('bash', ['-n'], { input: text, stdio: ['pipe', 'pipe', 'pipe'] })).not.toThrow();
-    expect(snippet.prefix).toMatch(/^docker-/);
+    expect(snippet.word).toMatch(/^docker-/);
     expect(Object.keys(chinese)).toContain(snippet.description);
     expect(text).not.toMatch(/\$\{\d/);
   });
 
   it('have no prefix twice', () => {
-    const prefixes = read('shell.json').map(([, snippet]) => snippet.prefix);
+    const prefixes = read('shell.json').map(([, snippet]) => snippet.word);
     expect(new Set(prefixes).size).toBe(prefixes.length);
   });
 
   it('TALK-9…18: the commands of the talk come out as they were typed', () => {
-    const bodies = new Map(read('shell.json').map(([, snippet]) => [snippet.prefix, expand(snippet.body)]));
+    const bodies = new Map(read('shell.json').map(([, snippet]) => [snippet.word, expand(snippet.body)]));
     expect(bodies.get('docker-service-vip')).toContain(
       'docker service create \\\n  --name wordpressapp \\\n  --replicas 5 \\\n  --publish 80:80/tcp',
     );

@@ -90,6 +90,13 @@ export function manifest() {
       { language: lessonLanguage, scopeName: 'source.shell.lesson', path: './syntaxes/lesson.json' },
       { scopeName: 'swarmscope.templates.injection', path: './syntaxes/templates.json', injectTo: ['source.yaml'] },
     ],
+    // For Insert Snippet and key bindings. They have no `prefix`, which keeps them out of completion.
+    snippets: [
+      { language: 'yaml', path: './media/snippets/stack.json' },
+      { language: 'dockercompose', path: './media/snippets/stack.json' },
+      { language: 'shellscript', path: './media/snippets/shell.json' },
+      { language: lessonLanguage, path: './media/snippets/shell.json' },
+    ],
   };
   // Named by `capabilities` of package.json.
   texts.keep('virtualWorkspaces', [

@@ -31,12 +31,12 @@ function inScript(document: vscode.TextDocument, position: vscode.Position) {
   const typed = /(?:^|[;&|(]|\b(?:sudo|then|else|do) )\s*([a-z][\w-]*|)$/.exec(before.slice(-200))?.[1];
   if (typed === undefined || !(typed.startsWith('dock') || usesDocker(document))) return [];
   const range = new vscode.Range(position.translate(0, -typed.length), position);
-  return Object.values(shellSnippets).map(({ prefix, description, body }) =>
-    snippetItem(prefix, t(description), body.join('\n'), range),
+  return Object.values(shellSnippets).map(({ word, description, body }) =>
+    snippetItem(word, t(description), body.join('\n'), range),
   );
 }
 
-/** Registers the snippets. The manifest can't hold them: it would offer each one at every place of every YAML file and script. */
+/** Completes snippets. With a `prefix` in the manifest, each one would come at every place of every YAML file and script. */
 export function registerSnippets(context: vscode.ExtensionContext, documents: StackDocuments): void {
   context.subscriptions.push(
     vscode.languages.registerCompletionItemProvider(
