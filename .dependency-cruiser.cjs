@@ -47,7 +47,9 @@ const mayImport = {
     'diagnosis',
     'stack',
     'cli',
+    'swarm',
   ],
+  tutorials: ['api', 'sim', 'formats', 'swarm', 'network', 'unix', 'daemon', 'engine', 'client', 'stack', 'cli'],
   swarmscope: [
     'api',
     'sim',
@@ -60,7 +62,11 @@ const mayImport = {
     'client',
     'diagnosis',
     'stack',
+    'views',
     'cli',
+    'guests',
+    'machine-tools',
+    'tutorials',
   ],
   extension: [
     'api',
@@ -76,6 +82,9 @@ const mayImport = {
     'stack',
     'views',
     'cli',
+    'guests',
+    'machine-tools',
+    'tutorials',
   ],
   site: [
     'api',
@@ -91,6 +100,9 @@ const mayImport = {
     'stack',
     'views',
     'cli',
+    'guests',
+    'machine-tools',
+    'tutorials',
   ],
 };
 const folders = Object.keys(mayImport);
@@ -100,8 +112,10 @@ for (const [floor, folder] of folders.entries()) {
   if (above.length > 0) throw new Error(`src/${folder} may not import what stands below it in this list: ${above}`);
 }
 const TEST = '\\.test\\.ts$|/testing/';
+// Imitations of other software, and guesses about tutorials.
+const OUTER = '^src/(guests|machine-tools|tutorials)/';
 // Where Node's built-ins may be used. Tests may use them everywhere.
-const NODE = '^src/(engine/listeners|client|swarmscope|extension)/';
+const NODE = '^src/(engine/listeners|client|tutorials/machines|swarmscope|extension)/';
 
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
@@ -110,9 +124,26 @@ module.exports = {
       name: `floor-of-${folder}`,
       comment: `src/${folder} may import only from ${mayImport[folder].map((f) => `src/${f}`).join(', ') || 'itself'}`,
       severity: 'error',
-      from: { path: `^src/${folder}/` },
-      to: { path: '^src/', pathNot: `^src/(${[folder, ...mayImport[folder], 'guests', 'machine-tools'].join('|')})/` },
+      from: { path: `^src/${folder}/`, pathNot: TEST },
+      to: { path: '^src/', pathNot: `^src/(${[folder, ...mayImport[folder]].join('|')})/` },
     })),
+    {
+      name: 'guests-only-at-the-entries',
+      comment: 'in the extension and the site, only the files that start a simulation or a shell import the imitations',
+      severity: 'error',
+      from: {
+        path: '^src/(extension|site)/',
+        pathNot: [TEST, '^src/site/worker/|/(shell-bundle|trial-worker|simulation\\.web)\\.ts$'],
+      },
+      to: { path: OUTER },
+    },
+    {
+      name: 'guests-without-circles',
+      comment: 'the imitations form no circle of imports, not even of types',
+      severity: 'error',
+      from: { path: OUTER },
+      to: { circular: true },
+    },
     {
       name: 'known-folders',
       comment: 'every source file lives in a folder of the house',
@@ -143,7 +174,7 @@ module.exports = {
     },
     {
       name: 'node-only-at-the-edges',
-      comment: 'the core runs without Node: built-ins only in listeners, client, swarmscope and extension',
+      comment: 'the core runs without Node: built-ins only in listeners, client, tutorials, swarmscope and extension',
       severity: 'error',
       from: { path: '^src/', pathNot: [NODE, TEST] },
       to: { dependencyTypes: ['core'] },
