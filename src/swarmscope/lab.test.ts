@@ -38,6 +38,12 @@ it('DISC-79: lab breaks the network and explains it, also in a stored copy of th
     ['4789/udp', 'ethtool', 'mtu=1300', 'engine of swarm-1'].map((word) => expect.stringContaining(word)),
   );
   expect((await lab('dns web tasks.web')).match(/ 600 A /g)).toHaveLength(1);
+  const keysOn = (node: string) =>
+    second.cluster.fabric
+      .networkdb(node)
+      .map(({ key, owner }) => `${key} ${owner}`)
+      .sort();
+  expect(keysOn('swarm-1')).toEqual(keysOn('swarm-2'));
   await lab('heal');
   expect(await lab('dns client tasks.web')).toMatch(/NOERROR\n.*\n$/);
   await expect(lab('block n2 80')).rejects.toThrow('4789, 7946');

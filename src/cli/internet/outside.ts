@@ -150,6 +150,7 @@ function outcomeOf(answer: LabHttpResponse, engineOf: (hostname: string) => Engi
       took,
       held,
       backend: answer.backend,
+      isOutdated: status >= 500 && answer.troubles?.some(({ kind }) => kind === 'outdated-task-list'),
       ...(raw !== undefined && { raw }),
     };
   return {

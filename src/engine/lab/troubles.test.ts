@@ -1,8 +1,8 @@
 // The scenarios in examples/network test the causes in traces. These scripts test the tools that make and fix the troubles.
 import { expect, it } from 'vitest';
-import { scriptFolder } from '../../swarmscope/sh/testing/run';
+import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
 
-const { run } = scriptFolder();
+const { run, runText } = emptyFolder();
 
 /** Runs a script with a client on swarm-1, and gives its lines that begin with `=`. */
 async function said(script: string, ...options: string[]): Promise<string[]> {
@@ -55,6 +55,14 @@ it('DISC-78: a path drops large packets in one direction, until the sender knows
   expect(lines).toEqual(['ping 0', 'ping 1', 'get 0', 'get 28', 'get 0', 'get 0']);
 });
 
+it('the fix that a trace names also heals a port that a fault has closed', async () => {
+  const lines = await said(`far web nginx
+    block() { curl --unix-socket /var/run/docker.sock --json '{"kind":"cut","node":"swarm-2","plane":"'$1'"}' localhost/lab/faults; echo; }
+    block data; block gossip; there ufw allow 4789/tcp; sleep 30; get web
+    there ufw allow 7946; sleep 30; get web; there iptables -I INPUT -p udp --dport 4789 -j ACCEPT; get web`);
+  expect(lines).toEqual(['get 6', 'get 28', 'get 0']);
+});
+
 it('wrong checksums stop TCP and not ping, until ethtool turns the offload off', async () => {
   const lines = await said(`far web nginx
     curl --unix-socket /var/run/docker.sock --json '{"kind":"checksum offload","node":"swarm-2"}' localhost/lab/faults; echo
@@ -83,7 +91,7 @@ END
 
 it('DISC-75: nginx with keepalive feeds one replica behind a virtual IP, whatever other clients do', async () => {
   const lines = await said(`docker service create -q --name web --network net --replicas 3 traefik/whoami
-    echo 'upstream vip { server web; keepalive 8; } upstream each { server tasks.web; keepalive 8; }
+    echo 'upstream vip { server web; keepalive 8; } upstream each { zone tasks 64k; resolver 127.0.0.11 valid=5s; server tasks.web resolve; keepalive 8; }
       server { listen 80; proxy_http_version 1.1; proxy_set_header Connection "";
         location /vip { proxy_pass http://vip; } location /each { proxy_pass http://each; } location / { proxy_pass http://web; } }' >site
     docker run -d --name edge --network net -v $PWD/site:/etc/nginx/conf.d/default.conf nginx; sleep 5
@@ -138,4 +146,16 @@ it('engine 29 refuses Traefik before 3.6.1', async () => {
     '29',
   );
   expect(lines).toEqual(['get 22', '1', 'get 0', '0', 'get 0', '0']);
+});
+
+it("a script meets Traefik's outdated list after scaling down, and a page's reader doesn't", async () => {
+  const script = `docker network create -d overlay --attachable net
+docker service create -q --name web --network net --replicas 2 -l traefik.http.services.web.loadbalancer.server.port=80 nginx
+docker run -d -p 80:80 --network net -v /var/run/docker.sock:/var/run/docker.sock traefik --providers.swarm --providers.swarm.refreshSeconds=30
+curl -s -o /dev/null -H Host:web localhost
+docker service scale web=1
+for i in 1 2; do curl -s -o /dev/null -w '= %{http_code}\\n' -H Host:web localhost; done`;
+  const codes = async (text: string) => (await runText(text)).out.match(/(?<=^= ).*/gm)?.sort();
+  expect(await codes(`#!/bin/bash\n${script}`)).toEqual(['200', '502']);
+  expect(await codes(script)).toEqual(['200', '200']);
 });

@@ -186,6 +186,7 @@ export function* changeFilter(process: Process): Run {
     process.stderr(
       `# iptables: the simulation heeds the chains INPUT and OUTPUT alone: this rule of ${chain} drops nothing\n`,
     );
+  if (/^[AI]$/.test(verb!) && chain === 'INPUT') yield* openPorts(process, [rule]);
   if (verb === 'P') policies[chain] = rule;
   if (verb === 'A') rules?.push(rule);
   if (verb === 'I') rules?.splice(Number(place ?? 1) - 1, 0, rule);
@@ -246,4 +247,17 @@ export function* applyFilter(process: Process): Run<void> {
     'ufw',
     cutsOf(ufwFilterOf(process), own, machines).map((cut) => ({ ...cut, lasts: true })),
   );
+}
+
+/** Heals the faults that close a port of this machine, where new rules allow that port. */
+export function* openPorts(process: Process, rules: readonly string[]): Run<void> {
+  const own = yield* ownMachine(process);
+  if (!own) return;
+  const lab = labOf(process);
+  const filter = { chains: { INPUT: ['--ctstate ESTABLISHED -j ACCEPT', ...rules] }, policies: { INPUT: 'DROP' } };
+  const closed = cutsOf(filter, own, yield* waitFor(lab.nodes())).map(({ plane }) => plane);
+  const open = (['data', 'gossip', 'esp'] as const).filter((plane) => !closed.includes(plane));
+  for (const fault of yield* waitFor(lab.faults()))
+    if (fault.kind === 'cut' && !fault.by && fault.node === own.Hostname && open.some((plane) => plane === fault.plane))
+      yield* waitFor(lab.removeFault(fault.id));
 }

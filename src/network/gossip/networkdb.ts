@@ -287,8 +287,12 @@ export class NetworkDb {
       if (!member) continue;
       this.#settle(network, now);
       for (const entry of network.table.entries.values()) {
-        const common = { network: network.id, key: entry.key, owner: entry.owner };
+        // A node's stale copy stands in the place of its entry.
+        if (network.table.entries.get(`${entry.key}@${node}`)?.head.record) continue;
         const seen = this.#see(network, member, entry, now);
+        const key = entry.key.replace(/@.*/, '');
+        if (!seen && key !== entry.key) continue;
+        const common = { network: network.id, key, owner: seen?.record.staleFrom ?? entry.owner };
         if (seen) {
           result.push({ ...common, lamport: seen.lamport, since: seen.since, record: seen.record });
           continue;

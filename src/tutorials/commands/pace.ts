@@ -63,6 +63,13 @@ export class Pace {
     const end = now - this.#began < typing && !watches(process, this.#began) ? now + timeout : now;
     for (let isRepeated = false; ; isRepeated = true) {
       const outcome = yield* waitFor(ask());
+      // A page's reader is slower than a proxy's next look at the tasks.
+      const isEarly =
+        this.isCopied && process.backgroundSince === undefined && outcome.kind === 'answer' && outcome.isOutdated;
+      if (isEarly && this.clock.now() < now + longest) {
+        yield* waitFor(this.clock.sleep(typing));
+        continue;
+      }
       // The next request may reach a replica that is still starting.
       if (outcome.kind === 'answer' && isRepeated) this.begin();
       this.#hasAnswered ||= outcome.kind === 'answer';

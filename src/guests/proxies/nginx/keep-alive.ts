@@ -2,7 +2,11 @@ import type { HttpRequest } from '../../../unix';
 import type { Directive } from './conf';
 import { all } from './conf';
 
-export const keepAliveTerms = { proxy: 'nginx', idleLimit: 60, setting: 'server tasks.SERVICE resolve;' };
+export const keepAliveTerms = {
+  proxy: 'nginx',
+  idleLimit: 60,
+  setting: 'zone tasks 64k; resolver 127.0.0.11 valid=5s; server tasks.SERVICE resolve;',
+};
 
 /** The settings that make nginx look a name up while it runs. */
 export const resolving = (host: string, port: number): string =>

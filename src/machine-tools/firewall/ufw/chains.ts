@@ -15,7 +15,7 @@ export const isEnabled = ({ fs }: Pick<Process, 'fs'>): boolean =>
   /^ENABLED=yes$/m.test(fs.read(stateFile) ?? '') && !fs.exists(unitMark('ufw', 'stopped'));
 
 /** A rule in the words of iptables. The ports of an unknown profile count as other ones than the swarm's. */
-function translated(rule: Rule): string[] {
+export function translated(rule: Rule): string[] {
   const { from, to, protocol, action } = rule;
   if ([from, to].some(({ app, port }) => app && !port)) return [];
   const options = { '-i': rule.in, '-o': rule.out, '-p': protocol, '-s': from.address, '-d': to.address };

@@ -5,8 +5,8 @@ import type { Process, Program } from '../../../unix';
 import { hasPerson, readAnswer } from '../../../unix/input';
 import { readOptions } from '../../../unix/options';
 import type { Run } from '../../../unix/run-command';
-import { applyFilter } from '../packet-filter';
-import { defaultsFile, isEnabled, rulesFiles, stateFile as state, targets } from './chains';
+import { applyFilter, openPorts } from '../packet-filter';
+import { defaultsFile, isEnabled, rulesFiles, stateFile as state, targets, translated } from './chains';
 import type { Rule } from './rule';
 import { byFamily, commandOf, readRule, refuse, rulesIn, rulesText, UfwError } from './rule';
 import { table, withKnownProfile, writtenProfiles } from './status';
@@ -168,6 +168,8 @@ function* run(process: Process): Run {
       : change(process, lists, operands, isOn),
   );
   keep(rulesFiles[4], rulesText(lists[4]));
+  const allowed = verb === 'allow' && !argv.includes('--dry-run') && readRule(operands);
+  if (allowed && !allowed.isOut) yield* openPorts(process, translated(allowed));
   if (hasSix(process)) keep(rulesFiles[6], rulesText(lists[6]));
   return 0;
 }
