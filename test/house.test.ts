@@ -39,6 +39,15 @@ describe('sources', () => {
     expect(long).toEqual([]);
   });
 
+  it('export no variable that changes: the build copies exports once', () => {
+    expect(
+      lines(
+        sources.filter(({ file }) => !file.includes('/testing/')),
+        /^export (let|var) /,
+      ),
+    ).toEqual([]);
+  });
+
   it('name no path of a developer machine and no package host', () => {
     const here = 'test/house.test.ts'; // which has to spell out what it looks for
     const among = texts.filter(({ file }) => file !== here && file !== '.npmrc');

@@ -95,7 +95,7 @@ const given = {
     'stacks: {shop: shop.yml}\ntests:\n  runs:\n    steps:\n      - deploy: shop\n      - expect: {running: {web: 1}}\n',
   'up.sh': '#!/bin/sh\nset -e\ncd "$(dirname "$0")"\ndocker stack deploy -d -c "$1" shop\nsleep 30\n./bin/ask.sh\n',
   'bin/ask.sh':
-    '#!/bin/sh\ncurl -s 127.0.0.1\necho " $HOME" >/tmp/home\ncp /tmp/home /opt 2>/dev/null\nf=$(mktemp)\ncat /opt/home /dev/null >"$f"\ncat "$f"\n',
+    '#!/bin/sh\ncurl -s 127.0.0.1\ncd /tmp\necho " $HOME" >home\ncp home /opt 2>/dev/null\nf=$(mktemp)\ncat /opt/home /dev/null >"$f"\ncat "$f"\n',
 };
 
 const tests = {

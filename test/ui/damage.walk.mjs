@@ -78,6 +78,36 @@ export default async function walk(workbench, step) {
     },
   );
 
+  await step('a replay that never ends: the swarm opens without its entry, and names a lost change', async () => {
+    const sent = { node: 'swarm-1', headers: { 'content-type': 'application/json' }, accepted: true };
+    const body = {
+      Name: 'busy',
+      TaskTemplate: { ContainerSpec: { Image: 'python:3', Args: ['python', '-c', '9**9**9'] } },
+    };
+    let t;
+    await workbench.killExtensionHost(() => {
+      t = 1 + Math.max(...lines().map((line) => JSON.parse(line).t ?? 0));
+      const entries = [
+        { t, ...sent, method: 'POST', path: '/services/create', body },
+        { t: t + 3_600e6, ...sent, method: 'DELETE', path: '/networks/bridge' },
+      ];
+      for (const entry of entries) fs.appendFileSync(journal(), `${JSON.stringify(entry)}\n`);
+    });
+    await workbench.openContainer('Swarmscope');
+    await workbench.notification('Restoring the swarm');
+    const isStuck = () => workbench.files(/\.opening$/).some((file) => fs.readFileSync(file, 'utf8').startsWith(t));
+    for (let tries = 0; tries < 300 && !isStuck(); tries++) await new Promise((done) => setTimeout(done, 200));
+    await workbench.killExtensionHost();
+    await workbench.openContainer('Swarmscope');
+    const toast = await workbench.notification('didn’t get past POST /services/create');
+    await workbench.shot('stuck');
+    await toast.getByText('Open Without It').click();
+    await workbench.notification('have no effect in the restored swarm');
+    await networks('at-once');
+    await workbench.shot('left-out');
+    await workbench.clearNotifications();
+  });
+
   await step('a second window on the same folder shows what the first one does, and writes nothing', async () => {
     const owner = () => fs.readFileSync(`${journal()}.lock`, 'utf8');
     const before = owner();

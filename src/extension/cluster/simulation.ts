@@ -166,14 +166,21 @@ async function comeBack(
     { ...options, ...(options.file === undefined ? { from: file } : { reopen: true }) },
     { ...listeners, progress, signal: abort.signal },
   );
+  let isOpen = false;
   const settled = opened.then(
-    () => {},
+    () => {
+      isOpen = true;
+    },
     () => {},
   );
   const long = setTimeout(() => {
     if (stopped) {
       const text = t('Last time, restoring the swarm didn’t get past {0}.', stopped.name);
-      void vscode.window.showWarningMessage(text, skip).then((chosen) => chosen && abort.abort(skip));
+      void vscode.window.showWarningMessage(text, skip).then((chosen) => {
+        if (chosen && isOpen)
+          void vscode.window.showInformationMessage(t('The swarm has opened meanwhile, so nothing was left out.'));
+        else if (chosen) abort.abort(skip);
+      });
     }
     const title = t('Restoring the swarm from its history');
     const where = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
