@@ -106,7 +106,7 @@ export interface HostClock {
   /** Resolves after that many milliseconds of this clock, or when `signal` aborts. */
   sleep(milliseconds: number, signal?: AbortSignal): Promise<void>;
   /** Milliseconds after which a command gives up on what never comes. Absent where a person can press Ctrl-C. */
-  readonly patience?: number;
+  readonly timeout?: number;
   /** Keeps the clock still while this machine works; absent where the clock is the wall's. */
   hold?<Result>(work: Promise<Result>): Promise<Result>;
 }

@@ -17,7 +17,7 @@ import { FastForward } from './sh/fast-forward';
 
 /** Virtual milliseconds. */
 const reading = 20_000;
-const patience = 5 * 60_000;
+const timeout = 5 * 60_000;
 const look = 500;
 
 /**
@@ -29,7 +29,7 @@ export async function tryLesson({ cluster, steps }: Lesson, images?: string): Pr
   const simulation = await openSimulation({ config, host: nodeTimers, paused: true });
   // Counts in place of the wall's time, so that each run goes alike.
   let turns = 0;
-  const time = new FastForward(simulation, steps.length * 3 * patience * millisecond, () => turns);
+  const time = new FastForward(simulation, steps.length * 3 * timeout * millisecond, () => turns);
   const running = time.run();
   const { clock } = simulation;
   const machine = (name: string) => new EngineClient(simulation.transportFor(name));
@@ -42,7 +42,7 @@ export async function tryLesson({ cluster, steps }: Lesson, images?: string): Pr
   const shell = withScriptGuesses(
     {
       files,
-      clock: { ...clock, patience },
+      clock: { ...clock, timeout },
       startTime: 50,
       timers: { ...nodeTimers, now: () => (turns += 10) },
       programs: hostPrograms,
@@ -80,7 +80,7 @@ async function tryStep(
 ): Promise<string | undefined> {
   if ((await firstMissing(client, expectations)) === undefined) return 'the step is done before anybody does it';
   const { clock } = machine;
-  const end = clock.now() + patience;
+  const end = clock.now() + timeout;
   let said = '';
   const tell = (text: string): void => {
     said += text;
@@ -99,7 +99,7 @@ async function tryStep(
         resolve(true);
       },
     });
-    void clock.sleep(patience, ended.signal).then(() => {
+    void clock.sleep(timeout, ended.signal).then(() => {
       if (ended.signal.aborted) return;
       resolve(false);
       shell.end(143);

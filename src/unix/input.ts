@@ -57,7 +57,7 @@ export function* readNewPassword(
 export const hasKeyboard = (process: Process): boolean =>
   process.terminal !== undefined && (process.isTerminal?.(0) ?? true);
 
-/** Whether its terminal is in a person's window. A container's terminal that a script or a page's typist uses has no size. */
+/** Whether its terminal is in a person's window. A container's terminal that a script or a page uses has no size. */
 export const hasWindow = ({ terminal }: Process): boolean => (terminal?.size[0] ?? 0) > 0;
 
 /** Whether a person answers its questions. */

@@ -83,7 +83,7 @@ export interface Process {
   /** Draws a number below 2^31 that can't be guessed. Containers lack it, since a replay has to draw theirs again. */
   readonly entropy?: () => number;
   /** Time after which a loop that never ends is ended, as with Ctrl-C. Absent where a user can press it. */
-  readonly patience?: Micros | undefined;
+  readonly ctrlCAfter?: Micros | undefined;
   /** Time passes only while commands wait, so loops that wait must rest. */
   readonly needsRests?: boolean;
   /** What a turn of a loop costs, where time is not virtual. */

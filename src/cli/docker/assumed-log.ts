@@ -2,7 +2,7 @@ import type { Cli } from './cli';
 
 /** Tells a script's reader why the log at `path` is empty, where a simulation only assumes its image, or lacks its lines. */
 export async function noteAssumedLog(cli: Cli, path: string, image = ''): Promise<void> {
-  if (cli.process.clock.patience === undefined) return;
+  if (cli.process.clock.timeout === undefined) return;
   const api = await cli.api();
   const [about] = await api.engine.lab.images([image]).catch(() => []);
   if (!about?.assumed && !about?.lacksLog) return;

@@ -85,7 +85,7 @@ const makesOwn = ({ clock }: HostProcess, all: readonly LabNode[]): boolean => m
 
 /** Keeps notes on a machine's disk, so that all shells have them, also after a reload. */
 export function keepNotes({ clock, engine }: HostProcess, name: string, notes: Notes): Promise<void> {
-  if (notes.driver !== undefined && clock.patience !== undefined) makers.add(clock);
+  if (notes.driver !== undefined && clock.timeout !== undefined) makers.add(clock);
   const pairs = Object.entries(notes).flatMap(([key, values]) => [values ?? []].flat().map((one) => [key, `${one}`]));
   return engine().lab.storeFiles(name, { [notesFile]: String(new URLSearchParams(pairs as [string, string][])) });
 }

@@ -14,5 +14,5 @@ export async function switchInOrder(
 
 /** Scripts count on the time that a machine takes to start. A person needn't wait. */
 export async function boot({ clock, signal }: HostProcess): Promise<void> {
-  if (clock.patience !== undefined) await clock.sleep(30_000, signal);
+  if (clock.timeout !== undefined) await clock.sleep(30_000, signal);
 }

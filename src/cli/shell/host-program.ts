@@ -152,7 +152,7 @@ export function asProgram(run: HostProgram, machine: ShellMachine, screen: Scree
       stdin: inputOf(process, life, abort.signal),
       stdout,
       stderr,
-      files: hostFiles(process.fs, process.fs, machine.clock.patience === undefined ? rest : undefined),
+      files: hostFiles(process.fs, process.fs, machine.clock.timeout === undefined ? rest : undefined),
       clock: machine.clock,
       isReal: machine.isReal?.(),
       chosenContext: machine.chosenContext?.(),

@@ -252,7 +252,7 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
     disturbed: (what) => guesses.disturbed?.(what),
     watching: { timers: machine.timers, engine: () => machine.engine(undefined, undefined, { present: true }) },
     hasOldTools: guesses.hasOldTools,
-    ...(machine.clock.patience !== undefined && !guesses.waitsForReboots && { boots: new Map() }),
+    ...(machine.clock.timeout !== undefined && !guesses.waitsForReboots && { boots: new Map() }),
   };
   const files = withDescriptors(machine.files, isReal);
   const script = normalizePath(argv[1] ?? '', options.cwd);
@@ -289,8 +289,8 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
     ...(terminal && { hintFor: (command: string) => hintFor(command, machine) }),
     turn: giveWay(machine, sim),
     wallTime: () => machine.timers.now(),
-    ...(machine.clock.patience !== undefined && { needsRests: true }),
-    patience: guesses.ctrlCAfter,
+    ...(machine.clock.timeout !== undefined && { needsRests: true }),
+    ctrlCAfter: guesses.ctrlCAfter,
     *filesFor(pattern, process) {
       yield* bringLogs(pattern, process);
       return yield* namespaceFiles(pattern, process);

@@ -56,7 +56,7 @@ export function giveWay({ timers, clock }: ShellMachine, sim: Simulation): () =>
       began = timers.now();
       resume();
     };
-    if (clock.patience === undefined) return timers.schedule(0, goOn);
+    if (clock.timeout === undefined) return timers.schedule(0, goOn);
     if (sim.now > until + slice) busy = 0;
     const cost = Math.min(Math.max(slice, Math.floor(busy / 100)), longestSlice);
     busy += cost;

@@ -37,7 +37,7 @@ async function endUnknownWork(
 
 /** The same program. Where no person can end it, it doesn't wait for ever for a container whose work isn't simulated. */
 export function withUnknownWork(program: Program, machine: ShellMachine): Program {
-  if (machine.clock.patience === undefined) return program;
+  if (machine.clock.timeout === undefined) return program;
   function* watched(process: Process): Run {
     const over = new AbortController();
     // The command itself reports an engine that is off.

@@ -50,7 +50,7 @@ const noStop =
   "Jobs can't be stopped here. Ctrl-C ends this command, and & behind a command runs it in the background.";
 
 /** How long the next keys wait for the choices of a Tab, in milliseconds. */
-const patience = 200;
+const completionTimeout = 200;
 
 /** A terminal with a shell in it: keys go in, and text for the screen comes out. */
 export class Session {
@@ -259,7 +259,7 @@ function* choicesOf(asked: Promise<Choices>, source: Source): Run<Choices | unde
   yield (resume) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stop = source.more()(() => {
-      timer = setTimeout(resume, patience);
+      timer = setTimeout(resume, completionTimeout);
     });
     const answered = (choices?: Choices): void => {
       result = choices;

@@ -257,7 +257,7 @@ export const ssh: Program = function* (process): Run {
       process.stderr(`Connection to ${given.replace(/.*@/, '')} closed.\r\n`);
     return status;
   }
-  const job = startJob(login, derive(process, { backgroundSince: process.sim.now, patience: undefined }), {
+  const job = startJob(login, derive(process, { backgroundSince: process.sim.now, ctrlCAfter: undefined }), {
     argv: process.argv,
   });
   // A pipe or a substitution gets the output of a short command.

@@ -53,7 +53,7 @@ export function withSsh(dockerMachine: Program): Program {
     // These commands log in to a machine, and scripts count on the second that this takes.
     const logsIn =
       /^(?:active|config|env|ip|ls|scp|ssh)$/.test(command ?? '') && !/^(?:-u|--unset|-q|--quiet)$/.test(name);
-    if (logsIn && process.patience !== undefined) yield sleep(process.sim, second);
+    if (logsIn && process.ctrlCAfter !== undefined) yield sleep(process.sim, second);
     const copies = command === 'scp' && words.length > 0;
     if (copies) {
       // `scp` by itself takes any name for a new machine.

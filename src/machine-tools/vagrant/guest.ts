@@ -149,7 +149,7 @@ export class Guest {
     for (const [near, far] of machine.ports) this.detail(`${far} (guest) => ${near} (host) (adapter 1)`);
     this.say('Booting VM...');
     // Scripts count on the time that a machine takes. A person needn't wait.
-    if (process.patience !== undefined) yield* call(derive(process, { argv: ['sleep', '30'] }));
+    if (process.ctrlCAfter !== undefined) yield* call(derive(process, { argv: ['sleep', '30'] }));
     this.say('Machine booted and ready!');
     yield* this.connect();
     if (machine.folders.size > 0) this.say('Mounting shared folders...');

@@ -133,7 +133,7 @@ export async function simulated(wanted: Wanted, around: Around): Promise<World> 
     hostname: async () => own,
     clock: {
       ...simulation.clock,
-      ...(time && { patience: longestWait, hold: (work) => time.hold(work) }),
+      ...(time && { timeout: longestWait, hold: (work) => time.hold(work) }),
     },
     timers,
     writeBack,

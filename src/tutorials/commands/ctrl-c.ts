@@ -118,7 +118,7 @@ export function withCtrlC(program: Program, machine: ShellMachine, shell: () => 
         running = over.signal.aborted ? undefined : running;
       }
       // `timeout` ends its command itself.
-      if (!running || process.patience === undefined) return;
+      if (!running || process.ctrlCAfter === undefined) return;
       try {
         // `nsenter` runs its command with `docker exec`.
         const words = process.argv.slice(

@@ -51,7 +51,7 @@ export const timeout: Program = function* (process) {
     argv: words,
     signals: {},
     takesPlace: false,
-    ...(limit > 0 && { patience: undefined }),
+    ...(limit > 0 && { ctrlCAfter: undefined }),
   });
   const found = findProgram(child, name.includes('/') ? normalizePath(name, process.cwd) : name);
   if (typeof found === 'string') {

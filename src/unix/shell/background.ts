@@ -105,7 +105,7 @@ export function background(statement: StatementNode, parent: Shell): void {
       const commands = [{ ...opening!.pipelines[0]!.commands[0]!, redirections: only.redirections }];
       return yield* child.whole([{ ...opening!, pipelines: [{ ...opening!.pipelines[0]!, commands }] }, ...only.body]);
     },
-    derive(parent.process, { patience: undefined }),
+    derive(parent.process, { ctrlCAfter: undefined }),
     {
       argv: [statement.sourceText?.replace(/\s*&\s*$/, '') ?? 'sh'],
       cwd: parent.cwd,

@@ -77,7 +77,7 @@ export function besideAsFile(part: Substitution, shell: Shell): string {
   let isOpen = true;
   // The shell presses no Ctrl-C where `timeout` limits the wait.
   const isLimited = typeof running === 'object' && nameOf(running) === 'timeout';
-  const started = start(part, shell, isLimited ? derive(process, { patience: undefined }) : process, (source) => {
+  const started = start(part, shell, isLimited ? derive(process, { ctrlCAfter: undefined }) : process, (source) => {
     if (isOpen) fs.write(path, source.peek());
   });
   const { job, pipe, end } = started;

@@ -49,10 +49,10 @@ const leastTurn = 50 * millisecond;
 /** Ends an endless loop after a while, where no user can press Ctrl-C. Undefined for all other loops. */
 export function ctrlCFor(loop: Loop, shell: Shell): (() => Run<boolean>) | undefined {
   if (!isEndless(loop, shell)) return undefined;
-  const { patience, processes, sim } = shell.process;
+  const { ctrlCAfter, processes, sim } = shell.process;
   loopsForever.add(processes);
-  if (patience === undefined) return undefined;
-  const end: Micros = sim.now + patience;
+  if (ctrlCAfter === undefined) return undefined;
+  const end: Micros = sim.now + ctrlCAfter;
   return function* () {
     yield sleep(sim, leastTurn);
     if (sim.now < end) return false;

@@ -16,7 +16,7 @@ const pathOf = (id: string) => `/containers/${part(nonEmpty('container', id))}`;
 /** Refuses a terminal in the container without one outside. */
 function checkTerminal(cli: Cli, input: boolean, tty: boolean): void {
   if (!input || !tty || cli.process.stdin.isTerminal) return;
-  if (cli.process.clock.patience !== undefined)
+  if (cli.process.clock.timeout !== undefined)
     cli.error('# This script has no terminal. swarmscope sh --tty gives it one\n');
   throw new CliError('the input device is not a TTY');
 }

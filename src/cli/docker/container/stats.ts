@@ -149,7 +149,7 @@ export const stats: Handler = async ({ cli, flags, operands }) => {
   const gauges = new Gauges(api, live);
   const all = flags.is('all');
   const { signal, clock } = cli.process;
-  const isPaced = !live && clock.patience !== undefined;
+  const isPaced = !live && clock.timeout !== undefined;
   // A simulated engine answers at once for the last second, which must be one of this command.
   if (isPaced) await clock.sleep(sampleTime, signal);
   if (signal.aborted) return stoppedBy(signal);

@@ -31,22 +31,22 @@ export class Hopeless {
   #state: string | undefined;
   #since = 0;
 
-  /** `patience`: milliseconds. */
-  constructor(private readonly patience: number) {}
+  /** `timeout`: milliseconds. */
+  constructor(private readonly timeout: number) {}
 
   /** Takes a look at the tasks. Throws when they will not run; true while they stay as they are. An update that `isChanging` them has its own end. */
   look(tasks: readonly Task[], nodes: readonly Node[], now: number, isChanging = false): boolean {
     const state = tasks.map(({ ID, Status }) => `${ID} ${Status.State} ${Status.Err ?? ''}`).join('\n');
     if (state !== this.#state) [this.#state, this.#since] = [state, now];
     const still = now - this.#since;
-    if (tasks.length === 0 && still >= this.patience)
+    if (tasks.length === 0 && still >= this.timeout)
       throw new CliError("the service doesn't converge: it has no tasks, for no node fits it");
     // One that is assigned to a node that went down stays so, too.
     const pending = tasks.find(({ Status }) => /^(?:new|pending|assigned)$/.test(Status.State));
-    if (pending && still >= this.patience)
+    if (pending && still >= this.timeout)
       this.#giveUp(pending, `a task didn't start within ${formatDuration(still * 1e6)} of the swarm's time`);
     const [ended] = tasks.filter(hasEnded);
-    if (ended && still >= this.patience && tasks.every((task) => hasEnded(task) || task.Status.State === 'running'))
+    if (ended && still >= this.timeout && tasks.every((task) => hasEnded(task) || task.Status.State === 'running'))
       this.#giveUp(ended, 'a task ended, and no other one takes its place');
     for (const task of tasks) {
       if (isChanging || !hasEnded(task)) continue;

@@ -25,8 +25,8 @@ export async function waitOnService(cli: Cli, id: string, quiet: boolean): Promi
     if (!quiet) display.show(message);
   };
   const { signal } = cli.process;
-  const { patience } = cli.process.clock;
-  const hopeless = patience === undefined ? undefined : new Hopeless(patience);
+  const { timeout } = cli.process.clock;
+  const hopeless = timeout === undefined ? undefined : new Hopeless(timeout);
   const watch = new Watch(await cli.api(), id, show, () => cli.now(), hopeless);
   try {
     while (!signal.aborted && !(await watch.look())) await cli.process.clock.sleep(watch.pause, signal);

@@ -111,7 +111,7 @@ const noted = new WeakMap<object, Set<string>>();
 /** The simulation runs an image that nothing built, and a real swarm doesn't. Each skipped `build:` gets a note, in a terminal once. */
 async function warnOfUnbuilt(cli: Cli, engine: EngineClient, { sources, config }: LoadedStack): Promise<void> {
   const { clock, isReal, stderr } = cli.process;
-  const isScript = clock.patience !== undefined;
+  const isScript = clock.timeout !== undefined;
   if (!isScript && (isReal !== false || !stderr.isTerminal)) return;
   const known = noted.get(clock) ?? new Set<string>();
   for (const [name, { image }] of Object.entries(config.services)) {

@@ -75,7 +75,7 @@ async function follow(cli: Cli, api: Api, quiet: boolean): Promise<void> {
     line('  rotated CA certificates', ' ', { current: settled ? trusting.length : 0, ...total });
     done = settled && trusting.length === nodes.length;
     if (issued.length !== last.count) last = { count: issued.length, time: cli.now() };
-    if (done || clock.patience === undefined || cli.now() - last.time < clock.patience) continue;
+    if (done || clock.timeout === undefined || cli.now() - last.time < clock.timeout) continue;
     // A node that is down gets none before it comes back.
     const late = all.filter((_, at) => !issued.includes(nodes[at]!)).map(({ Description }) => Description.Hostname);
     throw new CliError(`the certificates don't rotate: the old one is still on ${late.join(', ')}`);

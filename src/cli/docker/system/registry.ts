@@ -108,7 +108,7 @@ export const login: Handler = async ({ cli, flags, operands }) => {
           const isRefused = error instanceof DaemonError && error.httpStatus === 401;
           if (isAssumed && isMeant && isRefused) await forget(cli, [hub]);
           const { clock, isReal, stderr } = cli.process;
-          const isAtPrompt = !isReal && clock.patience === undefined && stderr.isTerminal;
+          const isAtPrompt = !isReal && clock.timeout === undefined && stderr.isTerminal;
           if (!isAtPrompt || !isRefused || !error.message.includes('//registry-1.docker.io/')) throw error;
           throw new CliError(`${error.message}\n${passwordHint}`);
         });
