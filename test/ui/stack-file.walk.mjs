@@ -119,7 +119,8 @@ export default async function walk(workbench, step) {
     assert.equal(await workbench.suggests('swarm-stack'), false);
     await workbench.shot('snippets');
     await workbench.page.keyboard.type('use-net', { delay: 50 });
-    await workbench.until(async () => !(await workbench.suggests('swarm-dnsrr')), 'the list to narrow');
+    await workbench.until(async () => !(await workbench.suggests('swarm-use-config')), 'the list to narrow');
+    await workbench.suggested('swarm-use-network');
     await workbench.press('Tab');
     await workbench.suggested('back');
     assert.deepEqual((await workbench.lines()).slice(4), ['        networks:', '            - front']);

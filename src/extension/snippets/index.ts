@@ -8,9 +8,9 @@ import { rangeOf, say } from '../stack-files/diagnostics';
 import type { StackDocuments } from '../stack-files/documents';
 
 function snippetItem(label: string, description: string, body: string, range: vscode.Range): vscode.CompletionItem {
-  const item = new vscode.CompletionItem({ label, description }, vscode.CompletionItemKind.Snippet);
+  const item = new vscode.CompletionItem(label, vscode.CompletionItemKind.Snippet);
   item.insertText = new vscode.SnippetString(body);
-  item.documentation = description;
+  item.detail = description;
   item.range = range;
   return item;
 }
