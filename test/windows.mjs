@@ -119,7 +119,7 @@ const tests = {
       await expectRun(['lab', ...host, 'clock'], /"now"/);
       await expectRun(['diff', ...host, 'shop.yml'], /^$/);
       await expectRun(['export', ...host, 'shop'], /nginx:1\.27/);
-      await expectRun(['doctor', ...host], /1 node/);
+      await expectRun(['doctor', ...host], /No errors/);
       await expectRun(['snapshot', ...host, '-o', at('snapshot.json')], /^/);
       assert.match(read('snapshot.json'), /shop_web/);
       await until(

@@ -400,8 +400,6 @@ export class Jq {
     yield* within.call(this, 0, scope);
   }
 
-  // Calls
-
   *#call(name: string, words: readonly Filter[], point: Point, scope: Scope | undefined): Points {
     const full = `${name}/${words.length}`;
     // jq's own definitions know each other, whatever their order.
