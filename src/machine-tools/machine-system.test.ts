@@ -182,7 +182,7 @@ it('the scripts that a script calls count for its machines, which may have the n
     'docker-machine create swarm-1\ndocker-machine ssh swarm-1 docker swarm init --advertise-addr eth1',
   );
   const { out, err } = await runFile('#!/bin/bash\nD=.\nbash "$D/make.sh" > /dev/null\ndocker-machine ip swarm-1');
-  expect([out, err]).toEqual(['192.168.99.100\n', '']);
+  expect([out, err]).toEqual(['192.168.99.100\n', expect.stringContaining('host-1 at 192.168.99.1,')]);
   expect((await run('bash make.sh > /dev/null && hostname')).out).toBe('host-1\n');
 });
 

@@ -54,7 +54,7 @@ export async function restore(args: readonly string[]): Promise<number> {
   if (!run && wanted !== undefined)
     throw new Error(`no such run: ${wanted}. 'swarmscope restore --list' shows the runs`);
   if (!run) throw new Error(`nothing to restore in ${process.cwd()}. Run this in the folder that the script began in`);
-  const { restored, removed, left } = restoreRun(run);
+  const { restored, removed, left } = await restoreRun(run);
   print(restored.map((path) => `Restored ${pathFrom(here, path)}`));
   print(removed.map((path) => `Removed ${pathFrom(here, path)}`));
   if (restored.length + removed.length + left.length === 0) print(['The files are as they were before the run']);

@@ -164,7 +164,7 @@ it.each([
   ['(1..9999999999).each {}', /more than \d+ members/],
 ])('a Vagrantfile is refused with its line: %s', async (Vagrantfile, message) => {
   const { status, err } = await runScript(project({ Vagrantfile }), 'vagrant up');
-  expect([status, err]).toEqual([1, expect.stringMatching(message)]);
+  expect([status, err.replace(/^# .*\n/, '')]).toEqual([1, expect.stringMatching(message)]);
 });
 
 it.each(['path: "setup.sh"', 'inline: "bash /vagrant/setup.sh"'])(

@@ -48,38 +48,42 @@ const changes = {
   rename: (files, one, other) => files.rename!(at(one), at(other)),
 } satisfies Record<string, (files: Files, one: string, other: string) => unknown>;
 
-it('undoes random changes, which an overlay in memory shows alike', () => {
+it('undoes random changes, which an overlay in memory shows alike', async () => {
   const step = fc.tuple(fc.constantFrom(...(Object.keys(changes) as (keyof typeof changes)[])), name, name);
-  const property = fc.property(fc.array(step, { minLength: 4, maxLength: 16 }), fc.boolean(), (steps, ends) => {
-    const first = treeOf(disk);
-    const [backup, overlay] = [new Backup(at(), 'test'), new MemoryOverlay(disk, { uid: 0, gid: 0 })];
-    const [inMemory, onDisk] = [overlay, backup].map(({ files }) => {
-      expect(treeOf(disk)).toEqual(first);
-      const failed = steps.filter(([change, one, other]) => {
-        try {
-          return changes[change](files, one, other) === false;
-        } catch {
-          return true;
-        }
+  const property = fc.asyncProperty(
+    fc.array(step, { minLength: 4, maxLength: 16 }),
+    fc.boolean(),
+    async (steps, ends) => {
+      const first = treeOf(disk);
+      const [backup, overlay] = [new Backup(at(), 'test'), new MemoryOverlay(disk, { uid: 0, gid: 0 })];
+      const [inMemory, onDisk] = [overlay, backup].map(({ files }) => {
+        expect(treeOf(disk)).toEqual(first);
+        const failed = steps.filter(([change, one, other]) => {
+          try {
+            return changes[change](files, one, other) === false;
+          } catch {
+            return true;
+          }
+        });
+        return [failed, treeOf(files, 0o700)];
       });
-      return [failed, treeOf(files, 0o700)];
-    });
-    if (ends) backup.end();
-    expect(runs().flatMap((run) => restoreRun(run).left)).toEqual([]);
-    backup.end();
-    expect(treeOf(disk)).toEqual(first);
-    expect(inMemory).toEqual(onDisk);
-  });
-  fc.assert(property.beforeEach(fill));
+      if (ends) backup.end();
+      for (const run of runs()) expect((await restoreRun(run)).left).toEqual([]);
+      backup.end();
+      expect(treeOf(disk)).toEqual(first);
+      expect(inMemory).toEqual(onDisk);
+    },
+  );
+  await fc.assert(property.beforeEach(fill));
 });
 
-it('leaves files alone that have changed since, and keeps their originals', () => {
+it('leaves files alone that have changed since, and keeps their originals', async () => {
   const backup = new Backup(at(), 'test');
   backup.files.makeFolder(at('n'));
   for (const one of ['a', 'd/a', 'n/a']) backup.files.write(at(one), 'ours');
   expect(backup.end()).toBe(2);
   for (const one of ['a', 'n/b']) fs.writeFileSync(at(one), 'mine');
-  const { left, ...done } = restoreRun(runs()[0]!);
+  const { left, ...done } = await restoreRun(runs()[0]!);
   expect(done).toEqual({ restored: [at('d/a')], removed: [at('n/a')] });
   expect(left.map((one) => one.path)).toEqual([at('a'), at('n')]);
   expect([at('a'), at('n/b'), left[0]!.original!].map(disk.read)).toEqual(['mine', 'mine', 'first a']);
@@ -87,14 +91,14 @@ it('leaves files alone that have changed since, and keeps their originals', () =
   expect(fs.statSync(runsFolder()).mode & 0o777).toBe(0o700);
 });
 
-it('keeps a version that the user saved during the run, also where the run was killed within a write', () => {
+it('keeps a version that the user saved during the run, also where the run was killed within a write', async () => {
   const backup = new Backup(at(), 'test');
   backup.files.write(at('a'), 'ours');
   fs.writeFileSync(at('a'), 'mine');
   backup.files.write(at('a'), 'half');
   const journal = fileOfRun(runs()[0]!.id, 'journal');
   fs.truncateSync(journal, fs.statSync(journal).size - 5);
-  restoreRun(runs()[0]!);
+  await restoreRun(runs()[0]!);
   expect(disk.read(at('a'))).toBe('mine');
   backup.end();
 });

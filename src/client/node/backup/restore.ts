@@ -52,7 +52,7 @@ function bringBack({ id }: Run, { number, path, before }: Change): void {
 }
 
 /** Undoes a run: brings its originals back, and removes the files that it created. Files that have changed since stay. */
-export function restoreRun(run: Run): Restored {
+export async function restoreRun(run: Run): Promise<Restored> {
   const left: LeftFile[] = [];
   const due = new Set<Change>();
   const leave = (change: Change, error?: string): void => {
@@ -64,10 +64,12 @@ export function restoreRun(run: Run): Restored {
       ...(error && { error }),
     });
   };
-  const each = (changes: readonly Change[], act: (change: Change) => void): void => {
+  const each = async (changes: readonly Change[], act: (change: Change) => void): Promise<void> => {
     for (const change of changes)
       try {
         act(change);
+        // The editor goes on meanwhile.
+        await new Promise(setImmediate);
       } catch (error) {
         leave(change, messageOf(error));
       }
@@ -75,7 +77,7 @@ export function restoreRun(run: Run): Restored {
   const fromTop = run.changes.toSorted((a, b) => (a.path < b.path ? -1 : 1));
   /** Folders that are open for this work, with the modes that they had. */
   const opened = new Map<Change, FileState>();
-  each(fromTop, (change) => {
+  await each(fromTop, (change) => {
     const now = presentState(change.path);
     if (now.kind === 'folder' && (now.mode! & 0o700) !== 0o700) {
       keepFacts(disk, change.path, { mode: now.mode! | 0o700 });
@@ -86,13 +88,13 @@ export function restoreRun(run: Run): Restored {
     if (isUntouched(run, change, now)) due.add(change);
     else leave(change);
   });
-  each([...due].reverse(), (change) => {
+  await each([...due].reverse(), (change) => {
     const { kind } = presentState(change.path);
     if (kind === 'none' || (kind === change.before.kind && kind !== 'link')) return;
     if (kind === 'folder' && disk.list(change.path).length > 0) leave(change);
     else disk.remove(change.path);
   });
-  each(
+  await each(
     [...due].filter(({ before }) => before.kind !== 'none'),
     (change) => bringBack(run, change),
   );

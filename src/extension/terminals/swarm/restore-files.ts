@@ -85,7 +85,7 @@ export async function restoreFiles(input: Input): Promise<Restored | undefined> 
   }
   const run = await pick(runs);
   if (!run) return undefined;
-  const result = restoreRun(run);
+  const result = await restoreRun(run);
   void report(run, result);
   return result;
 }
