@@ -1,9 +1,12 @@
 // Lets a deployment take its course in the copy, and diagnoses the stack's services afterwards.
+
 import type { Observation, ServiceFinding } from '../../diagnosis';
 import { diagnoseService } from '../../diagnosis';
 import { tasksByService } from '../../diagnosis/observation';
 import { say } from '../../formats/message';
 import type { StoredService } from '../../swarm/objects';
+import { isTaskDirty } from '../../swarm/orchestrator/dirty';
+import { isLive } from '../../swarm/orchestrator/slot';
 import type { Rollout, RolloutRecorder } from '../trial/rollout';
 import type { Counts } from '../trial/settled';
 import { settle } from '../trial/settled';
@@ -32,6 +35,19 @@ export async function waitFor(trial: TrialCluster, recorder: RolloutRecorder, is
       return signal?.aborted || isStuck || isHopeless();
     },
   };
+  // The same spec again clears the status of a running update, which goes on unseen (ORCH-83).
+  const { store } = trial.swarm;
+  const goesOn = ({ ID }: StoredService): boolean => {
+    const service = store.get('service', ID);
+    if (!service || service.UpdateStatus) return false;
+    return [...store.tasksOfService(ID).values()].some((task) => {
+      const node = store.get('node', task.NodeID ?? '');
+      if (!isLive(task) || node?.Spec.Availability === 'pause') return false;
+      return task.DesiredState === 'ready' || isTaskDirty(service, task, node);
+    });
+  };
+  const unseen = own.filter(goesOn);
+  await trial.pass(longest, () => stop.aborted || !unseen.some(goesOn));
   const restedAt = await settle(trial, patience + longest, stop, isOwn);
   // The tasks of a removed service may still be stopping.
   const leaving = trial

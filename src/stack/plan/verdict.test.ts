@@ -111,6 +111,25 @@ describe('the verdict of a plan', () => {
     expect((await plan(limited, byHand)).services![0]!.change).toBe('replace');
   });
 
+  it('keeps a task through constraints that its node meets, and remembers a spec that was rolled back', async () => {
+    const on = (constraint: string) => web({ deploy: { placement: { constraints: [constraint] } } });
+    const moved = await plan(on('node.role==manager'), await swarmAfter(web(), on('node.platform.os==linux')));
+    expect(moved).toMatchObject({ services: [{ change: 'update' }], rollouts: [] });
+    const bad = web({ image: 'acme/bad', deploy: { update_config: { failure_action: 'rollback' } } });
+    const cluster = await swarmAfter(web(), bad);
+    expect([isSound(await plan(bad, cluster)), isSound(await plan(web(), cluster))]).toEqual([false, true]);
+  });
+
+  it('follows a running update to its end when the same file is deployed again', async () => {
+    const deploy = { replicas: 3, update_config: { delay: '2m' } };
+    const found = await plan(
+      web({ deploy, ...changed }),
+      await swarmAfter(web({ deploy }), web({ deploy, ...changed })),
+    );
+    expect(found.services![0]!.change).toBe('replace');
+    expect(found.settledAt).toBeGreaterThan(120_000);
+  });
+
   it('follows the registry, which is asked with the login', async () => {
     const cluster = await swarmAfter(web());
     const answered = async (status: number, body: object, stack = web()) => {

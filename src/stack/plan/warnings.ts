@@ -48,7 +48,7 @@ function* ignoredNetworkEdits({ stack, loaded: { config }, cluster }: PlanOption
     const subnets = present.IPAM.Config?.map(({ Subnet }) => Subnet);
     const edits = [
       ...(['Driver', 'Internal', 'Attachable'] as const).flatMap((one) =>
-        present[one] === wanted[one] ? [] : `${one.toLowerCase()}: ${wanted[one]}`,
+        present[one] === wanted[one] || present[one] === '' ? [] : `${one.toLowerCase()}: ${wanted[one]}`,
       ),
       ...(wanted.IPAM?.Config ?? []).flatMap(({ Subnet }) =>
         !Subnet || subnets?.includes(Subnet) ? [] : `subnet: ${Subnet}`,

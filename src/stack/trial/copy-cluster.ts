@@ -34,8 +34,12 @@ export async function copyCluster(
     (network) => network.Scope === 'swarm' && !network.Ingress && !isPredefined(network.Name),
   );
   await make('network ingress', () => moveIngress(trial, view));
-  for (const network of networks)
-    await make(`network ${network.Name}`, () => client.networks.create(likewise(network)));
+  for (const network of networks) {
+    // A network that got no subnet shows neither its driver nor the range that it asked for. A taken range keeps it so.
+    const taken = network.Driver === '' && (await client.networks.list()).find(({ Ingress }) => Ingress);
+    const request = likewise(taken ? { ...network, Driver: 'overlay', IPAM: taken.IPAM } : network);
+    await make(`network ${network.Name}`, () => client.networks.create({ ...request, Scope: 'swarm' }));
+  }
   await copyBridges(trial, view);
   for (const { Spec } of view.secrets ?? []) {
     const Data = contents.get(`secrets ${Spec.Name}`) ?? unknownContents;

@@ -8,6 +8,7 @@ import type { StoredService, StoredTask } from '../../swarm/objects';
 import { isInvalidNode, meetsConstraints } from '../../swarm/orchestrator/node-validity';
 import { sameSpec } from '../../swarm/orchestrator/spec-equality';
 import { isFailure, precedentFor, precedentOf } from '../../swarm/precedent';
+import { withPullOptions } from '../../swarm/pull-options';
 import type { NewObject } from '../../swarm/store';
 import type { ClusterView } from '../checks';
 import type { SeenTask } from './failures';
@@ -115,6 +116,8 @@ function withState(made: StoredService, original: Service, translation: Translat
   });
   return {
     ...made,
+    // The API doesn't show a service's login. Where it is missing, the failed tasks say so.
+    Spec: { ...made.Spec, TaskTemplate: withPullOptions(made.Spec.TaskTemplate, false) },
     Endpoint: { Spec: {}, ...Endpoint, ...(VirtualIPs && { VirtualIPs }) },
     ...(PreviousSpec && { PreviousSpec: translation.spec(PreviousSpec), PreviousSpecVersion: { Index: 1 } }),
     ...(hasTasks && UpdateStatus && { UpdateStatus }),
