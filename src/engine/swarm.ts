@@ -20,6 +20,7 @@ import type { StoredDispatcher } from '../swarm/dispatcher';
 import { Dispatcher } from '../swarm/dispatcher';
 import type { StoredNetwork, StoredTask } from '../swarm/objects';
 import { createOrchestrators } from '../swarm/orchestrator';
+import { ConstraintEnforcer } from '../swarm/orchestrator/constraintenforcer/constraint-enforcer';
 import type { StoredRaft } from '../swarm/raft';
 import { leaveRefusal, Raft, RoleManager } from '../swarm/raft';
 import { Scheduler } from '../swarm/scheduler';
@@ -273,7 +274,11 @@ export class Swarm {
       // The original may be a simulation with the same seed, whose IDs must not be drawn again.
       const random = this.random.stream([...this.store.all('task')].map(({ ID }) => ID).join());
       this.#orchestrators = createOrchestrators({ ...this.#orchestration, random });
-      for (const loop of loops()) loop.start(true);
+      for (const loop of loops()) {
+        // The old tasks of a stuck update may break its new constraints, and still run.
+        if (loop instanceof ConstraintEnforcer) loop.watch();
+        else loop.start(true);
+      }
     };
   }
 

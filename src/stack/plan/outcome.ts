@@ -11,6 +11,7 @@ import type { Rollout, RolloutRecorder } from '../trial/rollout';
 import type { Counts } from '../trial/settled';
 import { settle } from '../trial/settled';
 import type { TrialCluster } from '../trial/trial-cluster';
+import type { WaitingTask } from '../trial/waiting-tasks';
 
 export const hopeless = { after: 5 * 60_000, tasks: 25, ends: 3 };
 /** How often it is asked, in milliseconds of the trial, whether tasks are refused for good. */
@@ -74,7 +75,12 @@ export type Finding = Pick<ServiceFinding, 'code' | 'message' | 'evidence' | 'fi
   readonly fails: boolean;
 };
 
-export async function findingsOf(trial: TrialCluster, isOwn: Counts, rollouts: readonly Rollout[]): Promise<Finding[]> {
+export async function findingsOf(
+  trial: TrialCluster,
+  isOwn: Counts,
+  rollouts: readonly Rollout[],
+  pending: readonly WaitingTask[],
+): Promise<Finding[]> {
   const { client } = trial;
   const services = await client.services.list();
   const swarm: Observation = {
@@ -101,7 +107,13 @@ export async function findingsOf(trial: TrialCluster, isOwn: Counts, rollouts: r
         });
       else if (finding.severity !== 'note') found.push({ ...finding, service, fails: finding.severity === 'error' });
     }
-    if (/updating|started/.test(one.UpdateStatus?.State ?? '')) {
+    // The copy also knows causes that the API doesn't show.
+    const waiting = pending.find((task) => task.service === service);
+    if (waiting) {
+      const message = say('{0}', `${service}.${waiting.slot}: ${waiting.state}`);
+      const [evidence, fix] = [[say('{0}', waiting.message)], say('Correct the cause before you deploy.')];
+      unfinished.push({ service, code: 'tasks-missing', message, evidence, fix, fails: true });
+    } else if (/updating|started/.test(one.UpdateStatus?.State ?? '')) {
       const [message, fix] = [
         say('The update of {0} doesn’t end.', service),
         say('Correct the cause before you deploy.'),

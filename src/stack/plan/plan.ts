@@ -243,8 +243,8 @@ async function tryOnce(options: PlanOptions, neighbours: readonly Neighbour[]): 
           ...(jobs.has(rollout.service) && { isJob: true }),
         }),
       );
-    const findings = await findingsOf(trial, isOwn, rollouts);
-    const works = pending.length === 0 && !findings.some(({ fails }) => fails) && !options.signal?.aborted;
+    const findings = await findingsOf(trial, isOwn, rollouts, pending);
+    const works = !findings.some(({ fails }) => fails) && !options.signal?.aborted;
     let settledAt = works ? restedAt : undefined;
     // Tasks that do their work once leave fewer than the service asks for, and nothing more happens.
     if (works && recorder.mostTasks(isOwn) <= hopeless.tasks) settledAt ??= recorder.began + recorder.lastMoment(isOwn);

@@ -130,6 +130,12 @@ describe('the verdict of a plan', () => {
     expect(found.settledAt).toBeGreaterThan(120_000);
   });
 
+  it('keeps the old task of an update that a constraint holds up', async () => {
+    const stuck = web({ deploy: { update_config, placement: { constraints: ['node.labels.ssd==true'] } } });
+    const found = await plan(web({ ...changed, deploy: { update_config } }), await swarmAfter(web(), stuck));
+    expect(found.rollouts[0]).toMatchObject({ before: 1, lowest: 1 });
+  });
+
   it('follows the registry, which is asked with the login', async () => {
     const cluster = await swarmAfter(web());
     const answered = async (status: number, body: object, stack = web()) => {

@@ -23,6 +23,12 @@ export class ConstraintEnforcer implements ControlLoop {
   }
 
   start(): void {
+    this.watch();
+    for (const node of [...this.#context.store.all('node')]) this.#enforce(node);
+  }
+
+  /** Starts without the first look that a new leader takes. */
+  watch(): void {
     const { store } = this.#context;
     for (const service of store.all('service')) this.#note(service);
     this.#observation = store.observe(['service', 'task'], (changes) => this.#unsettle(changes));
@@ -37,7 +43,6 @@ export class ConstraintEnforcer implements ControlLoop {
       // Nodes change with each network that comes to them or goes: their tasks are not looked at again for that.
       for (const id of nodes) if (!this.#settled.has(id)) this.#enforce(store.get('node', id));
     });
-    for (const node of [...store.all('node')]) this.#enforce(node);
   }
 
   stop(): void {
