@@ -22,6 +22,12 @@ process.env.GOGC ??= '400';
 /** One result for a step that has no tests of its own, such as a build. */
 const asTest = ({ code }) => (code === 0 ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 });
 
+/** The result of a part that this machine can't run. `skipped` has a reason for each skipped test. */
+function lacking(reason) {
+  console.log(reason);
+  return process.env.CI ? { passed: 0, failed: 1 } : { passed: 0, failed: 0, skipped: [reason] };
+}
+
 /** The counts that a program printed at its end, which must agree with its exit code. */
 function asCounted({ code, output }) {
   const found = counts(output) ?? { passed: 0, failed: 0 };
@@ -46,13 +52,19 @@ async function unit(program = process.execPath, chosen = filters) {
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
   const { code } = await run(program, ['node_modules/vitest/vitest.mjs', 'run', ...reporters, ...chosen]);
   if (!fs.existsSync(report)) return { passed: 0, failed: 1 };
-  const { numPassedTests, numFailedTests, numPendingTests, testResults } = JSON.parse(fs.readFileSync(report, 'utf8'));
+  const { numPassedTests, numFailedTests, testResults } = JSON.parse(fs.readFileSync(report, 'utf8'));
   // A file that could not even be loaded has failed without a test in it that did.
   const broken = testResults.filter(
     ({ status, assertionResults }) => status === 'failed' && !assertionResults.some((test) => test.status === 'failed'),
   );
   const failed = numFailedTests + broken.length;
-  return { passed: numPassedTests, failed: code !== 0 && failed === 0 ? 1 : failed, skipped: numPendingTests };
+  // The title of a test or of its suite gives the reason, as in "(needs dig)".
+  const skipped = testResults.flatMap(({ name, assertionResults }) =>
+    assertionResults
+      .filter(({ status }) => status !== 'passed' && status !== 'failed')
+      .map(({ fullName }) => /\((needs .*?)\)/.exec(fullName)?.[1] ?? `see ${path.relative(root, name)}`),
+  );
+  return { passed: numPassedTests, failed: code !== 0 && failed === 0 ? 1 : failed, skipped };
 }
 
 /** The tests of sockets on the newest Node, whose HTTP server differs from that of the oldest. */
@@ -67,14 +79,12 @@ async function newest() {
     'node/http-',
   ];
   if (program) return unit(program, filters.length > 0 ? filters : sockets);
-  console.log('This part needs micromamba to install Node 26, or the path of that program in NEWEST_NODE.');
-  return process.env.CI ? { passed: 0, failed: 1 } : { passed: 0, failed: 0, skipped: 1 };
+  return lacking('The part "newest" needs micromamba to install Node 26, or the path of that program in NEWEST_NODE.');
 }
 
 async function install() {
   if (spawnSync('git', ['--version']).status === 0) return countedBeside(['test/install.mjs']);
-  console.log('This part needs git.');
-  return process.env.CI ? { passed: 0, failed: 1 } : { passed: 0, failed: 0, skipped: 1 };
+  return lacking('The part "install" needs git.');
 }
 
 async function conformance() {
@@ -154,15 +164,14 @@ async function runPart(name) {
   const missing = machine && (await editor);
   let result;
   if (missing) {
-    console.log(missing);
-    result = process.env.CI ? { passed: 0, failed: 1 } : { passed: 0, failed: 0, skipped: 1 };
+    result = lacking(missing);
   } else {
     result = await run().catch((error) => {
       console.error(error);
       return { passed: 0, failed: 1 };
     });
   }
-  if (result.passed + result.failed + (result.skipped ?? 0) === 0) {
+  if (result.passed + result.failed + (result.skipped?.length ?? 0) === 0) {
     console.log(`${name} ran no test`);
     result.failed = 1;
   }
@@ -179,12 +188,13 @@ for (const name of chosen) {
 const results = (await Promise.all(running.values())).flat();
 
 console.log('');
-for (const { name, passed, failed, skipped = 0, seconds } of results) {
-  const counts = `${String(passed).padStart(5)} passed ${String(failed).padStart(4)} failed ${String(skipped).padStart(4)} skipped`;
+for (const { name, passed, failed, skipped = [], seconds } of results) {
+  const counts = `${String(passed).padStart(5)} passed ${String(failed).padStart(4)} failed ${String(skipped.length).padStart(4)} skipped`;
   console.log(`${name.padEnd(12)} ${counts} ${`${seconds.toFixed(0)} s`.padStart(6)}`);
 }
-const missing = await editor;
-if (missing) console.log(missing);
+const reasons = results.flatMap(({ skipped = [] }) => skipped);
+for (const reason of new Set(reasons))
+  console.log(`${reasons.filter((one) => one === reason).length} skipped: ${reason}`);
 const sum = (key) => results.reduce((total, result) => total + (result[key] ?? 0), 0);
-console.log(`${sum('passed')} passed, ${sum('failed')} failed, ${sum('skipped')} skipped`);
+console.log(`${sum('passed')} passed, ${sum('failed')} failed, ${reasons.length} skipped`);
 process.exit(sum('failed') > 0 || sum('passed') === 0 ? 1 : 0);

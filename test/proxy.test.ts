@@ -149,7 +149,7 @@ describe('TALK-17: the proxy', () => {
     expect((await http(lab, 'http://swarm-1:8080/v1/docker-flow-proxy/config')).body).toBe(before.body);
   });
 
-  it.skipIf(!hasHaproxy && !process.env.CI)('writes a file that a real haproxy accepts', async () => {
+  it.skipIf(!hasHaproxy && !process.env.CI)('writes a file that a real haproxy accepts (needs haproxy)', async () => {
     const more =
       '/v1/docker-flow-proxy/reconfigure?serviceName=shop&servicePath=/cart,/pay&serviceDomain=shop.example&port=80&srcPort=8443';
     expect((await http(lab, `http://swarm-1:8080${more}`)).status).toBe(200);

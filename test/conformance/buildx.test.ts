@@ -24,7 +24,7 @@ const files = {
     'services:\n  a: {build: {context: ., args: [WHO=a]}}\n  b: {build: {context: ., args: [WHO=b]}}\n',
 };
 
-describe.skipIf(!there)('the real buildx and compose', () => {
+describe.skipIf(!there)('the real buildx and compose (needs buildx and Compose)', () => {
   let served: Served;
   afterEach(() => served.stop());
 

@@ -34,7 +34,7 @@ function mask(text: string): string {
     .replace(/\blstat \/\S+\//g, 'lstat FOLDER/');
 }
 
-describe.skipIf(!docker)('the docker CLI', () => {
+describe.skipIf(!docker)('the docker CLI (needs docker)', () => {
   let served: Served;
   beforeAll(async () => {
     served = await Served.start('--profile', '20.10', '--registry', 'offline', '--speed', '4');

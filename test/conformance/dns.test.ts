@@ -141,7 +141,7 @@ describe('raw messages', () => {
   });
 });
 
-describe.skipIf(!hasDig && !process.env.CI)('dig', () => {
+describe.skipIf(!hasDig && !process.env.CI)('dig (needs dig)', () => {
   it('DISC-11, DISC-12: an alias of two containers, with the flags and TTL of the engine', async () => {
     const text = await dig('DwA');
     expect(text).toContain(';; flags: qr rd ra; QUERY: 1, ANSWER: 2, AUTHORITY: 0, ADDITIONAL: 0');

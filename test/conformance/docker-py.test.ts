@@ -18,7 +18,7 @@ const there = hasLibrary();
 if (!there && !process.env.CI) console.log('there is no docker library for Python: its tour is left out');
 
 /** Where tests count, the library is installed; elsewhere it may be missing. */
-describe.skipIf(!there && !process.env.CI)('docker-py', () => {
+describe.skipIf(!there && !process.env.CI)('docker-py (needs python3-docker)', () => {
   let served: Served | undefined;
   afterEach(() => served?.stop());
 

@@ -82,7 +82,7 @@ function describedRoutes() {
 const isThere = fs.existsSync(folder) && fs.existsSync(client);
 if (!isThere) console.log('the descriptions of the Engine API are missing: routes are not compared');
 
-describe.skipIf(!isThere)('API-2: routes by version of the API', () => {
+describe.skipIf(!isThere)('API-2: routes by version of the API (needs the API descriptions from Debian)', () => {
   let described: ReturnType<typeof describedRoutes>;
   beforeAll(() => {
     described = describedRoutes();

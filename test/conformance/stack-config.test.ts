@@ -60,7 +60,7 @@ describe('docker stack config', () => {
     it(`${one.name}: what was recorded`, () => expect(ours(one)).toEqual(recorded[one.name]));
   }
 
-  it.skipIf(!docker)('is still what was recorded', async () => {
+  it.skipIf(!docker)('is still what was recorded (needs docker 28.2.2)', async () => {
     if (process.env.RECORD === '1') {
       writeRecordings(await askAll(cases));
       return;

@@ -22,7 +22,7 @@ interface Outcome {
   readonly err: string;
 }
 
-describe.skipIf(!docker)('docker stack deploy', () => {
+describe.skipIf(!docker)('docker stack deploy (needs docker)', () => {
   let served: Served;
   let client: EngineClient;
   beforeAll(async () => {

@@ -97,7 +97,7 @@ const file = fc
 
 const docker = (spawnSync('docker', ['--version'], { encoding: 'utf8' }).stdout ?? '').includes('28.2.2');
 
-describe.skipIf(!docker)('docker stack config with several files', () => {
+describe.skipIf(!docker)('docker stack config with several files (needs docker 28.2.2)', () => {
   // `SEED=2` and so on try others.
   it('gives what ours gives, whatever is in them', async () => {
     const above = fs.mkdtempSync(path.join(os.tmpdir(), 'stacks-'));

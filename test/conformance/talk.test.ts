@@ -64,7 +64,7 @@ afterAll(async () => {
   fs.rmSync(folder, { recursive: true, force: true });
 });
 
-part('the talk, typed into the real docker CLI', () => {
+part('the talk, typed into the real docker CLI (needs docker)', () => {
   it('API-114: node ls shows the leader and two workers', async () => {
     const { out } = await run(
       0,

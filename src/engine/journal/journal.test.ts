@@ -128,34 +128,40 @@ describe('a journal that cannot be written', () => {
     await full.close();
   });
 
-  it.skipIf(!limits())('half a line that was written is taken away before the next one', async () => {
-    const sink = new FileSink(file);
-    const ignore = () => {};
-    process.on('SIGXFSZ', ignore);
-    await sink.append('one');
-    limit(10);
-    await expect(sink.append('a line that is too long')).rejects.toThrow('EFBIG');
-    limit('unlimited');
-    process.off('SIGXFSZ', ignore);
-    expect(await fs.readFile(file, 'utf8')).toBe('one\na line');
-    await sink.resume();
-    await sink.append('two');
-    await sink.close();
-    expect(readJournalFile(file)).toEqual(['one', 'two']);
-  });
+  it.skipIf(!limits())(
+    'half a line that was written is taken away before the next one (needs a limit on the size of files)',
+    async () => {
+      const sink = new FileSink(file);
+      const ignore = () => {};
+      process.on('SIGXFSZ', ignore);
+      await sink.append('one');
+      limit(10);
+      await expect(sink.append('a line that is too long')).rejects.toThrow('EFBIG');
+      limit('unlimited');
+      process.off('SIGXFSZ', ignore);
+      expect(await fs.readFile(file, 'utf8')).toBe('one\na line');
+      await sink.resume();
+      await sink.append('two');
+      await sink.close();
+      expect(readJournalFile(file)).toEqual(['one', 'two']);
+    },
+  );
 
-  it.skipIf(!limits())('half of what was to take its place does not stay on the disk', async () => {
-    const sink = new FileSink(file);
-    const ignore = () => {};
-    process.on('SIGXFSZ', ignore);
-    await sink.replace(['one']);
-    limit(10);
-    await expect(sink.replace(['a line that is too long'])).rejects.toThrow('EFBIG');
-    limit('unlimited');
-    process.off('SIGXFSZ', ignore);
-    expect(await fs.readdir(folder)).toEqual([path.basename(file)]);
-    expect(readJournalFile(file)).toEqual(['one']);
-  });
+  it.skipIf(!limits())(
+    'half of what was to take its place does not stay on the disk (needs a limit on the size of files)',
+    async () => {
+      const sink = new FileSink(file);
+      const ignore = () => {};
+      process.on('SIGXFSZ', ignore);
+      await sink.replace(['one']);
+      limit(10);
+      await expect(sink.replace(['a line that is too long'])).rejects.toThrow('EFBIG');
+      limit('unlimited');
+      process.off('SIGXFSZ', ignore);
+      expect(await fs.readdir(folder)).toEqual([path.basename(file)]);
+      expect(readJournalFile(file)).toEqual(['one']);
+    },
+  );
 });
 
 describe('a journal that grows', () => {

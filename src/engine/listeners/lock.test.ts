@@ -68,18 +68,21 @@ describe('the lock', () => {
     expect(await lock(file, 0)).toBeDefined();
   });
 
-  it.skipIf(!hasNamespaces)('a holder in another container keeps it, and loses it by its silence', async () => {
-    const child = await holder('unshare', [...elsewhere, process.execPath]);
-    // There it has the number 2 or so, which names another process or none here.
-    const { pid } = JSON.parse(await fs.readFile(file, 'utf8'));
-    expect(pid).toBeLessThan(10);
-    expect(await lock(file, 1)).toBeUndefined();
-    child.kill('SIGKILL');
-    await once(child, 'exit');
-    expect(await lock(file, 0), 'it may still live').toBeUndefined();
-    await past(11_000);
-    expect(await lock(file, 0)).toBeDefined();
-  });
+  it.skipIf(!hasNamespaces)(
+    'a holder in another container keeps it, and loses it by its silence (needs the right to make namespaces)',
+    async () => {
+      const child = await holder('unshare', [...elsewhere, process.execPath]);
+      // There it has the number 2 or so, which names another process or none here.
+      const { pid } = JSON.parse(await fs.readFile(file, 'utf8'));
+      expect(pid).toBeLessThan(10);
+      expect(await lock(file, 1)).toBeUndefined();
+      child.kill('SIGKILL');
+      await once(child, 'exit');
+      expect(await lock(file, 0), 'it may still live').toBeUndefined();
+      await past(11_000);
+      expect(await lock(file, 0)).toBeDefined();
+    },
+  );
 
   it('of many who find a dead one, one gets it', async () => {
     await fs.writeFile(file, JSON.stringify({ pid: 1, token: 'theirs', place: 'another machine' }));

@@ -36,7 +36,7 @@ const cases: Readonly<Record<PageCode, readonly Case[]>> = { ...fileCases, ...di
 
 describe('checks of stack files', () => {
   it.runIf(process.env.LONG_TESTS)(
-    'take time in proportion to the number of services',
+    'take time in proportion to the number of services (needs npm run test:all)',
     () => {
       const time = (count: number) => {
         const services = Array.from({ length: count }, (_, index) => {

@@ -109,7 +109,7 @@ const scenarios = readScenarios();
 const commandsOf = ({ steps }: Scenario) => steps.flatMap((step) => ('line' in step ? [step] : []));
 const numbered = (scenario: Scenario) => commandsOf(scenario).map(({ line }, index) => [line, index] as const);
 
-describe.runIf(isReal)('as the real command', () => {
+describe.runIf(isReal)('as the real command (needs npm run test:all, with docker 28.2.2)', () => {
   const made: Record<string, readonly (Outcome & { readonly tape: readonly Exchange[] })[]> = {};
   const now = Date.now();
   afterAll(() => {

@@ -36,47 +36,53 @@ it('is there where it can be', () => {
   expect(calls !== undefined).toBe(process.platform === 'linux' && ['x64', 'arm64'].includes(process.arch));
 });
 
-it.skipIf(!calls).each(loopbacks)('many clients at %s: each gets the replies to its own', async (host) => {
-  const { datagrams, port } = await server(host);
-  const clients = await Promise.all(Array.from({ length: 5 }, () => client(host, port)));
-  // Every third one takes time; replies are longer and shorter than the messages.
-  for (let index = 0; index < 30; index++) {
-    for (const [who, { say }] of clients.entries()) await say(`${who}:${'x'.repeat(index)}`);
-  }
-  const slow: string[] = [];
-  const answering = {
-    quick: (message: Uint8Array) =>
-      message.length % 3 === 0 ? undefined : Buffer.from(`${message[0]! - 48} ${message.length}`),
-    slow: (message: Uint8Array, from: number, address: string) =>
-      void slow.push(`${address} ${from} ${Buffer.from(message).toString()}`),
-  };
-  const counts = Array.from({ length: 4 }, () => datagrams.answer(answering));
-  expect(counts).toEqual([64, 64, 22, 0]);
-  const sizes = Array.from({ length: 30 }, (_, index) => index + 2);
-  const quick = sizes.filter((size) => size % 3 !== 0);
-  await expect.poll(() => clients.map(({ got }) => got.length)).toEqual(clients.map(() => quick.length));
-  for (const [who, { got, port: from }] of clients.entries()) {
-    expect(got).toEqual(quick.map((size) => `${who} ${size}`));
-    expect(slow.filter((line) => line.startsWith(`${host} ${from} `))).toEqual(
-      sizes.filter((size) => size % 3 === 0).map((size) => `${host} ${from} ${who}:${'x'.repeat(size - 2)}`),
-    );
-  }
-});
+it.skipIf(!calls).each(loopbacks)(
+  'many clients at %s: each gets the replies to its own (needs koffi on Linux)',
+  async (host) => {
+    const { datagrams, port } = await server(host);
+    const clients = await Promise.all(Array.from({ length: 5 }, () => client(host, port)));
+    // Every third one takes time; replies are longer and shorter than the messages.
+    for (let index = 0; index < 30; index++) {
+      for (const [who, { say }] of clients.entries()) await say(`${who}:${'x'.repeat(index)}`);
+    }
+    const slow: string[] = [];
+    const answering = {
+      quick: (message: Uint8Array) =>
+        message.length % 3 === 0 ? undefined : Buffer.from(`${message[0]! - 48} ${message.length}`),
+      slow: (message: Uint8Array, from: number, address: string) =>
+        void slow.push(`${address} ${from} ${Buffer.from(message).toString()}`),
+    };
+    const counts = Array.from({ length: 4 }, () => datagrams.answer(answering));
+    expect(counts).toEqual([64, 64, 22, 0]);
+    const sizes = Array.from({ length: 30 }, (_, index) => index + 2);
+    const quick = sizes.filter((size) => size % 3 !== 0);
+    await expect.poll(() => clients.map(({ got }) => got.length)).toEqual(clients.map(() => quick.length));
+    for (const [who, { got, port: from }] of clients.entries()) {
+      expect(got).toEqual(quick.map((size) => `${who} ${size}`));
+      expect(slow.filter((line) => line.startsWith(`${host} ${from} `))).toEqual(
+        sizes.filter((size) => size % 3 === 0).map((size) => `${host} ${from} ${who}:${'x'.repeat(size - 2)}`),
+      );
+    }
+  },
+);
 
-it.skipIf(!calls)('a reply that cannot be sent is lost, and those after it are not', async () => {
-  const { datagrams, port } = await server('127.0.0.1');
-  const { got, say } = await client('127.0.0.1', port);
-  for (const text of ['one', 'two', 'three']) await say(text);
-  const tooLong = Buffer.alloc(65_530);
-  datagrams.answer({
-    quick: (message) => (Buffer.from(message).toString() === 'two' ? tooLong : Uint8Array.from(message)),
-    slow: () => {},
-  });
-  await expect.poll(() => got).toEqual(['one', 'three']);
-  // The places of long and short ones are whole again.
-  const long = 'y'.repeat(60_000);
-  await say(long);
-  await say('four');
-  datagrams.answer({ quick: (message) => Uint8Array.from(message), slow: () => {} });
-  await expect.poll(() => got).toEqual(['one', 'three', long, 'four']);
-});
+it.skipIf(!calls)(
+  'a reply that cannot be sent is lost, and those after it are not (needs koffi on Linux)',
+  async () => {
+    const { datagrams, port } = await server('127.0.0.1');
+    const { got, say } = await client('127.0.0.1', port);
+    for (const text of ['one', 'two', 'three']) await say(text);
+    const tooLong = Buffer.alloc(65_530);
+    datagrams.answer({
+      quick: (message) => (Buffer.from(message).toString() === 'two' ? tooLong : Uint8Array.from(message)),
+      slow: () => {},
+    });
+    await expect.poll(() => got).toEqual(['one', 'three']);
+    // The places of long and short ones are whole again.
+    const long = 'y'.repeat(60_000);
+    await say(long);
+    await say('four');
+    datagrams.answer({ quick: (message) => Uint8Array.from(message), slow: () => {} });
+    await expect.poll(() => got).toEqual(['one', 'three', long, 'four']);
+  },
+);
