@@ -10,6 +10,7 @@ import { hasMachine } from './cluster/reach';
 import { needNewCluster } from './cluster/settings';
 import { rememberPace, simulationOpener } from './cluster/simulation';
 import { adviseOn } from './ui/errors';
+import { notify } from './ui/notify';
 
 /** How long after a change the passed time is written down, in wall milliseconds. */
 const CHECKPOINT_DELAY = 5_000;
@@ -141,7 +142,7 @@ function offerStartOver(open: () => boolean): (event: vscode.ConfigurationChange
     if (!open() || !needNewCluster.some((name) => event.affectsConfiguration(name))) return;
     const button = t('Start Over');
     const text = t('This setting applies to a new swarm. Start over to use it.');
-    if ((await vscode.window.showInformationMessage(text, button)) === button) {
+    if ((await notify('information', text, button)) === button) {
       await vscode.commands.executeCommand('swarmscope.startOver');
     }
   };

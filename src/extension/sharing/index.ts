@@ -6,6 +6,7 @@ import type { App } from '../app';
 import type { Command, Input } from '../commands/command';
 import { registerAll } from '../commands/command';
 import { inSlices } from '../slices';
+import { notify } from '../ui/notify';
 import { SharedEditor } from './editor';
 
 /** Clusters with their history as files: saving, looking at, and taking over. */
@@ -53,7 +54,7 @@ async function exportCluster(app: App, input: Input): Promise<string | undefined
       'Saved as {0}. Secrets, mounted files and the credentials that Swarmscope recognizes are left out. Configs, files of your images and the output of containers stay, and may have others.',
       path.posix.basename(uri.path),
     );
-    void vscode.window.showInformationMessage(told, look).then((chosen) => {
+    void notify('information', told, look).then((chosen) => {
       if (chosen === look) void vscode.commands.executeCommand('vscode.openWith', uri, SharedEditor.viewType);
     });
   }
@@ -69,5 +70,5 @@ async function takeOver(app: App, editor: SharedEditor, input: Input): Promise<v
   await app.model.anew();
   const back = t('Return to My Swarm');
   const text = t('{0} is your swarm now. Your previous swarm is kept: return to it from the timeline.', document.name);
-  if ((await vscode.window.showInformationMessage(text, back)) === back && branch) await app.travel.returnTo(branch);
+  if ((await notify('information', text, back)) === back && branch) await app.travel.returnTo(branch);
 }

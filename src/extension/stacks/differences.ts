@@ -6,6 +6,7 @@ import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { StackDocuments } from '../stack-files/documents';
 import { runningScheme } from '../stack-files/documents';
+import { notify } from '../ui/notify';
 import type { StackCall } from './call';
 import { baseName, chooseFile, loadFile, nameStack } from './files';
 
@@ -35,7 +36,7 @@ export class StackDifferences implements vscode.TextDocumentContentProvider, vsc
     const isSame = text === loaded.sources[0]!.document.text;
     if (call.isProgram) return isSame ? undefined : text;
     if (isSame) {
-      void vscode.window.showInformationMessage(t('The stack {0} runs as {1} says.', stack, baseName(file)));
+      void notify('information', t('The stack {0} runs as {1} says.', stack, baseName(file)));
       return undefined;
     }
     // The name's end tells the editor the language.
