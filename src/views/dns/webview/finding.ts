@@ -96,7 +96,7 @@ export const ownersIn = (finding: Finding | undefined): Owners =>
 /** Fills an element with a text. The style sheet shows each owner beside its address, so a copy of the text stays exact. */
 export function withOwners<Place extends HTMLElement>(place: Place, text: string, owners: Owners): Place {
   place.replaceChildren();
-  for (const word of text.split(/([\s,;，；：（）]+)/)) {
+  for (const word of text.split(/([^\w.:-]+)/)) {
     const owner = owners.get(word);
     if (owner === undefined) place.append(word);
     else place.appendChild(make('span', '', word)).dataset.owner = owner;

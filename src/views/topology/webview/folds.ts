@@ -16,6 +16,11 @@ export class Folds {
       this.#host.addEventListener(name, (event) => event.stopPropagation());
   }
 
+  /** The buttons would cover the numbers of a traced path. */
+  set hidden(hidden: boolean) {
+    this.#host.hidden = hidden;
+  }
+
   show({ ports, morePorts, rails, moreRails, foot }: Arrangement, isUnfolded: boolean): void {
     const behind = (pills: readonly Pill[], more: number) =>
       more === 0

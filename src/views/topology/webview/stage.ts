@@ -254,6 +254,7 @@ export class Stage {
     const { clientWidth, clientHeight } = this.scroller;
     if (clientWidth === 0) return;
     const scene = this.#scene(now);
+    this.#folds.hidden = scene.path !== undefined;
     const scale = window.devicePixelRatio;
     const [width, height] = [Math.round(clientWidth * scale), Math.round(clientHeight * scale)];
     if (this.#canvas.width !== width || this.#canvas.height !== height) {
