@@ -205,7 +205,8 @@ export class Faults {
     const { fabric, registry, config, engines } = this.#cluster;
     const is = (kind: LabFault['kind']) => faults.some((fault) => fault.kind === kind);
     fabric.upstream.on = !is('upstream dns down');
-    // The recorded machines had their server on a host that stayed up, and that refused at once.
+    // The recorded machines had no internet. Their own server was on a host that stayed up, and refused at once.
+    fabric.upstream.hasPublicServers = config.registry !== 'offline';
     fabric.upstream.isUnreachable = !fabric.upstream.on && config.registry !== 'offline';
     registry.down = is('registry down') || config.registry === 'offline' ? registryDown : undefined;
     registry.slowness = 1;

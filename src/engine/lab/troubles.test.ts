@@ -1,6 +1,8 @@
 // The scenarios in examples/network test the causes in traces. These scripts test the tools that make and fix the troubles.
+
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
+import { Lab } from '../testing/lab';
 
 const { run, runText } = emptyFolder();
 
@@ -158,4 +160,13 @@ for i in 1 2; do curl -s -o /dev/null -w '= %{http_code}\\n' -H Host:web localho
   const codes = async (text: string) => (await runText(text)).out.match(/(?<=^= ).*/gm)?.sort();
   expect(await codes(`#!/bin/bash\n${script}`)).toEqual(['200', '502']);
   expect(await codes(script)).toEqual(['200', '200']);
+});
+
+it('DISC-25: offline machines wait 4 s for a public resolver', async () => {
+  const lab = await Lab.create({ nodes: 1, registry: 'offline' });
+  await lab.network('net');
+  await lab.service('client', { Image: 'alpine', DNSConfig: { Nameservers: ['9.9.9.9'] } }, { networks: ['net'] });
+  await lab.run(10);
+  const { trace } = await lab.must('POST', '/lab/dns', { from: 'client', name: 'example.test' });
+  expect(trace.at(-2)).toMatchObject({ hop: 'forward', outcome: 'silence', tookMilliseconds: 4_000 });
 });

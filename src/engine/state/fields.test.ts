@@ -129,7 +129,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   'network/eras/key-value-store.ts KeyValueStore': ['#networks #running #cut #since', 'url #address #sim #ipam'],
   'network/resolver/upstream.ts Upstream': [
     'servers mode latency authoritative #names',
-    'on isUnreachable #parents #unreachableFrom',
+    'on isUnreachable hasPublicServers #parents #unreachableFrom',
   ],
 };
 

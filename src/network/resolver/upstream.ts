@@ -110,6 +110,8 @@ export class Upstream {
   #parents = new Set<string>();
   /** Questions get lost on their way, so the resolver waits for each server in vain (DISC-25). */
   isUnreachable = false;
+  /** Public resolvers such as 9.9.9.9 answer too. */
+  hasPublicServers = true;
   readonly #unreachableFrom = new Set<string>();
 
   constructor(servers: readonly string[] = [usualServer]) {
@@ -156,7 +158,9 @@ export class Upstream {
   ask(node: string, server: string, name: string, type: string): Exchange {
     if (this.isUnreachable) return lost;
     if (!this.on || this.mode === 'off' || this.#unreachableFrom.has(node)) return { answer: undefined, took: 0 };
-    const isThere = this.servers.includes(server) || (this.servers.join() === usualServer && ofWorld.test(server));
+    const isThere =
+      this.servers.includes(server) ||
+      (this.hasPublicServers && this.servers.join() === usualServer && ofWorld.test(server));
     if (this.mode === 'silent' || !isThere) return lost;
     const answer = this.#answer(name, type);
     return answer ? { answer, took: this.latency } : lost;

@@ -29,6 +29,11 @@ type Lists = Readonly<Record<4 | 6, Rule[]>>;
 
 const hasSix = ({ fs }: Process): boolean => !/^IPV6="?no/m.test(fs.read(defaultsFile) ?? '');
 
+/** Whether a rule is about all packets, or those for managers. */
+const coversControl = ({ to }: Rule): boolean => to.port + to.app === '' || to.port.includes('2377');
+const controlNote =
+  "# ufw leaves port 2377 open in the simulation. Real nodes can't join or reconnect to a manager that closes it\n";
+
 /** Whether two rules are about the same packets. */
 function isAlike(one: Rule, other: Rule): boolean {
   const [a, b] = [one, other].map((rule) => commandOf({ ...rule, action: '', log: '', comment: '' }));
@@ -55,6 +60,7 @@ function change(process: Process, lists: Lists, given: readonly string[], isOn: 
   const isOfOwn = rules.some(([family]) => next && lists[family].includes(next));
   if (number === '0') refuse("Cannot insert rule at position '0'");
   if (verb === 'insert' && !isOfOwn) refuse(`Invalid position '${number}'`);
+  if (verb !== 'delete' && /^(?:deny|reject)$/.test(whole.action) && coversControl(whole)) process.stderr(controlNote);
   const done = (what: string) => (isOn ? `Rule ${what}` : 'Rules updated');
   const outcome = (list: Rule[], rule: Rule): string => {
     if (verb === 'delete') return remove(list, rule) ? done('deleted') : 'Could not delete non-existent rule';
@@ -121,6 +127,8 @@ function* run(process: Process): Run {
       if (fs.exists(unitMark('ufw', 'stopped'))) fs.remove(unitMark('ufw', 'stopped'));
       set('ENABLED', verb === 'enable' ? 'yes' : 'no');
       stdout(`Firewall ${verb === 'enable' ? 'is active and enabled' : 'stopped and disabled'} on system startup\n`);
+      if (verb === 'enable' && !lists[4].some((rule) => rule.action === 'allow' && coversControl(rule)))
+        process.stderr(controlNote);
       return 0;
     case 'reload':
       stdout(isOn ? 'Firewall reloaded\n' : 'Firewall not enabled (skipping reload)\n');
