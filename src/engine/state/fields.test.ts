@@ -69,7 +69,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   // The rest follows from the configuration and the faults.
   'daemon/images/registry.ts Registry': [
     '#given',
-    '#pushed #mode catalogue #manifests #byDigest down slowness failures',
+    '#pushed #mode catalogue #manifests #byDigest down assumes slowness failures',
   ],
   'daemon/volumes/volume-store.ts VolumeStore': ['#volumes', 'drivers clock random events disk marksAnonymous'],
   // What repeats begins again with the health checks; questions are no history.
