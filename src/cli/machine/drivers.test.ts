@@ -85,7 +85,7 @@ it('docker-machine lists by formats and filters, and starts only machines that a
   const { out, err } = await runFile(`for name in n10 n9 m1; do docker-machine create $name > /dev/null; done
     docker-machine ls --filter name=9 --filter name=10 -f 'table {{.Name}}\\t{{.State}}'; docker-machine start m1 || echo no`);
   expect(out).toBe('NAME   STATE\nn9     Running\nn10    Running\nStarting "m1"...\nno\n');
-  expect(err).toBe('Machine "m1" is already running.\n');
+  expect(err).toMatch(/^# The machines have names and addresses that fit .*\nMachine "m1" is already running\.\n$/);
 });
 
 it('docker-machine env names certificates, which the simulation keeps', async () => {
