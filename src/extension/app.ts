@@ -38,11 +38,11 @@ export interface App {
   showFile(shown: { readonly name: string; readonly cluster: OpenCluster } | undefined): Promise<void>;
   /** Shows a real cluster. When it cannot be reached, the simulation stays, and the promise rejects. */
   connect(place: RealPlace, readOnly?: boolean): Promise<void>;
-  /** Whether the cluster on show refuses changes: a read-only connection, a file, or the swarm of another window. */
+  /** Whether the current cluster refuses changes: a read-only connection, a file, or the swarm of another window. */
   readonly readOnly: boolean;
   /** Switches the connection to the real cluster; `model.onDidChange` fires. */
   setReadOnly(readOnly: boolean): void;
-  /** Lends a connection to the real cluster on show that outlasts a switch, so that work which has begun can clean up. */
+  /** Lends a connection to the current real cluster that outlasts a switch, so that work which has begun can clean up. */
   withOwnConnection<T>(act: (client: EngineClient) => Promise<T>): Promise<T>;
   /** Shows the simulation again. */
   disconnect(): Promise<void>;

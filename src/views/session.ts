@@ -38,9 +38,9 @@ export interface Opening {
 }
 
 export interface ClientOptions {
-  /** Asks about the present, whatever moment is on show. */
+  /** Asks about the present, whatever moment is shown. */
   readonly present?: boolean;
-  /** Stays with the simulation while a real swarm is on show. */
+  /** Stays with the simulation while a real swarm is shown. */
   readonly simulated?: boolean;
 }
 
@@ -81,7 +81,7 @@ export class Session {
     this.#left = new AbortController();
   }
 
-  /** The cluster on show; with `simulated`, never a real one. */
+  /** The current cluster; with `simulated`, never a real one. */
   open(simulated = false): Promise<OpenCluster> {
     const other = this.#other(simulated);
     return other && !this.#closed ? Promise.resolve(other) : this.simulation();

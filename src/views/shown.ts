@@ -17,7 +17,7 @@ export function showSession(session: Session, labChanged: (path: string) => void
   const client = session.client();
   const model = new ClusterModel(client);
   session.onLabChange = (path) => {
-    // The simulation's terminals go on while a real swarm is on show.
+    // The simulation's terminals go on while a real swarm is shown.
     if (model.state === 'running' && !model.simulated) return labChanged(path);
     if (/^\/lab\/(fork|rewind|reset|journal|branches)/.test(path)) void model.anew().catch(() => model.touchAll());
     else model.touchAll();

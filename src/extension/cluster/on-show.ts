@@ -42,7 +42,7 @@ export class OnShow {
     return this.#file;
   }
 
-  /** Whether the cluster on show refuses changes. */
+  /** Whether the current cluster refuses changes. */
   get readOnly(): boolean {
     return this.#real === undefined ? this.#faces.session.guest || this.#file !== undefined : this.#access.readOnly;
   }

@@ -33,7 +33,7 @@ interface Results {
 const body =
   '<main><h1 id="title"></h1><div id="buttons" class="buttons"></div><p id="status" role="status"></p><div id="report"></div></main>';
 
-/** The tab with the diagnosis of the swarm on show. It does one piece of work at a time. */
+/** The tab with the diagnosis of the current swarm. It does one piece of work at a time. */
 export class DoctorTab implements Tab {
   onDispose = () => {};
   #results: Results | undefined;

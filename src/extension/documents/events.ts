@@ -19,7 +19,7 @@ function eventLine({ Type, Action, Actor, time }: EventMessage): string {
   return [at, Type, shownText(Action), name || Actor.ID, ...details].join(' ').replace(/\s+/g, ' ');
 }
 
-/** `docker events` in an output channel. Once shown, it follows the cluster on show. */
+/** `docker events` in an output channel. Once shown, it follows the current cluster. */
 export class EventChannel {
   #channel: vscode.OutputChannel | undefined;
   #following: AbortController | undefined;

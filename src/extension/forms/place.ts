@@ -3,7 +3,7 @@ import type { FormPlace } from '../../cli/docker/service/typed';
 import { homeFolder } from '../../client/node/home';
 import type { App } from '../app';
 
-/** Forms ask the cluster on show, and relative paths start at the workspace's folder. */
+/** Forms ask the current cluster, and relative paths start at the workspace's folder. */
 export function formPlace({ client }: App): FormPlace {
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(homeFolder());
   const uriOf = (path: string) =>

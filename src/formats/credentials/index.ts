@@ -41,8 +41,9 @@ export function runnableValue(name: string, value: string, hide: Hide): string {
   const isNamed = isNamedCredential(name, value);
   const hasParts = isNamed ? /dsn$/i.test(name) : structured.test(value) || choosing.test(name);
   if (!hasParts) return hide(value);
-  return shownText(value, hide).replace(/[\w+%~!#^-]{6,}(?![\w+%~!#^-]|[\w.-]*=[^=]|":)/g, (word) =>
-    isWordy(word) || /^-Xm[sx]\d+[kmg]$/i.test(word) ? word : hide(word),
+  return shownText(value, hide).replace(
+    /(?<![\w+%~!#^-])[\w+%~!#^-]{6,}(?![\w+%~!#^-]|[\w.-]{0,200}=[^=]|":)/g,
+    (word) => (isWordy(word) || /^-Xm[sx]\d+[kmg]$/i.test(word) ? word : hide(word)),
   );
 }
 

@@ -26,7 +26,7 @@ export interface DnsPlace {
   readonly readOnly: boolean;
   readonly opensResolvers: boolean;
   readonly memory: { get(key: string): unknown; update(key: string, value: unknown): unknown };
-  /** Set while a real swarm is on show. */
+  /** Set while a real swarm is shown. */
   readonly real?: RealSwarm;
   /** Opens the cluster if it isn't open yet. */
   start(): Promise<void>;
@@ -226,7 +226,7 @@ export class DnsHost {
     await this.#place.memory.update(historyKey, history);
   }
 
-  /** The answers of the cluster on show. */
+  /** The answers of the current cluster. */
   get #answers(): Answer[] {
     return this.#history.filter(({ expectedOn }) => expectedOn === this.#place.real?.name);
   }

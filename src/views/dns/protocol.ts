@@ -166,7 +166,7 @@ export type ToPage =
       readonly busy: boolean;
       readonly everywhere?: Everywhere;
       readonly watch?: Watched;
-      /** Name of the real swarm on show; empty for a simulation. */
+      /** Name of the current real swarm; empty for a simulation. */
       readonly real: string;
       readonly readOnly: boolean;
       /** Whether a resolver can be opened to programs of this machine. */

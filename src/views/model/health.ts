@@ -47,7 +47,7 @@ function troubled(tasks: readonly Task[]): Task[] {
   return tasks.filter((task) => slots.has(slotOf(task)));
 }
 
-/** The sick services of the cluster on show. Only services that changed, or that aren't at rest, are diagnosed again. */
+/** The sick services of the current cluster. Only services that changed, or that aren't at rest, are diagnosed again. */
 export class Health {
   readonly #findings = new Map<string, ServiceFinding>();
   readonly #due = new Set<string>();

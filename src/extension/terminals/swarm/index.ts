@@ -62,7 +62,7 @@ export class SwarmTerminals {
     return options.pty;
   }
 
-  /** The last used terminal of the swarm on show, or a new one; it is shown, and the keyboard stays where it is. */
+  /** The last used terminal of the current swarm, or a new one; it is shown, and the keyboard stays where it is. */
   async latest(): Promise<SwarmTerminal> {
     const known = vscode.window.terminals.filter((terminal) => {
       const pty = ptyOf(terminal);
