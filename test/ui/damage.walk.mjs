@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
+import { crc32 } from 'node:zlib';
 
 export const options = { theme: 'dark' };
 export const follows = 'talk';
@@ -84,24 +85,21 @@ export default async function walk(workbench, step) {
       Name: 'busy',
       TaskTemplate: { ContainerSpec: { Image: 'python:3', Args: ['python', '-c', '9**9**9'] } },
     };
-    let t;
-    await workbench.killExtensionHost(() => {
-      t = 1 + Math.max(...lines().map((line) => JSON.parse(line).t ?? 0));
+    const opened = workbench.killExtensionHost(() => {
+      const t = 1 + Math.max(...lines().map((line) => JSON.parse(line).t ?? 0));
       const entries = [
         { t, ...sent, method: 'POST', path: '/services/create', body },
         { t: t + 3_600e6, ...sent, method: 'DELETE', path: '/networks/bridge' },
       ];
       for (const entry of entries) fs.appendFileSync(journal(), `${JSON.stringify(entry)}\n`);
+      fs.writeFileSync(`${journal()}.opening`, `${t} ${crc32(JSON.stringify(entries[0]))}`.padEnd(32));
     });
-    await workbench.openContainer('Swarmscope');
-    await workbench.notification('Restoring the swarm');
-    const isStuck = () => workbench.files(/\.opening$/).some((file) => fs.readFileSync(file, 'utf8').startsWith(t));
-    for (let tries = 0; tries < 300 && !isStuck(); tries++) await new Promise((done) => setTimeout(done, 200));
-    await workbench.killExtensionHost();
-    await workbench.openContainer('Swarmscope');
-    const toast = await workbench.notification('didn’t get past POST /services/create');
-    await workbench.shot('stuck');
-    await toast.getByText('Open Without It').click();
+    const leaveOut = async () => {
+      const toast = await workbench.notification('didn’t get past POST /services/create');
+      await workbench.shot('stuck');
+      await toast.getByText('Open Without It').click();
+    };
+    await Promise.all([opened, leaveOut()]);
     await workbench.notification('have no effect in the restored swarm');
     await networks('at-once');
     await workbench.shot('left-out');
