@@ -61,14 +61,21 @@ export default async function bench(): Promise<Result[]> {
     run(['sh', '--host', host, '-c', `docker stack deploy -c ${write('old.yml', largeStack('nginx:1.27'))} shop`]);
     const large = fastest(['plan', '--host', host, '--stack', 'shop', write('new.yml', largeStack('nginx:1.28'))]);
     const doctor = (...options: string[]): Result => {
-const value = fastest(['doctor', '--host', host, ...options], options.length > 0 ? 2 : rounds);
-return { name: `${['doctor', ...options].join(' ')} on that swarm`, value, unit: 's', anchor: 'plan', anchorValue: large, ratio: large / value };
-};
-return [
+      const value = fastest(['doctor', '--host', host, ...options], options.length > 0 ? 2 : rounds);
+      return {
+        name: `${['doctor', ...options].join(' ')} on that swarm`,
+        value,
+        unit: 's',
+        anchor: 'plan',
+        anchorValue: large,
+        ratio: large / value,
+      };
+    };
+    return [
       { name: 'plan of an ordinary stack, with program start', value: small, unit: 's' },
       { name: 'plan of a stack of 500 services that runs on 50 nodes', value: large, unit: 's' },
-doctor(),
-doctor('--what-if'),
+      doctor(),
+      doctor('--what-if'),
     ];
   } finally {
     server.kill();

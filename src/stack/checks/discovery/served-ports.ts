@@ -39,9 +39,8 @@ export function isServed(service: ComposeService, port: number): Served {
 
 /** All ports of an image that answers nowhere else; undefined where a setting may move them, or nothing is known. */
 export function usualPorts(service: ComposeService): readonly number[] | undefined {
-  if (hasOwnPorts(service)) return undefined;
   const { otherPorts, behaviour } = describedImage(service) ?? {};
-  return otherPorts && [...(behaviour?.listens ?? []), ...otherPorts];
+  return otherPorts && !hasOwnPorts(service) ? [...(behaviour?.listens ?? []), ...otherPorts] : undefined;
 }
 
 /** The description of a service's image. */

@@ -8,7 +8,7 @@ import type { ClusterView } from '../cluster/cluster-view';
 import type { Fix } from '../diagnostic';
 import { say } from '../diagnostic';
 import { ownServices } from '../discovery/neighbours';
-import { isServed } from '../discovery/served-ports';
+import { isServed, usualPorts } from '../discovery/served-ports';
 import { replacement } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
@@ -26,8 +26,8 @@ interface PublishedPort {
 }
 
 /** The ports that a stack publishes under numbers of its own choice. */
-function publishedPorts(view: StackView): PublishedPort[] {
-  return view.services.flatMap(([service]) => {
+function publishedPorts(view: StackView, services = view.services): PublishedPort[] {
+  return services.flatMap(([service]) => {
     const ports: Path = ['services', service, 'ports'];
     const entries = view.at(ports);
     return (isList(entries) ? entries : []).flatMap((entry, index) => {
@@ -124,7 +124,8 @@ function reportRunning(port: PublishedPort, report: Report, cluster: ClusterView
 
 /** A published port leads nowhere if the image listens on another one. */
 export function checkTargetPorts(view: StackView, report: Report): void {
-  for (const { service: name, path, target, protocol } of publishedPorts(view)) {
+  const known = view.services.filter(([, service]) => service.ports && usualPorts(service));
+  for (const { service: name, path, target, protocol } of publishedPorts(view, known)) {
     const service = view.config.services[name]!;
     // The ports themselves prove nothing, and these entries may bring settings that the file doesn't show.
     const isPlain = ['build', 'entrypoint', 'env_file'].every((key) => !view.has(['services', name, key]));
