@@ -145,7 +145,7 @@ const tests = {
     const env = { PROD: `unix://${folder}/prod.sock`, GITHUB_STEP_SUMMARY: path.join(home, 'summary.md') };
     const out = shell([...serve, deploy, ...lines, 'cat plan.md'].join('\n'), home, { env });
     fs.rmSync(folder, { recursive: true });
-    assert.match(out, /Deploying `shop` changes nothing/);
+    assert.match(out, /### `shop`: the deployment would change nothing/);
     assert.equal(JSON.parse(fs.readFileSync(path.join(home, 'swarmscope.sarif'), 'utf8')).version, '2.1.0');
   },
 };

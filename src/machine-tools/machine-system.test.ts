@@ -6,17 +6,7 @@ import { emptyFolder } from '../swarmscope/sh/testing/empty-folder';
 import type { Ran } from '../swarmscope/sh/testing/run';
 import { runShell } from '../swarmscope/sh/testing/run';
 
-const { cwd, run, runText } = emptyFolder();
-let folders = 0;
-/** Runs a script in a folder of its own. `start OPTIONS IMAGE` runs the container `app`. */
-async function printed(script: string): Promise<string> {
-  const start = 'start() { docker run -d --name app "$@"; sleep 30; } &> /dev/null';
-  return (await run(`#!/bin/bash\nmkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;
-}
-function page(text: string, ...options: string[]) {
-  fs.writeFileSync(`${cwd}/page`, text.replace(/^ +/gm, ''));
-  return runShell(cwd, [...options, 'page']);
-}
+const { cwd, run, runText, printed, page } = emptyFolder();
 /** Runs a script as a file, for which the machines begin as it expects them. */
 function runFile(text: string, ...words: string[]): Promise<Ran> {
   fs.writeFileSync(path.join(cwd, 'file.sh'), text);

@@ -7,11 +7,7 @@ import type { Ran } from '../swarmscope/sh/testing/run';
 import { runShell } from '../swarmscope/sh/testing/run';
 import { makesSwarm } from './machines/own-swarm';
 
-const { cwd, run, runText } = emptyFolder();
-function page(text: string, ...options: string[]) {
-  fs.writeFileSync(`${cwd}/page`, text.replace(/^ +/gm, ''));
-  return runShell(cwd, [...options, 'page']);
-}
+const { cwd, run, runText, write, page } = emptyFolder();
 /** Runs a script as a file, for which the machines begin as it expects them. */
 function runFile(text: string, ...words: string[]): Promise<Ran> {
   fs.writeFileSync(path.join(cwd, 'file.sh'), text);
@@ -132,12 +128,6 @@ it('a script that knows Ubuntu alone finds it on its machines', async () => {
 });
 
 it('a called script that ends where there is a swarm begins without one', async () => {
-  function write(files: Readonly<Record<string, string>>): void {
-    for (const [name, text] of Object.entries(files)) {
-      fs.mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
-      fs.writeFileSync(path.join(cwd, name), text);
-    }
-  }
   function script(text: string) {
     write({ 'main.sh': `#!/bin/bash\n${text}\n` });
     return runShell(cwd, ['main.sh']);

@@ -5,12 +5,8 @@ import { emptyFolder } from '../swarmscope/sh/testing/empty-folder';
 import { runShell } from '../swarmscope/sh/testing/run';
 import { withoutPrompts } from './pages/prompts';
 
-const { cwd, run, runText } = emptyFolder();
+const { cwd, run, runText, page } = emptyFolder();
 const made = 'Swarm initialized: current node (a) is now a manager.';
-function page(text: string, ...options: string[]) {
-  fs.writeFileSync(`${cwd}/page`, text.replace(/^ +/gm, ''));
-  return runShell(cwd, [...options, 'page']);
-}
 const write = (name: string, text: string) => fs.writeFileSync(path.join(cwd, name), text);
 const runFile = (name: string) => runShell(cwd, [name]);
 const token = (end: string) => `SWMTKN-1-${'1a'.repeat(25)}-${end.repeat(5)}`;

@@ -1,16 +1,10 @@
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
 
-const { run } = emptyFolder();
+const { run, printed } = emptyFolder();
 const project = (name: string, compose: string) =>
   `mkdir ${name}; cd ${name}; c() { ${compose} "$@"; }; up() { echo "{services: {db: {$1}}, volumes: {data: }}" > docker-compose.yml; c up -d "\${@:2}" > /dev/null; }`;
 const mounts = `m() { docker inspect -f '{{.Name}}{{range .Mounts}} {{len .Name}}:{{.Destination}}{{end}}' $(c ps -q); }`;
-let folders = 0;
-/** Runs a script in a folder of its own. `start OPTIONS IMAGE` runs the container `app`. */
-async function printed(script: string): Promise<string> {
-  const start = 'start() { docker run -d --name app "$@"; sleep 30; } &> /dev/null';
-  return (await run(`#!/bin/bash\nmkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;
-}
 
 it('docker-compose config gives variables the values that they pass on', async () => {
   const { out } =

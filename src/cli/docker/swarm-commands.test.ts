@@ -11,13 +11,7 @@ import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
 import { runShell } from '../../swarmscope/sh/testing/run';
 import { makesSwarm } from '../../tutorials/machines/own-swarm';
 
-const { cwd, run, runText } = emptyFolder();
-let folders = 0;
-/** Runs a script in a folder of its own. `start OPTIONS IMAGE` runs the container `app`. */
-async function printed(script: string): Promise<string> {
-  const start = 'start() { docker run -d --name app "$@"; sleep 30; } &> /dev/null';
-  return (await run(`#!/bin/bash\nmkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;
-}
+const { cwd, run, runText, printed } = emptyFolder();
 const script = (text: string, ...options: string[]) => runText(`#!/bin/bash\n${text}`, ...options);
 const dind = (name: string) =>
   `docker run -d --privileged --name ${name} -h ${name} -e DOCKER_TLS_CERTDIR= -p 12375:2375 docker:dind >/dev/null`;

@@ -6,17 +6,11 @@ import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
 import type { Ran } from '../../swarmscope/sh/testing/run';
 import { runShell } from '../../swarmscope/sh/testing/run';
 
-const { cwd, run, runText } = emptyFolder();
+const { cwd, run, runText, write } = emptyFolder();
 /** Runs a script as a file, for which the machines begin as it expects them. */
 function runFile(text: string, ...words: string[]): Promise<Ran> {
   fs.writeFileSync(path.join(cwd, 'file.sh'), text);
   return runShell(cwd, ['file.sh', ...words]);
-}
-function write(files: Readonly<Record<string, string>>): void {
-  for (const [name, text] of Object.entries(files)) {
-    fs.mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
-    fs.writeFileSync(path.join(cwd, name), text);
-  }
 }
 function script(text: string) {
   write({ 'main.sh': `#!/bin/bash\n${text}\n` });

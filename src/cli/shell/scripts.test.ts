@@ -4,13 +4,7 @@ import { expect, it } from 'vitest';
 import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
 import { runShell } from '../../swarmscope/sh/testing/run';
 
-const { cwd, run, runText } = emptyFolder();
-let folders = 0;
-/** Runs a script in a folder of its own. `start OPTIONS IMAGE` runs the container `app`. */
-async function printed(script: string): Promise<string> {
-  const start = 'start() { docker run -d --name app "$@"; sleep 30; } &> /dev/null';
-  return (await run(`#!/bin/bash\nmkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;
-}
+const { cwd, run, runText, printed } = emptyFolder();
 const overlay = `{ docker network create -d overlay --attachable n; docker service create -q --name w --network n --replicas 3 nginx; } >/dev/null`;
 const write = (name: string, text: string) => fs.writeFileSync(path.join(cwd, name), text);
 const runFile = (name: string) => runShell(cwd, [name]);

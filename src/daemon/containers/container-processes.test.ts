@@ -1,19 +1,8 @@
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
-import { runShell } from '../../swarmscope/sh/testing/run';
 
-const { cwd, run, runText } = emptyFolder();
-let folders = 0;
-/** Runs a script in a folder of its own. `start OPTIONS IMAGE` runs the container `app`. */
-async function printed(script: string): Promise<string> {
-  const start = 'start() { docker run -d --name app "$@"; sleep 30; } &> /dev/null';
-  return (await run(`#!/bin/bash\nmkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;
-}
-function page(text: string, ...options: string[]) {
-  fs.writeFileSync(`${cwd}/page`, text.replace(/^ +/gm, ''));
-  return runShell(cwd, [...options, 'page']);
-}
+const { cwd, run, runText, printed, page } = emptyFolder();
 
 it('exec gives the first process another name, user and variables', async () => {
   const { out } = await run(`d() { docker run -dq --name "$@" > /dev/null; sleep 2; }

@@ -1,16 +1,10 @@
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
 
-const { run } = emptyFolder();
+const { run, printed } = emptyFolder();
 const helpers = `docker network create n > /dev/null; d() { docker run -dq --network n --name "$@" > /dev/null; }
   x() { docker exec "$@" 2>&1; }; r() { docker run -q --rm "$@" 2>&1; }`;
 const lines = async (script: string) => (await run(`${helpers}\n${script}`)).out.trimEnd().split(/\r?\n/);
-let folders = 0;
-/** Runs a script in a folder of its own. `start OPTIONS IMAGE` runs the container `app`. */
-async function printed(script: string): Promise<string> {
-  const start = 'start() { docker run -d --name app "$@"; sleep 30; } &> /dev/null';
-  return (await run(`#!/bin/bash\nmkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;
-}
 
 it('an image for Windows finds no node, and one of a mirror is the image that it copies', async () => {
   const { out, err } = await run(`

@@ -1,9 +1,8 @@
 import fs from 'node:fs';
-import path from 'node:path';
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
 
-const { cwd, run } = emptyFolder();
+const { cwd, run, printed, write } = emptyFolder();
 const server = `cat > app <<'X'
 import http.server, os, signal, sys, threading
 class H(http.server.BaseHTTPRequestHandler):
@@ -24,12 +23,6 @@ t() { docker run -dq --name py -v $PWD/app:/app -p 80:80 python:3.12-alpine pyth
 const helpers = `docker network create n > /dev/null; d() { docker run -dq --network n --name "$@" > /dev/null; }
   x() { docker exec "$@" 2>&1; }; r() { docker run -q --rm "$@" 2>&1; }`;
 const lines = async (script: string) => (await run(`${helpers}\n${script}`)).out.trimEnd().split(/\r?\n/);
-let folders = 0;
-/** Runs a script in a folder of its own. `start OPTIONS IMAGE` runs the container `app`. */
-async function printed(script: string): Promise<string> {
-  const start = 'start() { docker run -d --name app "$@"; sleep 30; } &> /dev/null';
-  return (await run(`#!/bin/bash\nmkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;
-}
 const begin = `docker network create n >/dev/null; d() { docker run -dq --network n --name "$@" >/dev/null; }
   q() { docker exec -e PGPASSWORD=x $1 psql -U postgres -Atq -c "$2" 2>&1; }`;
 
@@ -89,12 +82,6 @@ E`);
 
 it('nodemon, node --watch and pm2 outlive their application', async () => {
   const helpers = `d() { docker run -dq --name "$@" > /dev/null; }; code() { curl -so /dev/null -w '%{http_code} %{redirect_url}\\n' "$@"; }`;
-  function write(files: Readonly<Record<string, string>>): void {
-    for (const [name, text] of Object.entries(files)) {
-      fs.mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
-      fs.writeFileSync(path.join(cwd, name), text);
-    }
-  }
   write({
     'w/fail.js': 'process.exit(1)',
     'w/done.js': '',
@@ -118,12 +105,6 @@ it('nodemon, node --watch and pm2 outlive their application', async () => {
 
 it("Spring's health is down while its database doesn't answer", async () => {
   const helpers = `d() { docker run -dq --name "$@" > /dev/null; }; code() { curl -so /dev/null -w '%{http_code} %{redirect_url}\\n' "$@"; }`;
-  function write(files: Readonly<Record<string, string>>): void {
-    for (const [name, text] of Object.entries(files)) {
-      fs.mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
-      fs.writeFileSync(path.join(cwd, name), text);
-    }
-  }
   write({
     'j/build.gradle': "implementation 'spring-boot-starter-data-jpa', 'spring-boot-starter-actuator'",
     'j/src/main/resources/application.properties': 'spring.datasource.url=jdbc:postgresql://db/shop',

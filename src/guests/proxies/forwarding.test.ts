@@ -1,13 +1,7 @@
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
 
-const { run } = emptyFolder();
-let folders = 0;
-/** Runs a script in a folder of its own. `start OPTIONS IMAGE` runs the container `app`. */
-async function printed(script: string): Promise<string> {
-  const start = 'start() { docker run -d --name app "$@"; sleep 30; } &> /dev/null';
-  return (await run(`#!/bin/bash\nmkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;
-}
+const { run, printed } = emptyFolder();
 
 it("a proxy's health checks take no turns from the requests that it sends into the routing mesh", async () => {
   expect(

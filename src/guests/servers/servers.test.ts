@@ -1,5 +1,3 @@
-import fs from 'node:fs';
-import path from 'node:path';
 import { expect, it } from 'vitest';
 import { exec, run as start } from '../../daemon/testing/node';
 import { MemoryBlobs } from '../../engine/journal/blobs';
@@ -8,7 +6,7 @@ import { Lab } from '../../engine/testing/lab';
 import { second } from '../../sim';
 import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
 
-const { cwd, run } = emptyFolder();
+const { run, write } = emptyFolder();
 const helpers = `docker network create n > /dev/null; d() { docker run -dq --network n --name "$@" > /dev/null; }
   x() { docker exec "$@" 2>&1; }; r() { docker run -q --rm "$@" 2>&1; }`;
 const lines = async (script: string) => (await run(`${helpers}\n${script}`)).out.trimEnd().split(/\r?\n/);
@@ -202,12 +200,6 @@ it("a server doesn't answer an unknown call with its sign of health", async () =
 
 it('servers follow their settings for ports and paths', async () => {
   const helpers = `d() { docker run -dq --name "$@" > /dev/null; }; code() { curl -so /dev/null -w '%{http_code} %{redirect_url}\\n' "$@"; }`;
-  function write(files: Readonly<Record<string, string>>): void {
-    for (const [name, text] of Object.entries(files)) {
-      fs.mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
-      fs.writeFileSync(path.join(cwd, name), text);
-    }
-  }
   write({
     'php.conf':
       'server { root /app; location / { fastcgi_pass php:9000; fastcgi_param SCRIPT_FILENAME $realpath_root/a.php; } }',

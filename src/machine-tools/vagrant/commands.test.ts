@@ -1,13 +1,8 @@
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
-import { runShell } from '../../swarmscope/sh/testing/run';
 
-const { cwd, run } = emptyFolder();
-function page(text: string, ...options: string[]) {
-  fs.writeFileSync(`${cwd}/page`, text.replace(/^ +/gm, ''));
-  return runShell(cwd, [...options, 'page']);
-}
+const { cwd, run, page } = emptyFolder();
 
 it("Vagrant's ports lead ssh and scp to its machines, and a reader lets it destroy them", async () => {
   fs.mkdirSync(`${cwd}/v`);

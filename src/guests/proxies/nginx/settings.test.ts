@@ -1,14 +1,8 @@
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../../../swarmscope/sh/testing/empty-folder';
 
-const { run } = emptyFolder();
+const { run, printed } = emptyFolder();
 const code = "curl -so /dev/null -m 2 -w '%{http_code}\\n'";
-let folders = 0;
-/** Runs a script in a folder of its own. `start OPTIONS IMAGE` runs the container `app`. */
-async function printed(script: string): Promise<string> {
-  const start = 'start() { docker run -d --name app "$@"; sleep 30; } &> /dev/null';
-  return (await run(`#!/bin/bash\nmkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;
-}
 const colours = `{ docker network create -d overlay n
   for c in blue green; do docker service create -q --name $c --network n hashicorp/http-echo -text=$c; done; } > /dev/null`;
 const helpers = `d() { docker run -dq --name "$@" > /dev/null; }; r() { docker run -q --rm "$@" 2>&1; }; gone() { docker rm -f "$@" > /dev/null; }`;

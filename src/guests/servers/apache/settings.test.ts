@@ -2,14 +2,8 @@ import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../../../swarmscope/sh/testing/empty-folder';
 
-const { cwd, run } = emptyFolder();
+const { cwd, run, printed } = emptyFolder();
 const code = "curl -so /dev/null -m 2 -w '%{http_code}\\n'";
-let folders = 0;
-/** Runs a script in a folder of its own. `start OPTIONS IMAGE` runs the container `app`. */
-async function printed(script: string): Promise<string> {
-  const start = 'start() { docker run -d --name app "$@"; sleep 30; } &> /dev/null';
-  return (await run(`#!/bin/bash\nmkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;
-}
 const begin = `docker network create n >/dev/null; d() { docker run -dq --network n --name "$@" >/dev/null; }
   q() { docker exec -e PGPASSWORD=x $1 psql -U postgres -Atq -c "$2" 2>&1; }`;
 

@@ -13,5 +13,18 @@ export function emptyFolder() {
     fs.writeFileSync(path.join(cwd, 'page'), text);
     return runShell(cwd, [...options, 'page']);
   };
-  return { cwd, run, runText };
+  const page = (text: string, ...options: string[]) => runText(text.replace(/^ +/gm, ''), ...options);
+  let folders = 0;
+  /** The output of a script on one node. Its `start` runs the container `app`, and waits. */
+  const printed = async (script: string) => {
+    const start = 'start() { docker run -d --name app "$@"; sleep 30; } &> /dev/null';
+    return (await run(`#!/bin/bash\nmkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;
+  };
+  const write = (files: Readonly<Record<string, string>>) => {
+    for (const [name, text] of Object.entries(files)) {
+      fs.mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
+      fs.writeFileSync(path.join(cwd, name), text);
+    }
+  };
+  return { cwd, run, runText, page, printed, write };
 }
