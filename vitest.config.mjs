@@ -3,8 +3,8 @@ import { defineConfig } from 'vitest/config';
 import { files, root, runsLongTests } from './scripts/lib.mjs';
 import './test/state-folder.mjs';
 
-/** The tests of the extension that replace a module, a global or the timers. */
-const editor = files('src/extension', (file) => file.endsWith('.test.ts')).filter((file) =>
+/** The tests of the extension and the client that replace a module, a global or the timers. */
+const editor = files('src', (file) => /^src\/(?:extension|client)\/.*\.test\.ts$/.test(file)).filter((file) =>
   /\bvi\.(?:doMock|mock|stubGlobal|useFakeTimers)\b/.test(fs.readFileSync(`${root}/${file}`, 'utf8')),
 );
 

@@ -49,7 +49,7 @@ it('engines in containers make a swarm of their own, and stop with their contain
     docker exec one docker swarm init --advertise-addr $ip > /dev/null
     docker exec one docker -H tcp://$(docker inspect -f "{{.NetworkSettings.IPAddress}}" two):2375 swarm join --token $(docker exec one docker swarm join-token -q worker) $ip:2377
     docker exec one docker service create -d --name web --mode global -p 80:80 nginx > /dev/null; sleep 20
-    docker exec one docker service ls --format '{{.Name}} {{.Replicas}}'; docker exec two wget -qO- localhost | grep -c title
+    docker exec one docker service ls --format '{{.Name}} {{.Replicas}}'; docker exec two wget -qO- 127.0.0.1 | grep -c title
     docker stop two > /dev/null; sleep 30; docker exec one docker node ls --format '{{.Hostname}} {{.Status}}'
     docker start two > /dev/null; sleep 20; docker exec one docker node ls --format '{{.Status}}'; docker rm -f one > /dev/null`,
     async ({ lab }) =>

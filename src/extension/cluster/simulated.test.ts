@@ -79,7 +79,9 @@ describe('the model on a simulated cluster', () => {
       ...spec,
       TaskTemplate: { ...spec.TaskTemplate, Networks: [{ Target: 'collabnet' }] },
     });
-    await until(() => texts(new ServiceRows(model)).includes('web: 3/3 · nginx:latest · *:80->80/tcp'));
+    await expect
+      .poll(() => texts(new ServiceRows(model)))
+      .toEqual(['web: 3/3 · nginx:latest · *:80->80/tcp · VIP 10.0.3.2']);
     const service = await client.services.inspect(ID);
     await client.services.update(ID, service.Version.Index, scaled(service.Spec, 5));
     await until(() => texts(new ServiceRows(model)).some((text) => text.startsWith('web: 5/5')));
@@ -90,7 +92,7 @@ describe('the model on a simulated cluster', () => {
     const networks = new NetworkRows(model);
     const collabnet = networks.roots().find((row) => row.label === 'collabnet')!;
     const [attached] = networks.children(collabnet);
-    expect(attached?.description).toMatch(/^VIP 10\.0\.3\.\d+\/24$/);
+    expect(attached?.description).toMatch(/^VIP 10\.0\.3\.\d+\/24 · web, tasks\.web$/);
     expect(networks.children(attached!)).toHaveLength(5);
     model.stop();
     await session.close();
