@@ -24,10 +24,13 @@ const withoutGuests = [
 /** Most code of a test runs too briefly to repay the optimizing compiler, whose threads take the other worker's processor. */
 const laterCompiler = process.versions.node.startsWith('20.') ? ['--interrupt-budget=2000000'] : [];
 
+/** A test's cluster then dies young, and functions aren't compiled again after each collection. */
+const lessCollecting = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--no-flush-bytecode'];
+
 export default defineConfig({
   test: {
     environment: 'node',
-    execArgv: laterCompiler,
+    execArgv: [...laterCompiler, ...lessCollecting],
     globalSetup: ['scripts/just-bash.mjs'],
     setupFiles: ['test/seed.mjs', 'test/shell-library.mjs'],
     testTimeout: 60_000,
