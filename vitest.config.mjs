@@ -11,6 +11,9 @@ const editor = files('src', (file) => /^src\/(?:extension|client)\/.*\.test\.ts$
 /** This test waits for finalizers, which may stop coming in a process that has run many other files. */
 const finalizers = 'src/client/background/list-sender.test.ts';
 
+/** This test runs a thread out of memory, which ends the whole process where the young generation is larger than the limit. */
+const outOfMemory = 'src/client/background/open.test.ts';
+
 /** These fill the stated limits, or start a real client many times. */
 const long = ['src/engine/past/memory.test.ts', 'test/conformance/{buildx,limits,stack-merge}.test.ts'];
 
@@ -30,7 +33,7 @@ const lessCollecting = ['--min-semi-space-size=64', '--max-semi-space-size=64', 
 export default defineConfig({
   test: {
     environment: 'node',
-    execArgv: [...laterCompiler, ...lessCollecting],
+    execArgv: laterCompiler,
     globalSetup: ['scripts/just-bash.mjs'],
     setupFiles: ['test/seed.mjs', 'test/shell-library.mjs'],
     testTimeout: 60_000,
@@ -48,8 +51,9 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'core',
+          execArgv: lessCollecting,
           include: ['src/**/*.test.ts', 'test/*.test.ts', 'test/conformance/**/*.test.ts'],
-          exclude: [...editor, finalizers, ...withoutGuests, ...(runsLongTests() ? [] : long)],
+          exclude: [...editor, finalizers, outOfMemory, ...withoutGuests, ...(runsLongTests() ? [] : long)],
           isolate: false,
           setupFiles: ['test/guests.mjs', 'test/plain-exports.mjs'],
         },
@@ -59,7 +63,10 @@ export default defineConfig({
         test: { name: 'no-guests', include: withoutGuests, isolate: false, setupFiles: ['test/plain-exports.mjs'] },
       },
       // Each of these gets a process of its own: most replace `vscode` in their own way.
-      { extends: true, test: { name: 'editor', include: [...editor, finalizers], setupFiles: ['test/guests.mjs'] } },
+      {
+        extends: true,
+        test: { name: 'editor', include: [...editor, finalizers, outOfMemory], setupFiles: ['test/guests.mjs'] },
+      },
     ],
   },
 });

@@ -82,7 +82,7 @@ export default async function walk(workbench, step) {
     const caption = await frame.locator('#spread caption').innerText();
     console.log(`    cancelled: ${caption}`);
     assert.ok(Number.parseInt(caption, 10) < 1000);
-    assert.ok(await frame.locator('#cancel').isHidden());
+    await frame.locator('#cancel').waitFor({ state: 'hidden' });
     await workbench.shot('cancelled');
     await (await more('#ask-many')).click();
     await frame.locator('#spread caption', { hasText: '1000' }).waitFor();
