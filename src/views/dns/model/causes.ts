@@ -31,7 +31,7 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
   if (['localhost', ...hosts.flatMap((line) => line.split(/\s+/).slice(1))].some((host) => same(host, name)))
     return { text: t('Programs find {0} in the container’s /etc/hosts, and don’t ask the DNS.', name), isNote: true };
 
-  // Of several services with a name, the user most likely means one of the same stack, or else one within reach.
+  // Several services may have the name. The user most likely means one of the same stack, or else one within reach.
   const ranked = directory.services
     .map((service) => {
       const all = directory.memberships(service);
