@@ -48,6 +48,13 @@ describe('sources', () => {
     ).toEqual([]);
   });
 
+  it('show notifications only through notify.ts, which keeps them apart', () => {
+    const others = sources.filter(({ file }) => !/ui\/notify\.ts$|\.test\.ts$/.test(file));
+    expect(
+      lines(others, /\.show(Information|Warning|Error)Message\((?!.*modal)|ProgressLocation\.Notification/),
+    ).toEqual([]);
+  });
+
   it('name no path of a developer machine and no package host', () => {
     const here = 'test/house.test.ts'; // which has to spell out what it looks for
     const among = texts.filter(({ file }) => file !== here && file !== '.npmrc');

@@ -20,10 +20,34 @@ export class ReadOnlyTransport implements Transport {
     return this.inner.open(this.#checked(request));
   }
 
-  /** Raw connections go both ways. */
+  /** Raw connections go both ways. After a switch to read only, the next input ends an open one with the refusal. */
   async hijack(request: TransportRequest): Promise<RawLine> {
     this.refuse(request);
-    return this.inner.hijack(request);
+    const line = await this.inner.hijack(request);
+    let refusal: unknown;
+    const send = (action: () => void): void => {
+      try {
+        this.refuse(request);
+      } catch (error) {
+        refusal = error;
+      }
+      if (refusal) line.close();
+      else action();
+    };
+    async function* output(): AsyncIterable<Uint8Array> {
+      try {
+        yield* line.output;
+      } catch (error) {
+        throw refusal ?? error;
+      }
+      if (refusal) throw refusal;
+    }
+    return {
+      output: output(),
+      write: (chunk) => send(() => line.write(chunk)),
+      end: () => send(() => line.end()),
+      close: () => line.close(),
+    };
   }
 
   close(): void {

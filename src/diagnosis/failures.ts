@@ -15,8 +15,9 @@ export type End = 'rejected' | 'unhealthy' | 'crashed' | 'completed';
 export interface Failures {
   /** The latest task that failed, on a node that can still show its log if there is one. */
   readonly last: Task;
-  /** The swarm keeps only the last few tasks of a slot, so there may have been more. */
   readonly count: number;
+  /** The swarm keeps only the last few tasks of a slot, so there may have been more. */
+  readonly mayBeMore: boolean;
   readonly nodes: string;
   /** A single failure is a warning while the swarm tries again. */
   readonly severity: Severity;
@@ -53,14 +54,20 @@ export function failuresBy(end: End, { service, slots, swarm }: ServiceView): Fa
   const isGivenUp = failing.some(({ current }) => current.DesiredState === 'shutdown');
   const isSure = isGivenUp || all.length > failing.length || last.Status.State === 'rejected';
   const isHistory = isJob(service) && age(last) > 24 * 60 * minute;
+  const isFirst = (task: Task) => Date.parse(task.CreatedAt) - Date.parse(service.CreatedAt) < 500;
   return {
     last,
     count: all.length,
+    mayBeMore: failing.some(({ tasks, failures }) => failures.at(-1) === tasks.at(-1) && !isFirst(tasks.at(-1)!)),
     nodes: someOf(all.map((task) => nodeNameOf(swarm, task)).sort()),
     severity: isHistory ? 'note' : isSure ? 'error' : 'warning',
     evidence: [...evidenceOf(last, swarm), ...(isGivenUp ? [say('The restart policy starts no further task.')] : [])],
   };
 }
+
+/** The reason in the row of a service that exits again and again. */
+export const exitsWith = (status: number, { count, mayBeMore }: Failures): Message =>
+  mayBeMore ? say('exits with {0}, {1} times or more', status, count) : say('exits with {0}, {1} times', status, count);
 
 /** The error line of a task's log, and the engine's words about its end. */
 export function evidenceOf(task: Task, swarm: Observation): Message[] {

@@ -104,11 +104,7 @@ export function createApp(context: vscode.ExtensionContext): App {
 async function tellLost(label: string, why: string): Promise<void> {
   const again = t('Reconnect');
   const back = t('Return to the Simulation');
-  const chosen = await vscode.window.showErrorMessage(
-    t('The connection to {0} was lost: {1}', label, why),
-    again,
-    back,
-  );
+  const chosen = await notify('error', t('The connection to {0} was lost: {1}', label, why), again, back);
   if (chosen === again) await vscode.commands.executeCommand('swarmscope.reconnect');
   else if (chosen === back) await vscode.commands.executeCommand('swarmscope.disconnectReal');
 }

@@ -8,6 +8,7 @@ import { registerDns } from './dns';
 import { registerDoctor } from './doctor';
 import { registerExamples } from './examples';
 import { openFirstLook } from './examples/first-look';
+import { registerExplorerMenus } from './explorer-menus';
 import { registerFaults } from './faults';
 import { registerHttp } from './http';
 import { registerLessons } from './lessons';
@@ -54,6 +55,7 @@ export function activate(context: vscode.ExtensionContext): SwarmscopeApi {
   registerTimeline(shared);
   registerSharing(shared);
   registerAliases(context);
+  registerExplorerMenus(context);
   terminals = registerTerminals(shared);
 
   void openFirstLook();

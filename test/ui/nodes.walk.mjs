@@ -56,6 +56,8 @@ export default async function walk(workbench, step) {
     await workbench.runCommand('Swarmscope: Add Node…');
     await workbench.pick('Role of the new node', 'worker');
     await workbench.question('Host name of the new node');
+    await workbench.question(/docker swarm join --token WORKER_TOKEN [\d.]+:2377/);
+    await workbench.shot('add-node');
     await workbench.quickInput.fill('swarm-1');
     await workbench.quick.getByText('Another node has this name. Choose a different one.').waitFor();
     await workbench.shot('name-taken');

@@ -1,6 +1,6 @@
 import { say } from '../../formats/message';
 import { formatSize } from '../../formats/size';
-import { failuresBy } from '../failures';
+import { exitsWith, failuresBy } from '../failures';
 import type { ServiceRule } from '../slots';
 
 /** The program exits with an error. */
@@ -13,7 +13,7 @@ export const crash: ServiceRule = (view) => {
   return {
     code: count > 1 ? 'crash-loop' : 'task-failed',
     severity,
-    reason: count > 1 ? say('exits with {0}, {1} times', status, count) : say('exited with {0}', status),
+    reason: count > 1 ? exitsWith(status, found) : say('exited with {0}', status),
     message:
       count > 1
         ? say('{0} keeps crashing: it exited with {1} at least {2} times.', view.name, status, count)

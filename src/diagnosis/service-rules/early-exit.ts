@@ -1,5 +1,5 @@
 import { say } from '../../formats/message';
-import { failuresBy } from '../failures';
+import { exitsWith, failuresBy } from '../failures';
 import type { ServiceRule } from '../slots';
 import { lifeOf, minute, restartDelayOf } from '../slots';
 
@@ -7,13 +7,13 @@ import { lifeOf, minute, restartDelayOf } from '../slots';
 export const earlyExit: ServiceRule = (view) => {
   const found = failuresBy('completed', view);
   if (found?.severity !== 'error') return undefined;
-  const { last, count, evidence } = found;
+  const { last, evidence } = found;
   // People repeat work with a long restart delay, or with a sleep at the end of a script.
   if (restartDelayOf(last) >= minute / 2 || lifeOf(last) > 5 * minute) return undefined;
   return {
     code: 'exit-loop',
     severity: lifeOf(last) < minute ? 'error' : 'warning',
-    reason: say('exits with {0}, {1} times', 0, count),
+    reason: exitsWith(0, found),
     message: say("{0} keeps exiting with 0: its command ends, or its image's health check stops it.", view.name),
     evidence,
     task: last.ID,

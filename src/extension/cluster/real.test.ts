@@ -1,9 +1,12 @@
-import { describe, expect, it } from 'vitest';
+import { once } from 'node:events';
+import http from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../engine/listeners/host-timers';
 import { Session } from '../../views/session';
-import { withAccess, withoutLab } from './real';
+import { networkWithAccess, withAccess, withoutLab } from './real';
 
 describe('a real engine', () => {
   it('is an engine and no more, even where a simulation answers', async () => {
@@ -45,4 +48,48 @@ it('read only stops each change in the transport, and a client of the simulation
   await real.configs.create(config);
   expect(await real.configs.list()).toHaveLength(1);
   await session.close();
+});
+
+it('a switch to read only ends an open shell before it gets another key', async () => {
+  const simulation = await openSimulation({ host: nodeTimers });
+  onTestFinished(() => simulation.close());
+  const access = { readOnly: false };
+  const client = new EngineClient(withAccess(simulation.transportFor('swarm-1'), access));
+  await client.services.create({
+    Name: 'web',
+    Mode: { Global: {} },
+    TaskTemplate: { ContainerSpec: { Image: 'nginx' } },
+  });
+  await client.lab.step({ milliseconds: 60_000 });
+  await client.lab.setClock({ paused: false });
+  const [container] = await client.containers.list();
+  const { Id } = await client.execs.create(container!.Id, { Cmd: ['cat'], AttachStdin: true, AttachStdout: true });
+  const line = await client.execs.start(Id);
+  const output = line.output[Symbol.asyncIterator]();
+  line.write('before\n');
+  expect(new TextDecoder().decode((await output.next()).value)).toContain('before');
+  access.readOnly = true;
+  line.write('after\n');
+  await expect(output.next()).rejects.toThrow('read only');
+});
+
+it('read only lets curl ask a real server, and change nothing there', async () => {
+  const methods: unknown[] = [];
+  const server = http.createServer((request, response) => response.end(`${methods.push(request.method)}`));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  const access = { readOnly: true };
+  const { ask } = await networkWithAccess('prod', access)();
+  const send = (method: string) =>
+    ask(
+      '127.0.0.1',
+      (server.address() as AddressInfo).port,
+      { method, path: '/services/web', headers: { host: 'prod' }, body: '' },
+      new AbortController(),
+    );
+  expect(await send('DELETE')).toMatchObject({ failure: { text: expect.stringContaining('prod is read only') } });
+  await send('GET');
+  access.readOnly = false;
+  await send('POST');
+  expect(methods).toEqual(['GET', 'POST']);
 });

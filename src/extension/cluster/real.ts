@@ -1,3 +1,4 @@
+import type { RealNetwork } from '../../cli/internet/real-http';
 import { DialTransport } from '../../client/dial-transport';
 import type { EngineEndpoint } from '../../client/node/endpoint';
 import { ReadOnlyTransport } from '../../client/read-only-transport';
@@ -18,17 +19,31 @@ export interface Access {
   readonly readOnly: boolean;
 }
 
+const readOnlyText = (label: string): string =>
+  t('The connection to {0} is read only. To allow changes, click READ ONLY in the status bar.', label);
+
 /** Sends nothing but questions while the access is read only. */
 export function withAccess(transport: Transport, access: Access): Transport {
   return new ReadOnlyTransport(transport, () => {
-    if (!access.readOnly) return;
-    const text = t(
-      'The connection to {0} is read only. To allow changes, click READ ONLY in the status bar.',
-      transport.label,
-    );
-    throw new EngineApiError(403, text);
+    if (access.readOnly) throw new EngineApiError(403, readOnlyText(transport.label));
   });
 }
+
+/** Limits `curl` and `wget` in the same way, because any address may lead to an engine of the swarm. */
+export const networkWithAccess =
+  (label: string, access: Access): RealNetwork =>
+  async () => {
+    const network = await import('../../client/node/real-network');
+    return {
+      ...network,
+      async ask(address, port, request, options) {
+        if (!access.readOnly || /^(?:GET|HEAD)$/.test(request.method))
+          return network.ask(address, port, request, options);
+        const failure = { code: 1, text: readOnlyText(label) };
+        return { kind: 'answer', status: 0, headers: {}, body: '', hops: [], secure: true, failure };
+      },
+    };
+  };
 
 /** The way to a real engine. What it takes to get there is loaded now. */
 export async function openReal(

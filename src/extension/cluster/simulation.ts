@@ -14,6 +14,7 @@ import { linkTarget } from '../../engine/listeners/replace-file';
 import type { HostTimers } from '../../engine/pacer';
 import { t } from '../../views/model/l10n';
 import type { OpenCluster, Opener } from '../../views/session';
+import { notify, notifyProgress } from '../ui/notify';
 import { follow, readOn } from './follower';
 import { heed, take } from './handover';
 import { openHosted } from './open-hosted';
@@ -174,33 +175,32 @@ async function comeBack(
     () => {},
   );
   const long = setTimeout(() => {
-    if (stopped) {
-      const text = t('Last time, restoring the swarm didn’t get past {0}.', stopped.name);
-      void vscode.window.showWarningMessage(text, skip).then((chosen) => {
-        if (chosen && isOpen)
-          void vscode.window.showInformationMessage(t('The swarm has opened meanwhile, so nothing was left out.'));
-        else if (chosen) abort.abort(skip);
-      });
-    }
     const title = t('Restoring the swarm from its history');
-    const where = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
-    void vscode.window.withProgress(where, (shown, token) => {
+    void notifyProgress({ title, cancellable: true }, (shown, signal) => {
       let told = 0;
       report = (share) => {
         if (share * 100 < told + 1) return;
         shown.report({ increment: share * 100 - told, message: `${Math.floor(share * 100)} %` });
         told = share * 100;
       };
-      token.onCancellationRequested(() => abort.abort());
+      signal.addEventListener('abort', () => abort.abort());
       return settled;
     });
+    if (stopped) {
+      const text = t('Last time, restoring the swarm didn’t get past {0}.', stopped.name);
+      void notify('warning', text, skip).then((chosen) => {
+        if (chosen && isOpen) void notify('information', t('The swarm has opened meanwhile, so nothing was left out.'));
+        else if (chosen) abort.abort(skip);
+      });
+    }
   }, LONG);
   try {
     return await opened;
   } catch (error) {
     if (error instanceof ForeignJournal) {
       const { file: _, ...unsaved } = options;
-      void vscode.window.showWarningMessage(
+      void notify(
+        'warning',
         t(
           'The saved swarm stays as it is: {0}. This window starts with a new one, which it doesn’t save.',
           error.message,
@@ -214,9 +214,7 @@ async function comeBack(
       return comeBack(options, listeners, file);
     }
     const aside = await setAside(file).catch(() => path.basename(file));
-    void vscode.window.showInformationMessage(
-      t('This window starts with a new swarm. Your saved swarm is kept as {0}.', aside),
-    );
+    void notify('information', t('This window starts with a new swarm. Your saved swarm is kept as {0}.', aside));
     return openInBackground(options, listeners);
   } finally {
     clearTimeout(long);
@@ -240,7 +238,7 @@ async function openFollower(file: string, { log, reopen }: OpenerHost, taken: Ta
   const shown = follow(readOnly(simulation, why), simulation, file, read, async () => {
     // A window that nobody looks at takes nothing from others.
     if (!(await isWindowThere()) || !(await takeOver(false).catch(() => false))) return false;
-    void vscode.window.showInformationMessage(t('The other window was closed: this one has the swarm now.'));
+    void notify('information', t('The other window was closed: this one has the swarm now.'));
     return true;
   });
   return { ...shown, takeOver: async () => void (await takeOver(true)) };
@@ -282,11 +280,12 @@ async function claim({ context, log }: OpenerHost, fresh: boolean, taken: Taken)
   } catch (error) {
     log.warn(`nothing can be written to ${file}: ${error}`);
     const text = t('Can’t save the swarm: {0}. It lasts until you close this window.', reason(error as Error));
-    void vscode.window.showWarningMessage(text);
+    void notify('warning', text);
     return { file };
   }
   if (fresh) {
-    void vscode.window.showWarningMessage(
+    void notify(
+      'warning',
       t('This window starts with a new swarm that it doesn’t save, because another window has the saved one.'),
     );
     return undefined;
@@ -294,7 +293,7 @@ async function claim({ context, log }: OpenerHost, fresh: boolean, taken: Taken)
   const over = t('Take Over');
   const anew = t('New Swarm Here');
   const text = t('Another window has this swarm. This one shows it, and takes over when the other one is closed.');
-  void vscode.window.showInformationMessage(text, over, anew).then((chosen) => {
+  void notify('information', text, over, anew).then((chosen) => {
     if (chosen === over) void vscode.commands.executeCommand('swarmscope.takeOver');
     if (chosen === anew) void vscode.commands.executeCommand('swarmscope.startOver', {});
   });

@@ -1,3 +1,4 @@
+import { notify } from '../ui/notify';
 import '../../guests/install';
 import { gunzipSync } from 'fflate';
 import * as vscode from 'vscode';
@@ -72,7 +73,8 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
     owns ??= own(journal.toString());
     if (keeps && !(await owns)) {
       keeps = false;
-      void vscode.window.showWarningMessage(
+      void notify(
+        'warning',
         t('Another tab has this folder open and saves its swarm. This tab shows a copy, which it doesn’t save.'),
       );
     }
@@ -94,7 +96,8 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
     const made = await make(fresh ? [] : saved).catch((error: unknown) => {
       if (!(error instanceof ForeignJournal)) throw error;
       keeps = false;
-      void vscode.window.showWarningMessage(
+      void notify(
+        'warning',
         t(
           'The saved swarm stays as it is: {0}. This window starts with a new one, which it doesn’t save.',
           error.message,
@@ -116,9 +119,7 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
         keeps = false;
         log.error(`the journal cannot be written: ${error}`);
         const why = reason(error as Error);
-        void vscode.window.showWarningMessage(
-          t('Can’t save the swarm: {0}. It lasts until you close this window.', why),
-        );
+        void notify('warning', t('Can’t save the swarm: {0}. It lasts until you close this window.', why));
       }
     };
     /** Writes one after the other: the last one has all. */

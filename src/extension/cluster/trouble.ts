@@ -1,6 +1,7 @@
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import type { HostedSimulation } from '../../client/hosted-simulation';
 import { t } from '../../views/model/l10n';
+import { notify } from '../ui/notify';
 
 /** Why something cannot be written, for people: Node's words have a code in front and a call behind. */
 export function reason(error: Error): string {
@@ -21,7 +22,7 @@ export function tellTrouble(log: vscode.LogOutputChannel, simulation: () => Host
     const without = t('Continue Without Saving');
     for (let why = trouble; ; ) {
       const text = t('The swarm can’t be saved: {0}. You can’t change it until saving works again.', reason(why));
-      const chosen = await vscode.window.showErrorMessage(text, again, without);
+      const chosen = await notify('error', text, again, without);
       const troubled = current && simulation();
       if (!troubled || chosen === undefined) return;
       if (chosen === without) return troubled.release();
@@ -36,7 +37,8 @@ export function tellTrouble(log: vscode.LogOutputChannel, simulation: () => Host
 
 /** Tells that the saved swarm was damaged, and where the file is now. */
 export function tellDamage(aside: string, whole: boolean): void {
-  void vscode.window.showWarningMessage(
+  void notify(
+    'warning',
     whole
       ? t('Can’t read the saved swarm, so this window starts with a new one. The file is kept as {0}.', aside)
       : t(
@@ -48,7 +50,8 @@ export function tellDamage(aside: string, whole: boolean): void {
 }
 
 export function tellUnrepeated(requests: readonly string[]): void {
-  void vscode.window.showWarningMessage(
+  void notify(
+    'warning',
     t(
       'Some changes from before the last stop have no effect in the restored swarm: {0}',
       requests.slice(0, 3).join('; '),

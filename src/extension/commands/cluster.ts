@@ -1,7 +1,7 @@
-import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
+import { notifyProgress } from '../ui/notify';
 import { confirm } from '../ui/undo';
 import type { Input } from './command';
 import { forEach, namesOf, sure, sureToRemove, targets } from './command';
@@ -26,8 +26,7 @@ export async function openAgain(app: App, input: Input): Promise<void> {
 export async function takeOver(app: App): Promise<void> {
   if (!app.session.guest) return;
   const title = t('Taking the swarm over from the other window');
-  const where = { location: vscode.ProgressLocation.Notification, title };
-  await vscode.window.withProgress(where, () => app.session.takeOver());
+  await notifyProgress({ title }, () => app.session.takeOver());
 }
 
 /** `docker swarm init` on the node at the other end. */

@@ -132,6 +132,8 @@ export async function addNode(app: App, input: Input): Promise<Added | undefined
     return add({ ...(name && { name }), role: input.text('role') === 'manager' ? 'manager' : 'worker' });
   }
   const names = app.model.objects.nodes.values().map((node) => node.Description.Hostname ?? '');
+  const leader = app.model.objects.nodes.values().find(({ ManagerStatus }) => ManagerStatus?.Leader);
+  const manager = leader?.ManagerStatus?.Addr ?? 'MANAGER:2377';
   const added = await runWizard<{ role: NodeRole; name: string }, Added>(quickInput, {
     title: t('Add Node'),
     questions: [
@@ -162,6 +164,7 @@ export async function addNode(app: App, input: Input): Promise<Added | undefined
       },
     ],
     state: { role: 'worker', name: '' },
+    command: ({ role }) => dockerCommand('swarm join', [['token', `${role.toUpperCase()}_TOKEN`]], manager),
     finish: ({ role, name }) => add({ role, ...(name && { name }) }),
   });
   if (added) void notify('information', t('{0} joined the swarm.', added.Hostname));

@@ -8,7 +8,7 @@ import type { App } from '../app';
 import { forgetLoginChoices } from '../cluster/logins';
 import { hasMachine } from '../cluster/reach';
 import type { RealPlace } from '../cluster/real';
-import { notify } from '../ui/notify';
+import { notify, notifyProgress } from '../ui/notify';
 import { confirm } from '../ui/undo';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
@@ -28,9 +28,8 @@ async function connect(app: App, input: Input): Promise<{ label: string } | unde
   }
   if (!input.form) return askAndConnect(app);
   const place = await placeOf(input);
-  await vscode.window.withProgress(
-    { location: vscode.ProgressLocation.Notification, title: t('Connecting to {0}', place.label) },
-    () => app.connect(place, input.flag('readOnly')),
+  await notifyProgress({ title: t('Connecting to {0}', place.label) }, () =>
+    app.connect(place, input.flag('readOnly')),
   );
   return { label: place.label };
 }

@@ -1,4 +1,3 @@
-import * as vscode from 'vscode';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
@@ -6,7 +5,7 @@ import { copiedFrom } from '../cluster/copy-mark';
 import { profileOf } from '../cluster/profile';
 import { timers } from '../cluster/simulation';
 import { trials } from '../thread/trials';
-import { notify } from '../ui/notify';
+import { notify, notifyProgress } from '../ui/notify';
 import type { Command, Input } from './command';
 
 /** Puts a simulated copy of the real swarm on show in place of the simulation, which is kept among the histories. */
@@ -14,14 +13,11 @@ async function openTwin(app: App, input: Input): Promise<{ name: string; doubts:
   const name = app.real;
   if (name === undefined) throw new Error(t('Connect to a real swarm first, to open a copy of it.'));
   const title = t('Copying {0}. The swarm itself is only read.', name);
-  const where = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
-  const copy = await vscode.window.withProgress(where, async (_, token) => {
-    const abort = new AbortController();
-    token.onCancellationRequested(() => abort.abort());
+  const copy = await notifyProgress({ title, cancellable: true }, async (_, signal) => {
     const cluster = await readCluster(app.client);
     const profile = await profileOf(app.client);
-    const made = await trials.run('copySwarm', { cluster, profile, host: timers, signal: abort.signal });
-    return abort.signal.aborted ? undefined : made;
+    const made = await trials.run('copySwarm', { cluster, profile, host: timers, signal });
+    return signal.aborted ? undefined : made;
   });
   if (!copy) return undefined;
   await app.disconnect();

@@ -9,6 +9,7 @@ import { profileOf } from '../cluster/profile';
 import type { Command } from '../commands/command';
 import { MarkdownPages } from '../documents/pages';
 import { trials } from '../thread/trials';
+import { notifyProgress } from '../ui/notify';
 import { chaosPage } from './model/chaos-page';
 
 const minute = 60_000;
@@ -103,11 +104,8 @@ async function run(
   };
   const profile = await profileOf(app.client);
   const state = app.real === undefined ? await app.client.lab.state() : undefined;
-  const location = vscode.ProgressLocation.Notification;
   const title = t('Chaos on a copy of the cluster');
-  return vscode.window.withProgress({ location, title, cancellable: true }, async (progress, token) => {
-    const abort = new AbortController();
-    token.onCancellationRequested(() => abort.abort());
+  return notifyProgress({ title, cancellable: true }, async (progress, signal) => {
     let shown = 0;
     const report = await trials.run(
       'tryChaos',
@@ -115,13 +113,13 @@ async function run(
       {
         seed,
         lasts,
-        signal: abort.signal,
+        signal,
         progress: (share) => {
           progress.report({ increment: share * 100 - shown });
           shown = share * 100;
         },
       },
     );
-    return abort.signal.aborted ? undefined : report;
+    return signal.aborted ? undefined : report;
   });
 }

@@ -91,6 +91,7 @@ export function manifest() {
       { scopeName: 'swarmscope.templates.injection', path: './syntaxes/templates.json', injectTo: ['source.yaml'] },
     ],
     // For Insert Snippet and key bindings. They have no `prefix`, which keeps them out of completion.
+    // The editor filters that list only by path, so `exclude` names the usual paths of Kubernetes.
     snippets: [
       { language: 'yaml', path: './media/snippets/stack.json' },
       { language: 'dockercompose', path: './media/snippets/stack.json' },

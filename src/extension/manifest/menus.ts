@@ -103,7 +103,8 @@ const nodes = 'view == swarmscope.nodes';
 const stackRow = 'view == swarmscope.stacks && viewItem =~ / stack /';
 const stackEditor = 'swarmscope.stackFile && resourceLangId =~ /^(yaml|dockercompose)$/';
 const dockerScript = 'swarmscope.dockerScript && resourceLangId == shellscript';
-const stackFileName = 'resourceFilename =~ /(stack|compose|swarm).*\\.ya?ml$/i';
+const stackFileName =
+  'resourceFilename =~ /(stack|compose|swarm).*\\.ya?ml$/i && resource not in swarmscope.kubernetesFiles';
 
 /** Menus by their places in VS Code. */
 export const menus: Readonly<Record<string, readonly Entry[]>> = {
@@ -170,7 +171,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'deployStack', when: stackFileName, group: '4_swarmscope@1' },
     { command: 'planStack', when: stackFileName, group: '4_swarmscope@2' },
     { command: 'removeStack', when: stackFileName, group: '4_swarmscope@3' },
-    { command: 'runScript', when: dockerScript, group: '4_search@9' },
+    { command: 'runScript', when: 'resource in swarmscope.dockerScripts', group: '4_search@9' },
   ],
   'editor/context': [
     { command: 'runHere', when: stackEditor, group: '1_swarmscope@2' },

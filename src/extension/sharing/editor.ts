@@ -9,6 +9,7 @@ import type { SharedCluster } from '../../views/sharing/file';
 import { fromFile, longest } from '../../views/sharing/file';
 import type { App } from '../app';
 import { readOnly } from '../cluster/read-only';
+import { notifyProgress } from '../ui/notify';
 import { failurePage, summaryPage } from './page';
 
 /** An opened file: the cluster that it tells of, or why there is none. */
@@ -55,9 +56,8 @@ export class SharedEditor implements vscode.CustomReadonlyEditorProvider<SharedD
       if (size > longest) throw new Error(`the file is longer than ${longest / 2 ** 20} MB`);
       const file = fromFile(await vscode.workspace.fs.readFile(uri));
       const title = t('Reading {0}', name);
-      const where = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
-      const simulation = await vscode.window.withProgress(where, (_, cancel) => {
-        cancel.onCancellationRequested(() => abort.abort());
+      const simulation = await notifyProgress({ title, cancellable: true }, (_, cancel) => {
+        cancel.addEventListener('abort', () => abort.abort());
         return openInBackground({ paused: true, journal: file.lines }, { signal: abort.signal });
       });
       const why = t('This swarm comes from {0}, and you can only look at it. Open it as your own to change it.', name);

@@ -7,6 +7,7 @@ import { loginsFor } from '../cluster/logins';
 import { userFilesFor } from '../cluster/user-files';
 import type { StackDocuments } from '../stack-files/documents';
 import { converge, showProgress } from '../ui/convergence';
+import { notifyProgress } from '../ui/notify';
 import { confirm, tellWithUndo } from '../ui/undo';
 import type { StackCall } from './call';
 import { baseName, chooseFile, loadFile, nameStack, readerFor } from './files';
@@ -114,11 +115,8 @@ function showDeployment(
   let isBegun = false;
   const title = isNew ? t('Deploying the stack {0}', stack) : t('Updating the stack {0}', stack);
   return new Promise((resolve, reject) => {
-    const where = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
-    void vscode.window.withProgress(where, async (progress, token) => {
-      const abort = new AbortController();
-      token.onCancellationRequested(() => abort.abort());
-      const services = await run(abort.signal, (text) => {
+    void notifyProgress({ title, cancellable: true }, async (progress, signal) => {
+      const services = await run(signal, (text) => {
         isBegun = true;
         app.log.info(text.trimEnd());
         progress.report({ message: text.trimEnd() });
@@ -126,7 +124,7 @@ function showDeployment(
       app.model.touchAll();
       if (services instanceof Error) {
         const text = t('The deployment of {0} was stopped. Objects that exist already stay.', stack);
-        const isCancelled = abort.signal.aborted;
+        const isCancelled = signal.aborted;
         if (!isBegun && !isCancelled) return reject(services);
         if (!isCancelled) app.log.error(services.message);
         if (isBegun)

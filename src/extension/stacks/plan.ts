@@ -9,6 +9,7 @@ import { timers } from '../cluster/simulation';
 import { inSlices } from '../slices';
 import type { StackDocuments } from '../stack-files/documents';
 import { trials } from '../thread/trials';
+import { notifyProgress } from '../ui/notify';
 import { setTabIcon } from '../ui/older-editors';
 import { readAnswers } from './answers';
 import type { StackCall } from './call';
@@ -36,12 +37,9 @@ export class StackPlans implements vscode.Disposable {
     const target = await planCluster(this.app, !call.isProgram);
     if (!target) return undefined;
     const title = t('Testing the stack {0} on a copy of the cluster', stack);
-    const where = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
-    const plan = await vscode.window.withProgress(where, async (_, token) => {
-      const abort = new AbortController();
-      token.onCancellationRequested(() => abort.abort());
-      const found = await this.#try(file, stack, target, call.prune, abort.signal);
-      return abort.signal.aborted ? undefined : found;
+    const plan = await notifyProgress({ title, cancellable: true }, async (_, signal) => {
+      const found = await this.#try(file, stack, target, call.prune, signal);
+      return signal.aborted ? undefined : found;
     });
     if (plan && !call.isProgram) this.#show(file, plan, target.name);
     return plan;

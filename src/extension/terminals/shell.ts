@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import type { EngineClient } from '../../client/engine-client';
 import type { RawLine } from '../../client/transport';
+import { isRefusal } from '../../client/transport';
 import { t } from '../../views/model/l10n';
 import type { RowObject } from '../../views/model/rows';
 import { nodeName, taskName } from '../../views/model/task-rows';
@@ -98,7 +99,8 @@ class ContainerShell implements vscode.Pseudoterminal {
     this.#run().catch((error: unknown) => {
       const text = error instanceof Error ? error.message : String(error);
       this.#write.fire(`\x1b[31m${text.replaceAll('\n', '\r\n')}\x1b[0m\r\n`);
-      this.#write.fire(`${t('Close this terminal, and try again once the container runs.')}\r\n`);
+      if (!isRefusal(error) || error.status !== 403)
+        this.#write.fire(`${t('Close this terminal, and try again once the container runs.')}\r\n`);
     });
   }
 

@@ -3,6 +3,7 @@ import { contextOwner, ownContextHost } from '../../client/node/docker-contexts'
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { sharedStorage } from '../cluster/storage';
+import { notify } from '../ui/notify';
 import { NodeSockets } from './sockets';
 
 /** The name of the docker command's context that we write. */
@@ -101,7 +102,7 @@ export class Terminals implements vscode.Disposable {
     this.asked();
     const use = t('Use in Terminals');
     const text = t('Use the simulated swarm with the docker command in new terminals?');
-    if ((await vscode.window.showInformationMessage(text, use, t('Not Now'))) === use) {
+    if ((await notify('information', text, use, t('Not Now'))) === use) {
       await vscode.commands.executeCommand('swarmscope.useInTerminals');
     }
   }

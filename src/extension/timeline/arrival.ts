@@ -1,6 +1,7 @@
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import { notifyProgress } from '../ui/notify';
 
 /** Wall milliseconds before anything is told: the timeline says that names follow. */
 const patience = 2_000;
@@ -26,15 +27,12 @@ export function tellArrivals({ travel, client }: Pick<App, 'travel' | 'client'>)
     if (telling || !travel.following) return;
     telling = true;
     const title = t('The views show nodes, services and tasks of this moment. Names and containers follow');
-    const where = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
-    void vscode.window
-      .withProgress(where, (progress, token) => {
-        token.onCancellationRequested(() => travel.stay(t('Loading of names and containers was cancelled.')));
-        return tell(progress).catch(() => {});
-      })
-      .then(() => {
-        telling = false;
-      });
+    void notifyProgress({ title, cancellable: true }, (progress, signal) => {
+      signal.addEventListener('abort', () => travel.stay(t('Loading of names and containers was cancelled.')));
+      return tell(progress).catch(() => {});
+    }).then(() => {
+      telling = false;
+    });
   };
   /** The change of history that was told of last. */
   let told: Promise<void> | undefined;
@@ -47,7 +45,7 @@ export function tellArrivals({ travel, client }: Pick<App, 'travel' | 'client'>)
       timer = setTimeout(() => {
         told = changing;
         const title = t('Loading the other history…');
-        void vscode.window.withProgress({ location: vscode.ProgressLocation.Notification, title }, () => changing);
+        void notifyProgress({ title }, () => changing);
       }, patience);
   });
   return {

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { fromBase64 } from '../../sim/base64';
 import { t } from '../../views/model/l10n';
+import { notify } from '../ui/notify';
 
 /** Asks where to, and writes the picture there. `data`: SVG as text, PNG as base 64. */
 export async function savePicture(format: 'svg' | 'png', data: string): Promise<void> {
@@ -15,7 +16,7 @@ export async function savePicture(format: 'svg' | 'png', data: string): Promise<
   await vscode.workspace.fs.writeFile(uri, format === 'svg' ? new TextEncoder().encode(data) : fromBase64(data));
   const open = t('Open');
   const saved = t('The picture is saved in {0}.', vscode.workspace.asRelativePath(uri));
-  void vscode.window.showInformationMessage(saved, open).then((chosen) => {
+  void notify('information', saved, open).then((chosen) => {
     if (chosen === open) void vscode.commands.executeCommand('vscode.open', uri);
   });
 }

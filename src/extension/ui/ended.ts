@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import type { SimulationEnded } from '../../client/background/simulation-ended';
 import { t } from '../../views/model/l10n';
+import { notify } from './notify';
 
 let isTold = false;
 
@@ -22,7 +23,7 @@ export async function tellEnded(
   const text = kept ? `${why} ${t('Its history is kept.')}` : why;
   // What did not fit does not fit the second time: the way out comes first.
   const ways = !kept ? [again] : limit === undefined ? [again, undo] : [undo, again];
-  const chosen = await vscode.window.showErrorMessage(text, ...ways, anew);
+  const chosen = await notify('error', text, ...ways, anew);
   isTold = false;
   if (chosen === anew) await vscode.commands.executeCommand('swarmscope.startOver', {});
   else if (chosen) await vscode.commands.executeCommand('swarmscope.openAgain', { undo: chosen === undo });

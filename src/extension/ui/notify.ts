@@ -13,6 +13,7 @@ const methods = {
 } as const;
 
 type Severity = keyof typeof methods;
+type Progress = vscode.Progress<{ message?: string; increment?: number }>;
 
 let last: { readonly severity: Severity; readonly since: number } | undefined;
 let turn: Promise<unknown> = Promise.resolve();
@@ -32,6 +33,37 @@ export function notify(severity: Severity, text: string, ...buttons: string[]): 
   });
 }
 
+/** Shows work in a notification, in place of the one before. The work starts at once, and its signal aborts on *Cancel*. */
+export function notifyProgress<T>(
+  options: { readonly title: string; readonly cancellable?: boolean },
+  work: (progress: Progress, signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const abort = new AbortController();
+  let shown: Progress | undefined;
+  let increment = 0;
+  const report: Progress['report'] = (step) => {
+    increment += step.increment ?? 0;
+    shown?.report(step);
+  };
+  const result = work({ report }, abort.signal);
+  let isOver = false;
+  const over = Promise.allSettled([result]).then(() => (isOver = true));
+  const show = (): void => {
+    if (isOver) return;
+    void vscode.window.withProgress(
+      { ...options, location: vscode.ProgressLocation.Notification },
+      (progress, token) => {
+        token.onCancellationRequested(() => abort.abort());
+        shown = progress;
+        if (increment > 0) progress.report({ increment });
+        return over;
+      },
+    );
+  };
+  turn = turn.then(makeRoom).then(show, show);
+  return result;
+}
+
 async function makeRoom(): Promise<void> {
   if (!last) return;
   const age = Date.now() - last.since;
@@ -39,4 +71,5 @@ async function makeRoom(): Promise<void> {
   if (age < toRead && last.severity !== 'information') await new Promise((done) => setTimeout(done, toRead - age));
   // An extension can't close a single notification.
   if (last) await vscode.commands.executeCommand('notifications.hideToasts');
+  last = undefined;
 }

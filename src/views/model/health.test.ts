@@ -43,7 +43,8 @@ const ending = (id: string) =>
   followServices(client, model, [id], { patience: 0, report: () => void client.lab.step({ milliseconds: 11_000 }) });
 
 it.each([
-  ['loop', crash, /^0\/1 · exits with 1, \d times/],
+  ['loop', crash, /^0\/1 · exits with 1, \d times or more/],
+  ['slow', { ...crash, restartDelay: '35s' }, /^0\/1 · exits with 1, 2 times(?! or)/],
   ['agent', { ...crash, global: true }, /^0\/3 · exits with 1/],
   ['large', { reserveMemory: '900g' }, /^0\/1 · no node has 900/],
   ['nowhere', { global: true, constraints: 'node.labels.a==b' }, /^0\/0 · no node meets/],

@@ -17,12 +17,14 @@ const composeOnly = [
 ];
 const gpus = key('capabilities|gpus');
 
+export const isKubernetes = (text: string): boolean => /^apiVersion[ \t]*:/m.test(text);
+
 /** Whether there is good evidence that a YAML file is meant for a swarm. `deploy:` alone is none: Compose reads it too. */
 export function isStackFile(name: string, source: string): boolean {
   const text = source.replace(/(?:^|[ \t])#.*/gm, '');
   const has = (pattern: RegExp) => pattern.test(text);
   // Kubernetes has its own header, and CI systems list their services.
-  if (!has(/^["']?services["']?[ \t]*:(?!\s*[-[])/m) || has(/^apiVersion[ \t]*:/m)) return false;
+  if (!has(/^["']?services["']?[ \t]*:(?!\s*[-[])/m) || isKubernetes(text)) return false;
   const deploys = has(key('deploy'));
   if (/^(?:docker-)?stack\b|swarm/i.test(name) || /\bdocker stack deploy\b/.test(source)) return true;
   if ((deploys && swarmOnly.some(has)) || has(key('driver', 'overlay'))) return true;

@@ -7,7 +7,7 @@ import { terminalFiles } from '../../../client/node/terminal-files';
 import { wallTime } from '../../../client/node/wall-time';
 import { t } from '../../../views/model/l10n';
 import type { App } from '../../app';
-import { withAccess } from '../../cluster/real';
+import { networkWithAccess, withAccess } from '../../cluster/real';
 import { setting } from '../../cluster/settings';
 import { timers } from '../../cluster/simulation';
 import { machineOfFiles, userFilesFor } from '../../cluster/user-files';
@@ -62,6 +62,12 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
   });
   // All terminals and windows share the settings. A context that is stored there would override each swarm that they connect to.
   const context = { folder: env.DOCKER_CONFIG!, name: 'default' };
+  // A terminal whose swarm the editor has left can't change it either.
+  const access = {
+    get readOnly() {
+      return app.readOnly || (real !== undefined && app.real !== real);
+    },
+  };
   return {
     env,
     place: () => (context.name === 'default' ? (real ?? node) : context.name),
@@ -85,7 +91,7 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
         : t(
             'The simulated swarm is there already. To begin without one, turn off the setting swarmscope.initialSwarm and start over.',
           ),
-    network: () => import('../../../client/node/real-network'),
+    network: networkWithAccess(real ?? node, access),
     clock,
     timers,
     programs: hostPrograms,
@@ -104,7 +110,7 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
       const here = real ? app.session.clientForCommand() : machine(node);
       const way = () => t('To use that engine on purpose, run "Swarmscope: Connect to a Real Swarm".');
       return engineAt(
-        { here, machine, real: async (...to) => withAccess(await realTransport(...to), app), way },
+        { here, machine, real: async (...to) => withAccess(await realTransport(...to), access), way },
         address,
         tls,
       );

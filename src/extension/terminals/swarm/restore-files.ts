@@ -10,6 +10,7 @@ import { isAtOrBelow, pathFrom } from '../../../formats/paths';
 import { withoutLinks } from '../../../unix/files/paths';
 import { t } from '../../../views/model/l10n';
 import type { Input } from '../../commands/command';
+import { notify } from '../../ui/notify';
 import { confirm } from '../../ui/undo';
 
 /** The real files for a terminal in a folder, whose originals are kept. */
@@ -65,8 +66,8 @@ async function showLeft({ folder }: Run, left: readonly LeftFile[]): Promise<voi
 
 async function report(run: Run, { restored, removed, left }: Restored): Promise<void> {
   const done = t('Files restored: {0}. Removed: {1}.', restored.length, removed.length);
-  if (left.length === 0) await vscode.window.showInformationMessage(done);
-  else if (await vscode.window.showWarningMessage(`${done} ${t('Left alone: {0}.', left.length)}`, t('Show Files')))
+  if (left.length === 0) await notify('information', done);
+  else if (await notify('warning', `${done} ${t('Left alone: {0}.', left.length)}`, t('Show Files')))
     await showLeft(run, left);
 }
 
@@ -80,7 +81,7 @@ export async function restoreFiles(input: Input): Promise<Restored | undefined> 
   );
   if (input.form) return runs[0] && restoreRun(runs[0]);
   if (runs.length === 0) {
-    void vscode.window.showInformationMessage(t('There are no changes to undo in this folder.'));
+    void notify('information', t('There are no changes to undo in this folder.'));
     return undefined;
   }
   const run = await pick(runs);

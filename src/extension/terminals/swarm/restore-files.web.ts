@@ -1,10 +1,10 @@
-import * as vscode from 'vscode';
 import { disk } from '../../../client/node/disk';
 import { t } from '../../../views/model/l10n';
+import { notify } from '../../ui/notify';
 
 /** In a browser, the shell works on copies in memory. */
 export const backupIn = () => ({ files: disk, end: () => 0 });
 
 export async function restoreFiles(): Promise<void> {
-  void vscode.window.showInformationMessage(t('There are no changes to undo in this folder.'));
+  void notify('information', t('There are no changes to undo in this folder.'));
 }

@@ -5,6 +5,7 @@ import { t } from '../../../views/model/l10n';
 import type { OpenCluster } from '../../../views/session';
 import { setting } from '../../cluster/settings';
 import { machineOfFiles } from '../../cluster/user-files';
+import { notify } from '../../ui/notify';
 import { backupIn } from './restore-files';
 
 const known = new WeakMap<OpenCluster, WriteBack>();
@@ -34,7 +35,7 @@ export function writeBackOf(swarm: OpenCluster): WriteBack {
       },
       machine: machineOfFiles,
       ask: (method, path, body) => swarm.transportFor().request({ method, path, body }),
-      say: (text) => void vscode.window.showWarningMessage(t("A container's change wasn't written: {0}", text)),
+      say: (text) => void notify('warning', t("A container's change wasn't written: {0}", text)),
     });
   known.set(swarm, writeBack);
   return writeBack;
