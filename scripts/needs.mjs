@@ -14,7 +14,7 @@ const isHostInstalled = () =>
 
 /** Without these there is no extension host and no browser: packages by name, each with whether it is missing. */
 const forEditor = {
-  chromium: () => !findChromium(),
+  'chromium-headless-shell': () => !findChromium(),
   'fonts-noto-cjk': () => !findChromium(), // for pictures with Chinese texts
   'g++': () => !isHostInstalled() && !succeeds('g++', '--version'),
   make: () => !isHostInstalled() && !succeeds('make', '--version'),
@@ -62,7 +62,7 @@ export async function provideComparisons() {
 }
 
 /**
- * Installs the browser, and in CI both hosts, while other tests run. Gives one sentence that says why the tests in the editor cannot
+ * Installs the browser and the hosts while other tests run. Gives one sentence that says why the tests in the editor cannot
  * run here; undefined when they can.
  */
 export async function provideEditor() {
@@ -73,7 +73,7 @@ export async function provideEditor() {
     return `The tests in the editor need more of this machine: sudo apt-get install -y --no-install-recommends ${left.join(' ')}`;
   }
   // A part that finds no host installs it itself, so a failure here costs only time.
-  if (process.env.CI && !process.env.VSCODE_HOST_DIR) {
+  if (!process.env.VSCODE_HOST_DIR) {
     await succeedsBeside('bash', 'test/host/install.sh');
     if (runsLongTests()) await succeedsBeside('bash', 'test/host/install.sh', '--oldest');
   }

@@ -110,15 +110,16 @@ const hasHostTests = () => hasExtension() && files('test/host', (file) => file.e
 const hasWalks = () => hasExtension() && files('test/ui', (file) => file.endsWith('.walk.mjs')).length > 0;
 
 // In the order in which they run. `needs`: parts to run first when this one is asked for alone. `machine`: needs
-// Chromium and the extension host. `beside`: it leaves a processor free, so the parts after it run beside it, except those that name it in `after`.
+// Chromium and the extension host. `beside`: it leaves a processor free, so the parts after it run beside it.
 const parts = {
   lint: { run: () => counted(['scripts/lint.mjs']) },
+  build: { run: build },
+  conformance: { run: conformance, exists: () => conformanceFiles().length > 0, needs: ['build'] },
+  // It replaces that build, so the hosts of a whole run load what users get.
+  package: { run: async () => asTest(await node(['scripts/package.mjs'])), exists: hasExtension },
   // The program as users install it, by a package and by a git address. It takes the time in which unit tests wait.
   install: { run: install, beside: true },
   unit: { run: unit, exists: () => files('src', (file) => file.endsWith('.test.ts')).length > 0 },
-  newest: { run: newest },
-  build: { run: build },
-  conformance: { run: conformance, exists: () => conformanceFiles().length > 0, needs: ['build'] },
   // Recordings of real engines, where a folder of them is named: those whose outcome hangs least on the machine's speed.
   replay: {
     async run() {
@@ -137,9 +138,14 @@ const parts = {
     machine: true,
     beside: true,
   },
-  host: { run: () => counted(['test/runTest.mjs', ...filters]), exists: hasHostTests, needs: ['build'], machine: true },
-  // It replaces the build that the hosts load.
-  package: { run: async () => asTest(await node(['scripts/package.mjs'])), exists: hasExtension, after: 'oldest' },
+  host: {
+    run: () => countedBeside(['test/runTest.mjs', ...filters]),
+    exists: hasHostTests,
+    needs: ['build'],
+    machine: true,
+    beside: true,
+  },
+  newest: { run: newest },
   ui: { run: () => counted(['test/ui/run.mjs', ...filters]), exists: hasWalks, needs: ['package'], machine: true },
 };
 if (only && !parts[only]) {
@@ -148,6 +154,7 @@ if (only && !parts[only]) {
 }
 
 const chosen = only ? [...(parts[only].needs ?? []), only] : Object.keys(parts);
+if (!only || process.env.CI) process.env.UI_SHOTS ??= '0';
 // Lint needs none of the downloads, so it runs beside them.
 const linted = chosen.includes('lint') ? runPart('lint') : undefined;
 await provideComparisons();
@@ -178,14 +185,13 @@ async function runPart(name) {
   return [{ name, ...result, seconds: (Date.now() - began) / 1000 }];
 }
 
-const running = new Map();
+const running = [];
 for (const name of chosen) {
-  await running.get(parts[name].after);
   const part = name === 'lint' ? linted : runPart(name);
-  running.set(name, part);
+  running.push(part);
   if (!parts[name].beside) await part;
 }
-const results = (await Promise.all(running.values())).flat();
+const results = (await Promise.all(running)).flat();
 
 console.log('');
 for (const { name, passed, failed, skipped = [], seconds } of results) {

@@ -184,12 +184,12 @@ export async function startServer(options) {
   return { authority, pid: child.pid, logFile, remote, url, stop, exited };
 }
 
-const chromiums = ['/usr/bin/chromium', '/usr/bin/chromium-headless-shell', '/usr/bin/chromium-browser'];
+const chromiums = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'];
 
-/** The Chromium to use, or nothing. */
-export function findChromium() {
+/** The Chromium to use, or nothing. The build without windows takes less processor time. */
+export function findChromium({ headless = true } = {}) {
   if (process.env.CHROMIUM_PATH) return process.env.CHROMIUM_PATH;
-  return [...chromiums, '/usr/bin/google-chrome'].find((file) => fs.existsSync(file));
+  return [...(headless ? ['/usr/bin/chromium-headless-shell'] : []), ...chromiums].find((file) => fs.existsSync(file));
 }
 
 export const usualViewport = { width: 1280, height: 800 };
@@ -199,7 +199,7 @@ export async function startBrowser({ profileDir, headless = true, viewport = usu
   const { chromium } = await import('playwright-core');
   const args = ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run'];
   args.push('--disable-background-networking', '--disable-component-update', '--disable-sync');
-  const executablePath = findChromium();
+  const executablePath = findChromium({ headless });
   const ctx = await chromium.launchPersistentContext(profileDir, { executablePath, headless, viewport, args });
   ctx.setDefaultTimeout(Number(process.env.UI_TIMEOUT_MS ?? 60_000)); // a busy two-core machine can take that long
   return { ctx, page: ctx.pages()[0] ?? (await ctx.newPage()) };

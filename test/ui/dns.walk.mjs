@@ -212,7 +212,10 @@ export default async function walk(workbench, step) {
     },
   );
 
-  await step('who asks, and the history, are there after a reload', async () => {
+  await step('the services, the asking task and the history are there after a reload', async () => {
+    const services = async () => (await workbench.rowTexts('Services')).map((row) => row.split(' ')[0]).join();
+    const listed = await services();
+    assert.match(listed, /web/);
     let frame = await panel();
     const [, second] = await frame.locator('#from option').evaluateAll((all) => all.map((option) => option.value));
     await frame.locator('#from').selectOption(second);
@@ -223,6 +226,7 @@ export default async function walk(workbench, step) {
     frame = await panel();
     await workbench.until(async () => (await frame.locator('#from').inputValue()) === second, 'who asked to be chosen');
     assert.equal(await count(), before);
+    await workbench.until(async () => (await services()) === listed, 'the same services');
     await workbench.shot('after-reload');
   });
 

@@ -1,5 +1,4 @@
 // Nodes in all their states, time under the person's control, and a start over, in the light theme.
-import assert from 'node:assert/strict';
 import { makeWeb } from './web-service.mjs';
 export const options = { theme: 'light', settings: { 'swarmscope.speed': 10 } };
 export const follows = 'scenarios';
@@ -98,12 +97,12 @@ export default async function walk(workbench, step) {
 
   await step('settled, the extension host rests: it has next to nothing to do', async () => {
     await workbench.clearNotifications();
-    await workbench.page.waitForTimeout(6_000); // what the last step set going comes to rest
-    const before = await workbench.extensionHostTime();
-    await workbench.page.waitForTimeout(5_000);
-    const used = (await workbench.extensionHostTime()) - before;
-    // Usual are 50 ms; whoever asks without end uses thousands.
-    assert.ok(used < 1_500, `${used} ms of processor time in 5 s`);
+    // Usual are 20 ms of processor time; a loop that asks without end never gets below the limit.
+    await workbench.until(async () => {
+      const before = await workbench.extensionHostTime();
+      await workbench.page.waitForTimeout(2_000);
+      return (await workbench.extensionHostTime()) - before < 200;
+    }, 'two quiet seconds');
   });
 
   await step('starting over asks first, and gives a swarm as from the factory', async () => {

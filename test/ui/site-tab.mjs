@@ -47,9 +47,9 @@ export class SiteTab {
     await page.frameLocator(`#${picture}`).locator('body', { hasText: text }).waitFor();
   }
 
-  /** Takes a picture in each colour scheme, but not in CI. */
+  /** Takes a picture in each colour scheme. */
   async shot(name) {
-    for (const colorScheme of process.env.CI ? [] : ['dark', 'light']) {
+    for (const colorScheme of process.env.UI_SHOTS === '0' ? [] : ['dark', 'light']) {
       await this.page.emulateMedia({ colorScheme });
       await this.page.waitForTimeout(300);
       await this.page.screenshot({ path: path.join(this.shotsDir, `${name}-${colorScheme}.png`) });

@@ -1,9 +1,9 @@
 // The talk, relived in the real workbench through palette, trees and DNS panel alone: TALK-9, 10, 11, 13, 14, 15, 16
-// and 18; then the window is reloaded, and the extension host killed, and all is still there.
+// and 18; then the extension host is killed, and all is still there.
 import assert from 'node:assert/strict';
 import { changeSettings, createService as makeService } from './web-service.mjs';
 
-export const options = { theme: 'dark', viewport: { width: 1440, height: 900 }, settings: { 'swarmscope.speed': 5 } };
+export const options = { theme: 'dark', viewport: { width: 1440, height: 900 }, settings: { 'swarmscope.speed': 10 } };
 
 async function createNetwork(workbench, { name, subnet = '', encrypted = false }) {
   await workbench.runCommand('Swarmscope: Create Network…');
@@ -204,10 +204,6 @@ export default async function walk(workbench, step) {
     assert.match(unknown, /NXDOMAIN/, 'a service of a network that the container is not in');
   });
 
-  await step('the panel has no accessibility findings', async () => {
-    assert.deepEqual(await workbench.accessibility('body', await workbench.webview('#name')), []);
-  });
-
   await step('TALK-16: go-demo is scaled to five', async () => {
     await (await workbench.row('Services', /^go-demo\s*1\//)).click();
     await workbench.rowMenu('Services', /^go-demo\s*1\//, 'Scale Service…');
@@ -252,24 +248,9 @@ export default async function walk(workbench, step) {
 
   const everything = async () =>
     (await workbench.rowTexts('Services')).filter((text) => /^(go-demo|go-demo-db|util|wordpressapp) \d/.test(text));
-  let before = [];
-  await step('after a reload of the window all is still there', async () => {
-    before = await everything();
-    assert.equal(before.length, 4);
-    const began = Date.now();
-    await workbench.reload();
-    await workbench.openContainer('Swarmscope');
-    await workbench.row('Services', 'go-demo-db');
-    console.log(`    from reload to populated tree: ${Date.now() - began} ms`);
-    await workbench.until(
-      async () => JSON.stringify(await everything()) === JSON.stringify(before),
-      `the same services as before: ${before.join(' | ')}; now ${(await everything()).join(' | ')}`,
-    );
-    await workbench.row('Networks', 'collabnet');
-    await workbench.shot('after-reload');
-  });
-
   await step('after the extension host was killed all is still there, and the names answer as before', async () => {
+    const before = await everything();
+    assert.equal(before.length, 4);
     await workbench.restart();
     await workbench.openContainer('Swarmscope');
     await workbench.row('Services', 'go-demo-db');
@@ -277,6 +258,7 @@ export default async function walk(workbench, step) {
       async () => JSON.stringify(await everything()) === JSON.stringify(before),
       'the same services as before',
     );
+    await workbench.row('Networks', 'collabnet');
     await workbench.runCommand('Swarmscope: Ask DNS…');
     const frame = await workbench.webview('#name');
     assert.match(

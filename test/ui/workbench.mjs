@@ -7,6 +7,7 @@ import { installVsix, repo, startBrowser, startServer, usualViewport } from '../
 import { findings } from './accessibility.mjs';
 import { until } from './until.mjs';
 
+const takesShots = process.env.UI_SHOTS !== '0';
 const MODIFIER = process.platform === 'darwin' ? 'Meta' : 'Control';
 /** A pattern for exactly this text, in which VS Code may have made blanks no-break spaces. */
 const exactly = (text) => new RegExp(`^${loosely(text)}$`);
@@ -59,7 +60,9 @@ export class Workbench {
     fs.cpSync(folder, this.folder, { recursive: true });
     // On a busy machine, a page that takes the focus late would close a question.
     const usual = { 'workbench.colorTheme': themes[theme] ?? theme, 'workbench.quickOpen.closeOnFocusLost': false };
-    this.#start = { settings: { ...usual, ...settings }, builtIn, ...rest };
+    // Each blink draws the window again.
+    const still = { 'editor.cursorBlinking': 'solid', 'editor.minimap.enabled': false };
+    this.#start = { settings: { ...usual, ...still, ...settings }, builtIn, ...rest };
   }
 
   #startShots(name) {
@@ -163,9 +166,9 @@ export class Workbench {
     await this.#inTheme(name).waitFor();
   }
 
-  /** Changes the colours for the next pictures alone, so not in CI. */
+  /** Changes the colours for the next pictures alone. */
   async themeOfShots(name) {
-    if (!process.env.CI) await this.theme(name);
+    if (takesShots) await this.theme(name);
   }
 
   #inTheme(name) {
@@ -250,9 +253,9 @@ export class Workbench {
     fs.rmSync(this.dataDir, { recursive: true, force: true });
   }
 
-  /** Takes a picture into out/shots/<walk>/<nn>-<name>.png. CI keeps none, so it takes only those of failures. */
+  /** Takes a picture into out/shots/<walk>/<nn>-<name>.png. */
   async shot(name) {
-    if (process.env.CI) return;
+    if (!takesShots) return;
     const number = String(++this.#shots).padStart(2, '0');
     const file = path.join(this.shotsDir, `${number}-${name.replace(/[^\w.-]+/g, '-')}.png`);
     await this.page.screenshot({ path: file });

@@ -2,6 +2,7 @@
 
 /** Makes a path absolute and free of `.`, `..` and doubled slashes. */
 export function normalizePath(path: string, cwd = '/'): string {
+  if (path.startsWith('/') && !/\/\.{0,2}(?:\/|$)/.test(path)) return path;
   const parts: string[] = [];
   for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {
     if (part === '..') parts.pop();

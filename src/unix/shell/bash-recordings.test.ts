@@ -20,7 +20,9 @@ it.each(recorded.map((text) => /^([\s\S]*?)\n>>> (\d+)\n([\s\S]*)$/.exec(text)!.
     const stdout = (bytes: Uint8Array) => {
       said += decoder.decode(bytes, { stream: true });
     };
-    const status = await sh(['s.sh'], { cwd, stdout, stderr: () => {} });
+    // A swarm takes longer to start than most of these scripts take.
+    const machines = /docker|ssh/.test(script) ? [] : ['--nodes', '1', '--no-init'];
+    const status = await sh([...machines, 's.sh'], { cwd, stdout, stderr: () => {} });
     expect({ said: said.replace(/\n?$/, '\n'), status }).toEqual({
       said: out!.replace(/\n?$/, '\n'),
       status: Number(code),
