@@ -15,7 +15,7 @@ const defended: Readonly<Record<string, readonly string[]>> = {
   // A swarm ignores shm_size, and the quotes stay in the variable.
   'print-shop.yml': ['5 ignored-key', '7 kept-quotes'],
   // Its nginx has no settings, so it listens on 80 alone.
-  'minio.yml': ['22 port-not-served', '22 port-not-served'],
+  'map-tiles.yml': ['13 port-not-served', '13 port-not-served'],
   // Docker Hub had these images until 2025.
   'redis-sentinel.yml': ['4 gone-image', '10 gone-image', '19 gone-image'],
   'spark.yml': ['4 gone-image', '8 gone-image'],

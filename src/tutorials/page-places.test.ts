@@ -16,8 +16,8 @@ it("an author's IDs mean listed containers of the service that the page looks at
 docker service create -q --name web --replicas 2 nginx > /dev/null
 docker service create -q --name other nginx > /dev/null
 docker ps > /dev/null
-docker kill 842abf8ca1c6 > /dev/null
-docker kill f926dc409422 > /dev/null
+docker kill 413aaf5ea9b1 > /dev/null
+docker kill c049dd508245 > /dev/null
 docker service ps web -f desired-state=shutdown --format {{.Name}}`);
   expect(out).toBe('web.1\nweb.2\n');
 });

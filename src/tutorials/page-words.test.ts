@@ -21,7 +21,7 @@ secrets:
   pw: {external: true}
 EOF
 docker stack deploy -c s.yml a &> /dev/null
-docker exec 191f61ecf2fd cat /run/secrets/pw
+docker exec 062a97aec1dc cat /run/secrets/pw
 docker stack deploy -c s.yml b &> /dev/null
 docker exec <a_my-web-container> hostname
 docker stack services NAME -q > /dev/null

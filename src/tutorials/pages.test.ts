@@ -390,11 +390,11 @@ it('docker-machine refuses a flag of no driver, and the agent of Datadog a start
 it("the IDs and made-up names of a page's author mean the only service or kind of container here", async () => {
   const page = `docker service create -q nginx > /dev/null
     docker service scale -d gentle_hopper=2 | cut -d' ' -f2-
-    docker service ps -q n9eyl3r4afyv | wc -l
-    docker kill 96e6bccc2209 > /dev/null; docker inspect -f {{.State.Status}} 96e6bccc2209
+    docker service ps -q z4cyg2w4ecyr | wc -l
+    docker kill 24a8edba5624 > /dev/null; docker inspect -f {{.State.Status}} 24a8edba5624
     docker service ps shop_web 2>&1; docker stack rm shop 2> /dev/null
     id=$(docker service create -d --name db redis); docker service rm db; docker service ps $id 2>&1 | cut -d: -f1
-    docker run -qd alpine sleep 1d > /dev/null; docker stop 0f19ba2eb008 2>&1`;
+    docker run -qd alpine sleep 1d > /dev/null; docker stop 3c76bd8ce695 2>&1`;
   expect((await runFile(page, '--nodes', '1')).split('\n')).toEqual([
     'scaled to 2',
     '2',
@@ -402,7 +402,7 @@ it("the IDs and made-up names of a page's author mean the only service or kind o
     'no such service: shop_web',
     'db',
     'no such service',
-    'Error response from daemon: No such container: 0f19ba2eb008',
+    'Error response from daemon: No such container: 3c76bd8ce695',
     '',
   ]);
 });
@@ -456,7 +456,7 @@ it("the ID of an author's container means one of the newest service on any machi
   const page = `docker service create -qd --mode global nginx > /dev/null
     docker service create -q --constraint node.hostname==swarm-3 --hostname far redis > /dev/null
     docker exec 9f7a hostname; ssh node1 docker node ls -q | wc -l
-    ssh swarm-3 docker swarm leave > /dev/null; docker node inspect -f {{.Description.Hostname}} vufqbwhqcsplsi5zvcnj6q2pt`;
+    ssh swarm-3 docker swarm leave > /dev/null; docker node inspect -f {{.Description.Hostname}} kucsdpktbmgrki9qgcmj8q1zt`;
   expect(await runFile(page)).toBe('far\n3\nswarm-3\n');
 });
 
@@ -494,7 +494,7 @@ it('a reader unlocks a swarm with the key that it showed last', async () => {
   const page = `docker swarm update --autolock > /dev/null; docker swarm unlock-key --rotate > /dev/null
     systemctl restart docker; echo SWMKEY-1-wrong | docker swarm unlock 2> /dev/null; echo $?
     sudo docker swarm unlock
-    SWMKEY-1-EJ7mwBZfveTvrgG8ZZexLn92Q0IOYHDis5/WycvBahU
+    SWMKEY-1-CV7rwABakaYjrkD5YVerNw67M6LREOAiw5/QyctLdmB
     docker info -f {{.Swarm.LocalNodeState}}; echo $LINENO`;
   expect(await runFile(page)).toBe('1\nEnter unlock key: \nactive\n5\n');
 });
@@ -504,7 +504,7 @@ it('a bridge without containers is down', async () => {
   expect(await runFile(page)).toMatch(/^docker0 +DOWN .*<NO-CARRIER,.*\ndocker0 +UP /);
 });
 
-it.each(['worker2', 'ip-10-0-0-7.ec2.internal', '68mxwuy546azf64m39uso06h2'])(
+it.each(['worker2', 'ip-10-0-0-7.ec2.internal', '58spzuy565akd22s07uvo36v5'])(
   'the worker leaves that a page removes next: %s',
   async (name) => {
     const out = await runFile(`docker swarm leave

@@ -313,11 +313,11 @@ it('only the first request after a change waits for servers', async () => {
 });
 
 it("a reader who comes back to a container's prompt is in the folder that it shows", async () => {
-  const { out } = await runPage(`me@m:~$ docker run -qd --name 79bd56d2d1ab nginx
-me@m:~$ docker exec -ti 79bd56d2d1ab bash
-root@79bd56d2d1ab:/# cd /etc
+  const { out } = await runPage(`me@m:~$ docker run -qd --name 77bd82b0f0ba nginx
+me@m:~$ docker exec -ti 77bd82b0f0ba bash
+root@77bd82b0f0ba:/# cd /etc
 me@m:~$ true
-root@79bd56d2d1ab:/etc# pwd
+root@77bd82b0f0ba:/etc# pwd
 me@m:~$ true
 /opt # pwd`);
   expect(out).toMatch(/pwd\r?\n\/etc\r?\n.*pwd\r?\n\/opt\r?\n/s);

@@ -571,7 +571,7 @@ docker run -qd --privileged --hostname worker-1 docker:dind > /dev/null`);
 it('a token may be cut off, and a name may end as its address does', async () => {
   const { out } = await runPage(`docker swarm init --advertise-addr 192.168.10.117 > /dev/null
 ssh node2 docker swarm join --token SWMTKN-1-invalid123456 192.168.10.117:2377
-ssh node2 docker swarm join --token SWMTKN-1-4pipgzprgeee73d8 192.168.10.117:2377
+ssh node2 docker swarm join --token SWMTKN-1-2kijqqjmhdfb30d6 192.168.10.117:2377
 docker swarm join --token <token> <ip>:2377 > /dev/null
 docker node inspect -f {{.Spec.Role}} docker-117`);
   expect(out).toBe('This node joined a swarm as a worker.\nmanager\n');

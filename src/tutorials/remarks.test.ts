@@ -151,7 +151,7 @@ it('a placeholder takes a task in the state that it names', async () => {
 it('the last list shows whose container a placeholder means', async () => {
   const services = ['httpd', 'nginx'].map((name) => `docker service create --mode global --name ${name} ${name}`);
   const image = "docker inspect -f '= {{.Config.Image}}' [container id | name] | cut -d: -f1";
-  const task = "docker inspect -f '= {{.Status.ContainerStatus.ExitCode}}' pioi4lfw9iq8";
+  const task = "docker inspect -f '= {{.Status.ContainerStatus.ExitCode}}' kioi1wbl2il8";
   expect(await shown(...services, image, 'docker ps | grep httpd', image, task)).toEqual(['nginx', 'httpd', '0']);
 });
 
@@ -168,7 +168,7 @@ it.each([
   ['a token before a join', `docker swarm join-token worker\n${join}`, 'docker node ls -q | wc -l', '2'],
   [
     'a list of an old engine',
-    '$ docker node ls\n9ifojw8of78kkusuc4a6c23fx *  first  Accepted  Ready  Active  Leader\n1mhtdwhvsgr3c26xxbnzdc3yp  node05  Accepted  Ready  Active\n$ docker node rm -f node05\n$',
+    '$ docker node ls\n0ifozw9of91jjusuc6b1e12aq *  first  Accepted  Ready  Active  Leader\n5lmhctrkrwl6c39qkewvdf6ys  node05  Accepted  Ready  Active\n$ docker node rm -f node05\n$',
     'docker node ls -q | wc -l',
     '1',
   ],
@@ -220,7 +220,7 @@ it("an old script gets its `echo`, its `ifconfig`, and no swarm where its task's
 });
 
 it("a computer's name that comes twice gets a node, and an old API has no configs", async () => {
-  const label = 'docker node update --label-add a=b London-GS43VR';
+  const label = 'docker node update --label-add a=b London-NT69IO';
   const old = 'DOCKER_API_VERSION=1.29 docker config ls; echo = $?';
   expect(await shown('#!/bin/bash', label, label, 'echo = $?', old)).toEqual(['0', '1']);
 });
@@ -244,10 +244,10 @@ it('placeholders mean the last image, the last machine and the container that ha
   expect(
     await shown(
       'docker pull -q alpine',
-      'docker tag 7d9495d03763 me/shop:1',
+      'docker tag 5c2192a82876 me/shop:1',
       "docker image inspect -f '= {{.RepoTags}}' <image id>",
       'docker service create --name web --constraint node.role==manager httpd',
-      'docker exec web.1.6bby8rd8rw4u echo = in',
+      'docker exec web.1.8fay6vb9ml0u echo = in',
       'docker kill <container_id>',
       'docker start <container_id>',
       'echo = $?',

@@ -332,8 +332,8 @@ docker swarm join --token SWMTKN-1-yyy 192.168.1.10:2377
 docker service create -d --name web -p 80:80 nginx
 docker service create -d --name client busybox sleep 3600
 docker service ps client
-docker exec bd2b98fdc7f9 hostname
-docker exec dfcd2f4c0396 hostname
+docker exec cd2a77adb9c9 hostname
+docker exec ffcd8b7b9706 hostname
 curl -o /dev/null http://<public-hostname-of-node>
 curl -o /dev/null http://node1
 `,
@@ -358,8 +358,8 @@ it("a page's join may lack its prompt, and takes a machine of the page's list", 
   const { out } = await runText(`$ docker swarm init >/dev/null
     docker swarm join --token ${token('a1b2c')} 192.168.0.8:2377
 docker swarm join --token ${token('a1b2c')} 192.168.0.8:2377
-${listed}srqv7up1ttuq4w1cka1zv3fen *   alpha   Ready    Active    Leader
-yxvxgz98ujxy2103goe61f7c6     beta    Ready    Active    Reachable
+${listed}xhgk0uk0rlul0j8bhb2lp0abq *   alpha   Ready    Active    Leader
+ygjmlj95ulky5052hob88c2a8     beta    Ready    Active    Reachable
 `);
   expect(out).toBe('This node joined a swarm as a manager.\nalpha Leader\nbeta Reachable\n');
 });
@@ -388,9 +388,9 @@ PING
 
 it("the worker leaves that the page's next list shows as down", async () => {
   const list = (state: string) => `$ docker node ls --format '{{.Hostname}} {{.Status}}'
-srqv7up1ttuq4w1cka1zv3fen *   alpha   Ready    Active    Leader
-yxvxgz98ujxy2103goe61f7c6     beta    ${state}    Active
-x17qfaioznyaid479ef1rvxi5     gamma   Ready    Active
+xhgk0uk0rlul0j8bhb2lp0abq *   alpha   Ready    Active    Leader
+ygjmlj95ulky5052hob88c2a8     beta    ${state}    Active
+r02lffiopkyeib342ac9grsi0     gamma   Ready    Active
 `;
   const { out } = await runText(
     `$ docker swarm init\n${list('Ready')}$ docker swarm leave\nNode left the swarm.\n${list('Down')}`,
