@@ -1,3 +1,5 @@
+import { joinBytes } from '../formats/octets';
+
 /** Turns the multiplexed frames of the logs routes (API-61) into lines. */
 
 export interface LogLine {
@@ -16,16 +18,13 @@ export async function* logLines(chunks: AsyncIterable<Uint8Array>, raw = false):
     rests[stream] = lines.pop() ?? '';
     for (const text of lines) yield { stream, text: text.replace(/\r$/, '') };
   }
-  let buffer = new Uint8Array(0);
+  let buffer: Uint8Array = new Uint8Array(0);
   for await (const chunk of chunks) {
     if (raw) {
       yield* take('stdout', chunk);
       continue;
     }
-    const joined = new Uint8Array(buffer.length + chunk.length);
-    joined.set(buffer);
-    joined.set(chunk, buffer.length);
-    buffer = joined;
+    buffer = joinBytes([buffer, chunk]);
     while (buffer.length >= HEADER) {
       const length = new DataView(buffer.buffer, buffer.byteOffset).getUint32(4);
       if (buffer.length < HEADER + length) break;

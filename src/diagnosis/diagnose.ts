@@ -1,10 +1,11 @@
 import type { Service } from '../api';
+import { groupBy } from '../formats/collections';
 import { say } from '../formats/message';
 import { compareNatural } from '../formats/natural';
 import type { Diagnosis, Finding } from './finding';
 import { bySeverity, someOf } from './finding';
 import type { Observation } from './observation';
-import { groupBy, tasksByService } from './observation';
+import { tasksByService } from './observation';
 import { ambiguousName } from './rules/ambiguous-name';
 import { certificate } from './rules/certificate';
 import { gossip } from './rules/gossip';

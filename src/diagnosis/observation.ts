@@ -1,4 +1,5 @@
 import type { NetworkResource, Node, Service, SwarmInfo, Task } from '../api';
+import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
 import { once } from '../sim/once';
 import { hostnameOf } from './finding';
@@ -27,17 +28,6 @@ export interface Unread {
   /** The docker command that sends the same request. */
   readonly command: string;
   readonly why: Message;
-}
-
-export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return groups;
 }
 
 const indexOf = once((list: readonly { readonly ID: string }[]) => new Map(list.map((one) => [one.ID, one])));

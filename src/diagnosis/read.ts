@@ -1,6 +1,7 @@
 import type { NetworkResource, Node, Service, Swarm, SystemInfo, Task } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import { refusalOf } from '../client/transport';
+import { isRecord } from '../formats/collections';
 import { say } from '../formats/message';
 import { quoted } from '../formats/words';
 import { sameSpec } from '../swarm/orchestrator/spec-equality';
@@ -9,7 +10,7 @@ import type { Observation, Unread } from './observation';
 import { byID, isDown, tasksByService } from './observation';
 import { inLanes, lanes, logOf, NoAnswer, within } from './requests';
 import { diagnoseService } from './service-rules';
-import { isInfo, isNetwork, isNode, isObject, isService, isTask, isVersion, listOf } from './shapes';
+import { isInfo, isNetwork, isNode, isService, isTask, isVersion, listOf } from './shapes';
 
 /** Milliseconds that a list may take. A log or a network may take a third of that. */
 const patience = 15_000;
@@ -73,7 +74,7 @@ export async function read(
 
   const [info, cluster, nodes, services, listed, version] = await Promise.all([
     attempt('docker info', get<SystemInfo>('/info', isInfo)),
-    attempt('docker swarm ca', get<Swarm>('/swarm', isObject)),
+    attempt('docker swarm ca', get<Swarm>('/swarm', isRecord)),
     attempt('docker node ls', get<Node[]>('/nodes', listOf(isNode))),
     attempt('docker service ls', get<Service[]>('/services', listOf(isService))),
     attempt('docker network ls', get<NetworkResource[]>('/networks', listOf(isNetwork))),

@@ -1,5 +1,6 @@
 import type { FilterName, Node, Service, Task } from '../api';
 import { isTerminal } from '../api';
+import { groupBy } from '../formats/collections';
 import { once } from '../sim/once';
 import type { StoredTask } from '../swarm/objects';
 import { filters } from '../swarm/scheduler/filters';
@@ -8,7 +9,7 @@ import type { Requirements } from '../swarm/scheduler/requirements';
 import { footprintOf, requirementsOf } from '../swarm/scheduler/requirements';
 import { VolumeSet } from '../swarm/scheduler/volumes';
 import type { Observation } from './observation';
-import { byID, groupBy, isDown } from './observation';
+import { byID, isDown } from './observation';
 import type { ServiceView } from './slots';
 import { isLive } from './slots';
 

@@ -1,9 +1,9 @@
+import { isRecord } from '../formats/collections';
+
 /** Checks that an engine's answers have the members that the rules rely on. */
 
 type Check = (value: unknown) => boolean;
 
-export const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 export const listOf =
   (check: Check): Check =>
   (value) =>
@@ -18,7 +18,7 @@ const word: Check = (value) => typeof value === 'string' && /^[\w.:%[\]-]*$/.tes
 
 function having(members: Readonly<Record<string, Check>>): Check {
   const checks = Object.entries(members);
-  return (value) => isObject(value) && checks.every(([name, check]) => check(value[name]));
+  return (value) => isRecord(value) && checks.every(([name, check]) => check(value[name]));
 }
 const listHaving = (members: Readonly<Record<string, Check>>) => optional(listOf(having(members)));
 
@@ -34,25 +34,25 @@ export const isInfo = having({
     RemoteManagers: listHaving({ Addr: text }),
   }),
 });
-export const isNode = having({ ID: word, Spec: isObject, Status: address, ManagerStatus: optional(address) });
+export const isNode = having({ ID: word, Spec: isRecord, Status: address, ManagerStatus: optional(address) });
 export const isService = having({
   ID: word,
   Spec: having({ Name: word, TaskTemplate: having({ Networks: listHaving({ Aliases: optional(listOf(text)) }) }) }),
 });
 export const isTask = having({
   ID: word,
-  Spec: isObject,
+  Spec: isRecord,
   Status: having({
     State: text,
     Err: optional(text),
     ContainerStatus: optional(having({ ContainerID: optional(word) })),
   }),
-  NetworksAttachments: listHaving({ Network: having({ Spec: isObject }) }),
+  NetworksAttachments: listHaving({ Network: having({ Spec: isRecord }) }),
 });
 export const isNetwork = having({
   Id: word,
   Name: text,
   IPAM: optional(having({ Config: listHaving({ Subnet: optional(text) }) })),
   Peers: listHaving({ IP: text }),
-  Services: optional((value) => isObject(value) && Object.values(value).every(records)),
+  Services: optional((value) => isRecord(value) && Object.values(value).every(records)),
 });

@@ -1,10 +1,11 @@
 import type { Node, Service, Task } from '../api';
 import { compareTaskStates, isTerminal } from '../api';
+import { groupBy } from '../formats/collections';
 import { nodeMatches, parseConstraints } from '../swarm/constraint';
 import { sameSpec } from '../swarm/orchestrator/spec-equality';
 import type { ServiceFinding } from './finding';
 import type { Observation } from './observation';
-import { byID, groupBy, isDown, isGlobal, isJob, since } from './observation';
+import { byID, isDown, isGlobal, isJob, since } from './observation';
 
 /** The tasks of one replica, or those of a global service on one node. */
 export interface Slot {

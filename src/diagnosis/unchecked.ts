@@ -1,11 +1,12 @@
 import type { Service } from '../api';
+import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
 import { english, say } from '../formats/message';
 import { expiryOf } from '../swarm/ca/authority';
 import type { Finding } from './finding';
 import { hostnameOf, someOf } from './finding';
 import type { Observation } from './observation';
-import { attachmentsOf, groupBy, isDown, tasksByService } from './observation';
+import { attachmentsOf, isDown, tasksByService } from './observation';
 import { heardNetworks } from './records';
 import { isLive } from './slots';
 

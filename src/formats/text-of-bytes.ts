@@ -1,4 +1,4 @@
-import { contentOf } from './octets';
+import { contentOf, joinBytes } from './octets';
 
 /** How many bytes at the end begin a character whose rest is still to come. */
 function unfinished(bytes: Uint8Array): number {
@@ -16,9 +16,7 @@ export class TextOfBytes {
 
   take(chunk: string | Uint8Array): string {
     if (typeof chunk === 'string') return this.end() + chunk;
-    const bytes = new Uint8Array(this.#rest.length + chunk.length);
-    bytes.set(this.#rest);
-    bytes.set(chunk, this.#rest.length);
+    const bytes = joinBytes([this.#rest, chunk]);
     const whole = bytes.length - unfinished(bytes);
     this.#rest = bytes.slice(whole);
     return contentOf(bytes.subarray(0, whole));

@@ -30,5 +30,9 @@ export function splitWords(line: string): string[] {
   return words;
 }
 
+export const singleQuoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
+
 /** A word as a shell reads it. */
-export const quoted = (text: string) => (/^[\w./:=@%+,-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`);
+export const quoted = (text: string) => (/^[\w./:=@%+,-]+$/.test(text) ? text : singleQuoted(text));
+
+export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

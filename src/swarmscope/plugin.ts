@@ -2,6 +2,7 @@ import fs from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { makeFolder } from '../engine/listeners/make-folder';
+import { singleQuoted } from '../formats/words';
 import { readArguments } from './arguments';
 import { complain, fileTrouble, UsageError } from './usage';
 
@@ -50,7 +51,7 @@ export async function plugin(args: readonly string[]): Promise<number> {
     }
     makeFolder(folder);
     const program = await fs.realpath(process.argv[1]!);
-    const line = [process.execPath, program, 'docker-plan'].map(quoted).join(' ');
+    const line = [process.execPath, program, 'docker-plan'].map(singleQuoted).join(' ');
     await fs.writeFile(file, `#!/bin/sh\n${mark}\nexec ${line} "$@"\n`, { mode: 0o755 });
     await fs.chmod(file, 0o755);
     process.stdout.write(`Installed ${file}\nTry: docker plan -c stack.yml mystack\n`);
@@ -60,5 +61,3 @@ export async function plugin(args: readonly string[]): Promise<number> {
     return 1;
   }
 }
-
-const quoted = (word: string) => `'${word.replaceAll("'", "'\\''")}'`;

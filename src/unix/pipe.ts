@@ -1,4 +1,5 @@
 import type { Micros } from '../sim';
+import { moreInput } from './input';
 import type { Input, Process, Wait } from './process';
 
 /** Thrown by a write into a pipe that nobody reads any more. */
@@ -143,15 +144,7 @@ export class Source implements Input {
 
   /** Waits until more came than there was. */
   more(): Wait {
-    return (resume) => {
-      let live = true;
-      this.input.onMore(() => {
-        if (live) resume();
-      });
-      return () => {
-        live = false;
-      };
-    };
+    return moreInput(this.input);
   }
 }
 

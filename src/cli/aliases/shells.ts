@@ -1,7 +1,7 @@
+import { singleQuoted } from '../../formats/words';
+
 export const shells = ['bash', 'zsh', 'fish', 'powershell'] as const;
 export type Shell = (typeof shells)[number];
-
-const single = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 const quoted = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/g;
 
@@ -59,6 +59,6 @@ export function aliasLine(name: string, text: string, shell: Shell): string {
     case 'powershell':
       return `function ${name} { ${evaluated ? `${evaluated} | Invoke-Expression` : `${text} @args`} }`;
     default:
-      return `alias ${name}=${single(text)}`;
+      return `alias ${name}=${singleQuoted(text)}`;
   }
 }

@@ -1,3 +1,4 @@
+import { joinBytes } from '../../formats/octets';
 import type { HostOutput } from '../host-process';
 import { CliError } from './errors';
 
@@ -11,12 +12,9 @@ const headerLength = 8;
 export async function* framesOf(
   chunks: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<{ readonly stream: Stream; readonly payload: Uint8Array }> {
-  let rest = new Uint8Array(0);
+  let rest: Uint8Array = new Uint8Array(0);
   for await (const chunk of chunks) {
-    const all = new Uint8Array(rest.length + chunk.length);
-    all.set(rest);
-    all.set(chunk, rest.length);
-    rest = all;
+    rest = joinBytes([rest, chunk]);
     while (rest.length >= headerLength) {
       const length = new DataView(rest.buffer, rest.byteOffset).getUint32(4);
       if (rest.length < headerLength + length) break;

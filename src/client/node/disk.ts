@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { attempt } from '../../api/errors';
 import { bytesOfFile } from '../../engine/listeners/far-file';
 import { makeFolder } from '../../engine/listeners/make-folder';
 import { allOf } from '../../formats/far-bytes';
@@ -36,17 +37,9 @@ function changed<Result>(change: () => Result): Result {
   }
 }
 
-function found<Result>(look: () => Result): Result | undefined {
-  try {
-    return look();
-  } catch {
-    return undefined;
-  }
-}
-
 /** An error for each missing file would cost more than the look itself. */
 const factsAt = (place: fs.PathLike, link = false): fs.Stats | undefined =>
-  found(() => (link ? fs.lstatSync : fs.statSync)(place, { throwIfNoEntry: false }));
+  attempt(() => (link ? fs.lstatSync : fs.statSync)(place, { throwIfNoEntry: false }));
 
 const windows = process.platform === 'win32';
 
@@ -124,9 +117,9 @@ export const disk: Files = {
   link: (shown, target) => changed(() => fs.symlinkSync(placeOf(target), placeOf(shown))),
   readLink: (shown) =>
     factsAt(placeOf(shown), true)?.isSymbolicLink()
-      ? found(() => shownPath(fs.readlinkSync(placeOf(shown))))
+      ? attempt(() => shownPath(fs.readlinkSync(placeOf(shown))))
       : undefined,
-  resolve: (shown) => (factsAt(placeOf(shown)) && found(() => shownPath(realPath(placeOf(shown))))) ?? shown,
+  resolve: (shown) => (factsAt(placeOf(shown)) && attempt(() => shownPath(realPath(placeOf(shown))))) ?? shown,
   remove(shown) {
     const place = placeOf(shown);
     if (!factsAt(place, true)) return false;
@@ -155,5 +148,6 @@ export const disk: Files = {
     }),
   isFolder: (shown) => factsAt(placeOf(shown))?.isDirectory() ?? false,
   exists: (shown) => fs.existsSync(placeOf(shown)),
-  list: (shown) => (found(() => fs.readdirSync(placeOf(shown), 'buffer')) ?? []).map((name) => contentOf(name)).sort(),
+  list: (shown) =>
+    (attempt(() => fs.readdirSync(placeOf(shown), 'buffer')) ?? []).map((name) => contentOf(name)).sort(),
 };

@@ -1,5 +1,6 @@
 import type { Architecture } from '../../api';
 import { allArchitectures, architectureOf } from '../../api';
+import { isRecord } from '../../formats/collections';
 import { durationOf } from '../../formats/duration';
 import { parseSize } from '../../formats/size';
 import type { Micros } from '../../sim';
@@ -87,10 +88,6 @@ const knownBehaviour = [
   'site',
   'server',
 ];
-
-function isMapping(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
 
 /** Reads the fields of one mapping; an error names each wrong field with its place. */
 class Reader {
@@ -198,7 +195,7 @@ class Reader {
 
   fieldsOf(name: string): Fields {
     const value = this.fields[name];
-    if (!isMapping(value)) throw this.wrong(name, 'must be a mapping');
+    if (!isRecord(value)) throw this.wrong(name, 'must be a mapping');
     return value;
   }
 
@@ -227,7 +224,7 @@ class Reader {
   requirements(name: string): readonly Requirement[] {
     const value = this.fields[name];
     return (Array.isArray(value) ? value : [value]).map((item) => {
-      if (!isMapping(item)) return { any: [String(item)], log: `${item} is not set\n`, exitCode: 1 };
+      if (!isRecord(item)) return { any: [String(item)], log: `${item} is not set\n`, exitCode: 1 };
       const read = new Reader(item, `${this.place}: ${name}`, ['any', 'log', 'exitCode']);
       const any = read.words('any');
       return {
@@ -245,7 +242,7 @@ class Reader {
     const value = this.fields[name];
     return (Array.isArray(value) ? value : [value]).map((item) => {
       const place = `${this.place}: ${name}`;
-      const read = new Reader(isMapping(item) ? item : {}, place, [
+      const read = new Reader(isRecord(item) ? item : {}, place, [
         'variables',
         'any',
         'except',
@@ -335,7 +332,7 @@ function pagesOf(read: Reader): Pick<Behaviour, 'http'> {
 
 /** Reads what is said of an image. Throws CatalogueError with the place that is wrong. */
 export function readDescription(value: unknown, place: string, named?: string): Description {
-  if (!isMapping(value)) throw new CatalogueError(`${place}: must be a mapping`);
+  if (!isRecord(value)) throw new CatalogueError(`${place}: must be a mapping`);
   const read = new Reader(value, place, named === undefined ? known : known.filter((key) => key !== 'name'));
   const name = named ?? read.text('name');
   const { ports } = read.given('ports', read.ports, 'ports');

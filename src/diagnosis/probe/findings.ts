@@ -1,8 +1,9 @@
 import type { Node } from '../../api';
+import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import type { Finding } from '../finding';
 import { aboutNode, hostnameOf, someOf, theSwarm } from '../finding';
-import { addressesOf, groupBy } from '../observation';
+import { addressesOf } from '../observation';
 import type { ProbePlan } from './probe';
 import type { Step } from './script';
 import { steps } from './script';

@@ -1,6 +1,7 @@
 import type { NetworkResource, Node, Task } from '../../api';
 import { isTerminal } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
@@ -8,7 +9,7 @@ import { hostOf } from '../../network/address';
 import type { Diagnosis } from '../finding';
 import { hostnameOf, someOf, verbatim } from '../finding';
 import type { Observation } from '../observation';
-import { groupBy, isRunning, takesTasks } from '../observation';
+import { isRunning, takesTasks } from '../observation';
 import { inLanes, rawLogOf, within } from '../requests';
 import { subnetUses } from '../subnets';
 import type { Cell } from './findings';

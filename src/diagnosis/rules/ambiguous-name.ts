@@ -1,9 +1,10 @@
+import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { quoted } from '../../formats/words';
 import type { Finding } from '../finding';
 import { aboutNetwork, someOf } from '../finding';
 import type { Observation } from '../observation';
-import { attachmentsOf, groupBy, isJob, stackOf } from '../observation';
+import { attachmentsOf, isJob, stackOf } from '../observation';
 import { replicasOf } from '../slots';
 
 /** Services of different stacks answer to one name on a network. Within a stack, a shared alias is meant. */

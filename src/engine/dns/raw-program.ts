@@ -1,3 +1,4 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
 import type { Process, Program, Wait } from '../../daemon';
 import { sleep } from '../../daemon';
 import type { Micros } from '../../sim';
@@ -52,7 +53,7 @@ function* overUdp(process: Process, messages: readonly Uint8Array[], ask: Ask): 
     const answered = message !== undefined && took < patience;
     const wait = answered ? took : patience;
     if (wait > 0) yield sleep(process.sim, wait);
-    process.stdout(answered ? `${hexOf(message)}\n` : 'timeout\n');
+    process.stdout(answered ? `${bytesToHex(message)}\n` : 'timeout\n');
   }
 }
 
@@ -70,7 +71,7 @@ function* overTcp(process: Process, pieces: readonly Uint8Array[], ask: Ask): Ge
       sent = sent.slice(end);
       const at = Math.max(sim.now, coming.at(-1)?.at ?? 0) + took;
       closesAt = at + idleWait;
-      if (message) coming.push({ at, hex: message.length.toString(16).padStart(4, '0') + hexOf(message) });
+      if (message) coming.push({ at, hex: message.length.toString(16).padStart(4, '0') + bytesToHex(message) });
     }
     const until = Math.min(coming[0]?.at ?? Number.POSITIVE_INFINITY, closesAt, sim.now + patience);
     if (until > sim.now) yield sleep(sim, until - sim.now);
@@ -89,8 +90,4 @@ function endOf(sent: readonly number[]): number | undefined {
 
 function octetsOf(text: string): Uint8Array {
   return Uint8Array.from(text.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16) || 0);
-}
-
-function hexOf(octets: Uint8Array): string {
-  return Array.from(octets, (octet) => octet.toString(16).padStart(2, '0')).join('');
 }

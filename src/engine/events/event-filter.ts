@@ -1,5 +1,6 @@
 import type { EventMessage } from '../../api';
 import type { FilterArgs } from '../router/filters';
+import { matchLabels } from '../router/filters';
 
 /** Actions whose name goes on after a colon: a filter names the part before it. */
 const families = ['exec_create', 'exec_start', 'health_status'];
@@ -13,7 +14,7 @@ export function includes(filters: FilterArgs, event: EventMessage): boolean {
     exact(filters, 'event', event.Action, family(event.Action)) &&
     exact(filters, 'type', event.Type) &&
     exact(filters, 'scope', event.scope) &&
-    labelsFit(filters, event) &&
+    matchLabels(filters, 'label', event.Actor.Attributes) &&
     imageFits(filters, event) &&
     actors.every((key) => fuzzy(filters, key, event.Actor.ID, event.Actor.Attributes.name))
   );
@@ -32,14 +33,6 @@ function fuzzy(filters: FilterArgs, key: string, ...values: readonly (string | u
   const wanted = filters.get(key);
   if (!wanted || wanted.length === 0) return true;
   return values.some((value) => value !== undefined && wanted.some((prefix) => value.startsWith(prefix)));
-}
-
-function labelsFit(filters: FilterArgs, event: EventMessage): boolean {
-  return (filters.get('label') ?? []).every((wanted) => {
-    const equals = wanted.indexOf('=');
-    const value = event.Actor.Attributes[equals < 0 ? wanted : wanted.slice(0, equals)];
-    return value !== undefined && (equals < 0 || value === wanted.slice(equals + 1));
-  });
 }
 
 function imageFits(filters: FilterArgs, event: EventMessage): boolean {

@@ -1,4 +1,5 @@
 import { isArchitecture, profiles } from '../../api';
+import { isRecord } from '../../formats/collections';
 import { isEra } from '../../network/eras/era';
 import type { Micros } from '../../sim';
 import type { ClusterConfig, NodeConfig } from '../config';
@@ -18,8 +19,6 @@ const isText = (value: unknown): value is string => typeof value === 'string';
 const isCount = (value: unknown, most = Number.MAX_SAFE_INTEGER): value is number =>
   Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) <= most;
 const isAboveZero = (value: unknown): boolean => typeof value === 'number' && value > 0;
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 const maybe = (value: unknown, check: (value: unknown) => boolean): boolean => value === undefined || check(value);
 const listOf = (check: (value: unknown) => boolean) => (value: unknown) => Array.isArray(value) && value.every(check);
 const isBase64 = (value: unknown): boolean =>

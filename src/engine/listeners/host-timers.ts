@@ -4,7 +4,7 @@ import type { HostTimers } from '../pacer';
 export const nodeTimers: HostTimers = {
   now: () => Math.floor(performance.now() * 1_000),
   schedule: (milliseconds, run) => {
-    if (milliseconds === 0) {
+    if (milliseconds <= 0) {
       const turn = setImmediate(run);
       return () => clearImmediate(turn);
     }

@@ -6,13 +6,13 @@ import { pipeline, Readable } from 'node:stream';
 import { messageOf } from '../../api/errors';
 import type { ProfileName } from '../../api/profile';
 import { FarBytes, longestArchive, longestInMemory } from '../../formats/far-bytes';
-import type { EngineRequest, EngineResponse, StreamSink } from '../http';
+import type { EngineRequest, EngineResponse } from '../http';
 import { builderHeader } from '../http';
 import { EngineUnreachable } from '../unreachable';
 import type { BuildKit } from './buildkit';
 import type { ListenAddress } from './hosts';
 import { formatListenAddress } from './hosts';
-import { mostWaiting, RawInput, rawSink } from './raw-line';
+import { RawInput, rawSink } from './raw-line';
 import { Spool } from './spool';
 import { foreignWhy } from './web-guard';
 import { isWebSocket, turnWebSocket } from './web-socket';
@@ -248,25 +248,10 @@ function send(answer: EngineResponse, response: http.ServerResponse): void {
   response.writeHead(answer.status, { ...length, ...answer.headers });
   if (answer.stream) {
     response.flushHeaders();
-    answer.stream(responseSink(response));
+    answer.stream(rawSink(response));
     return;
   }
   response.end(body);
-}
-
-function responseSink(response: http.ServerResponse): StreamSink {
-  return {
-    write: (chunk) => {
-      if (response.writableEnded || response.destroyed) return;
-      response.write(chunk);
-      if (response.writableLength > mostWaiting) response.destroy();
-    },
-    end: () => response.end(),
-    onClose: (listener) => {
-      if (response.destroyed) listener();
-      else response.once('close', listener);
-    },
-  };
 }
 
 /** Whether a request without `Upgrade` may turn its line raw, for both to speak on (API-60, API-62). */

@@ -1,14 +1,14 @@
-import type { Duplex } from 'node:stream';
+import type { Duplex, Writable } from 'node:stream';
 import type { StreamSink } from '../http';
 
 /** Bytes that wait for a client that does not read; then its line is cut. */
 export const mostWaiting = 16 * 1024 * 1024;
 
 /** What is said to the client on a raw line. */
-export function rawSink(line: Duplex): StreamSink {
+export function rawSink(line: Writable): StreamSink {
   return {
     write: (chunk) => {
-      if (!line.writable) return;
+      if (!line.writable || line.writableEnded || line.destroyed) return;
       line.write(chunk);
       if (line.writableLength > mostWaiting) line.destroy();
     },

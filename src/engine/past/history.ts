@@ -1,5 +1,6 @@
 import type { LabCause, LabDensity, LabServicePast, LabTimeline } from '../../api';
 import { isTerminal } from '../../api';
+import { partitionPoint } from '../../formats/collections';
 import type { Micros } from '../../sim';
 import { timestamp } from '../../sim';
 import type { StoredNode, StoredService, StoredTask } from '../../swarm/objects';
@@ -178,14 +179,7 @@ export class History {
 
   /** Index of the first event after a time. */
   #firstAfter(time: Micros): number {
-    let low = 0;
-    let high = this.#events.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.#events[middle]!.t <= time) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return partitionPoint(this.#events, ({ t }) => t <= time);
   }
 
   #add(

@@ -1,3 +1,4 @@
+import { partitionPoint } from '../../formats/collections';
 import type { Place } from './moment';
 import { comesBefore } from './moment';
 import type { Milestone } from './recorder';
@@ -162,14 +163,7 @@ export class Pool {
 
   /** Index of the first milestone that has so much work behind it. */
   #firstAt(work: number): number {
-    let low = 0;
-    let high = this.#milestones.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.#milestones[middle]!.work < work) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return partitionPoint(this.#milestones, (milestone) => milestone.work < work);
   }
 
   /** A cluster at the beginning; where there are too many, another one goes, of those that are not kept if there is one. */

@@ -1,3 +1,4 @@
+import { partitionPoint } from '../../formats/collections';
 import type { Simulation } from '../../sim';
 import type { ObjectKind, StoredObjects } from '../../swarm/objects';
 import type { Change, Watch } from '../../swarm/store';
@@ -154,14 +155,7 @@ export class StoreLog {
   }
 
   #stepsUpTo(place: Place): number {
-    let low = 0;
-    let high = this.#steps.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (comesBefore(place, this.#steps[middle]!)) high = middle;
-      else low = middle + 1;
-    }
-    return low;
+    return partitionPoint(this.#steps, (step) => !comesBefore(place, step));
   }
 
   #draw(): void {

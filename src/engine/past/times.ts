@@ -1,3 +1,4 @@
+import { partitionPoint } from '../../formats/collections';
 import type { Micros } from '../../sim';
 
 /** The times of a journal's entries, read as far as they are needed. */
@@ -16,18 +17,10 @@ export class Times {
   entriesAt(time: Micros): readonly [before: number, upTo: number] {
     this.#times.length = Math.min(this.#times.length, Math.max(0, this.#lines.length - 2));
     while (this.#times.length < this.#lines.length - 1) this.#times.push(timeOf(this.#lines[this.#times.length + 1]!));
-    return [this.#first + this.#search((t) => t < time), this.#first + this.#search((t) => t <= time)];
-  }
-
-  #search(isBefore: (t: Micros) => boolean): number {
-    let low = 0;
-    let high = this.#times.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (isBefore(this.#times[middle]!)) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return [
+      this.#first + partitionPoint(this.#times, (t) => t < time),
+      this.#first + partitionPoint(this.#times, (t) => t <= time),
+    ];
   }
 }
 

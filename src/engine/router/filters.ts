@@ -1,4 +1,5 @@
 import type { Profile } from '../../api';
+import { attempt } from '../../api/errors';
 import { parseGoBool } from '../../formats/go-numbers';
 import { EngineError } from '../http';
 import { parseJson } from './body';
@@ -41,14 +42,6 @@ function parseWith(text: string, refuse: (reason: string) => Error): unknown {
   } catch (error) {
     const { message } = error as Error;
     throw refuse(message === 'unexpected EOF' ? 'unexpected end of JSON input' : message);
-  }
-}
-
-function attempt<T>(run: () => T): T | undefined {
-  try {
-    return run();
-  } catch {
-    return undefined;
   }
 }
 

@@ -7,6 +7,7 @@ import type { SimulationEnded } from '../../client/background/simulation-ended';
 import type { HostedSimulation } from '../../client/hosted-simulation';
 import { ForeignJournal } from '../../engine/journal/foreign';
 import { keepHistory, rewrite, skipUnfinished, undoLastChange } from '../../engine/listeners/histories';
+import { nodeTimers } from '../../engine/listeners/host-timers';
 import { setAside } from '../../engine/listeners/journal-file';
 import type { Held } from '../../engine/listeners/lock';
 import { stoppedAt } from '../../engine/listeners/opening';
@@ -34,18 +35,7 @@ const PACE = 'swarmscope.pace';
 const LONG = 1_500;
 
 /** The extension host as the simulation's host: its clock, its timers, its turns. */
-export const timers: HostTimers = {
-  now: () => Math.floor(performance.now() * 1_000),
-  schedule(milliseconds, run) {
-    if (milliseconds <= 0) {
-      const turn = setImmediate(run);
-      return () => clearImmediate(turn);
-    }
-    const timer = setTimeout(run, milliseconds);
-    return () => clearTimeout(timer);
-  },
-  drain: () => new Promise((resolve) => setImmediate(resolve)),
-};
+export const timers: HostTimers = nodeTimers;
 
 /** What the opener needs besides. */
 export interface OpenerHost {

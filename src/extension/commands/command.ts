@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
+import { capitalized } from '../../formats/words';
 import { isData } from '../../views/model/data-listing';
 import { usersByName, usersText } from '../../views/model/data-rows';
 import { t } from '../../views/model/l10n';
@@ -10,7 +11,7 @@ import type { ObjectType, RowObject } from '../../views/model/rows';
 import { byName } from '../../views/model/rows';
 import { modeOf, replicasOf } from '../../views/model/service-rows';
 import { isHistory } from '../../views/model/task-group';
-import { nodeName, sortTasks, stateWord, taskName } from '../../views/model/task-rows';
+import { nodeName, sortTasks, taskName } from '../../views/model/task-rows';
 import type { App } from '../app';
 import type { Sender } from '../cluster/logins';
 import { showError } from '../ui/errors';
@@ -231,7 +232,7 @@ function candidates({ model }: App, type: ObjectType): Candidate[] {
         .map((task) =>
           make(
             { type, id: task.ID, name: taskName(model, task) },
-            [stateWord(task.Status.State), nodeName(model, task.NodeID)].filter(Boolean).join(' · '),
+            [capitalized(task.Status.State), nodeName(model, task.NodeID)].filter(Boolean).join(' · '),
             task.Status.Err,
           ),
         );

@@ -1,3 +1,4 @@
+import { partitionPoint } from '../../formats/collections';
 import type { Prefix } from './prefix';
 import { overlaps } from './prefix';
 
@@ -22,13 +23,6 @@ export class PrefixList {
   }
 
   #firstEndingAtOrAfter(address: bigint): number {
-    let low = 0;
-    let high = this.#prefixes.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.#prefixes[middle]!.last < address) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return partitionPoint(this.#prefixes, ({ last }) => last < address);
   }
 }

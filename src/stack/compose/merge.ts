@@ -1,3 +1,4 @@
+import { isRecord } from '../../formats/collections';
 import type { YamlMap, YamlValue } from '../yaml/values';
 import { isList, isMap, newMap } from '../yaml/values';
 import type { ComposeAttachment, ComposeConfig, ComposeService } from './types';
@@ -97,14 +98,10 @@ function goType(value: YamlValue): string {
   return typeof value === 'boolean' ? 'bool' : 'string';
 }
 
-const isObject = (value: unknown): value is Record<string, unknown> => {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-};
-
 /** Lists grow, mappings are merged, and the value above wins unless it is empty. */
 function mergeValue(below: unknown, above: unknown): unknown {
   if (Array.isArray(below) && Array.isArray(above)) return [...below, ...above];
-  if (isObject(below) && isObject(above)) {
+  if (isRecord(below) && isRecord(above)) {
     const result: Record<string, unknown> = Object.assign(newMap<unknown>(), below);
     for (const [key, value] of Object.entries(above))
       result[key] = key in below ? mergeField(key, below, value) : value;

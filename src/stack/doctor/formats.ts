@@ -1,6 +1,6 @@
 import type { Finding } from '../../diagnosis';
 import { someOf } from '../../diagnosis/finding';
-import { groupBy } from '../../diagnosis/observation';
+import { groupBy } from '../../formats/collections';
 import { code, escapeMarkdown } from '../../formats/markdown';
 import type { Message } from '../../formats/message';
 import { english } from '../../formats/message';

@@ -1,8 +1,9 @@
 import type { Mount, Node, Task } from '../../api';
 import { diagnoseService, read } from '../../diagnosis';
 import { hostnameOf, someOf } from '../../diagnosis/finding';
-import { byID, groupBy, isDown, isGlobal, isJob, isRunning, tasksByService } from '../../diagnosis/observation';
+import { byID, isDown, isGlobal, isJob, isRunning, tasksByService } from '../../diagnosis/observation';
 import { minute } from '../../diagnosis/slots';
+import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';

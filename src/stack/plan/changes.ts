@@ -1,4 +1,5 @@
 import type { EngineClient } from '../../client/engine-client';
+import { isRecord } from '../../formats/collections';
 
 type ObjectKind = 'network' | 'secret' | 'config' | 'service';
 
@@ -45,13 +46,9 @@ export function changesBetween(old: Objects, now: Objects): ObjectChange[] {
 
 /** Paths of the values that differ; lists are compared as a whole. */
 function differences(a: unknown, b: unknown, path = ''): string[] {
-  if (isObject(a) && isObject(b)) {
+  if (isRecord(a) && isRecord(b)) {
     const keys = new Set([...Object.keys(a), ...Object.keys(b)]);
     return [...keys].flatMap((key) => differences(a[key], b[key], path === '' ? key : `${path}.${key}`));
   }
   return JSON.stringify(a) === JSON.stringify(b) ? [] : [path];
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -2,8 +2,9 @@
 
 import type { Service, ServiceSpec, Task } from '../../api';
 import { hostnameOf, someOf } from '../../diagnosis/finding';
-import { groupBy, isJob, isRunning, takesTasks } from '../../diagnosis/observation';
+import { isJob, isRunning, takesTasks } from '../../diagnosis/observation';
 import { meets, replicasOf } from '../../diagnosis/slots';
+import { groupBy } from '../../formats/collections';
 import { withoutCredentials } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';

@@ -1,7 +1,7 @@
 // Finds the effects of a deployment that don't make it fail, and that people don't expect.
 import type { Labels, NetworkResource, ServiceSpec } from '../../api';
 import { someOf } from '../../diagnosis/finding';
-import { groupBy } from '../../diagnosis/observation';
+import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { routeLabel } from '../checks/rules/proxies';

@@ -32,15 +32,3 @@ export function newestTask(slot: Slot): StoredTask | undefined {
   }
   return newest;
 }
-
-/** Groups tasks under the keys that `keyOf` gives them, in the order in which the keys first appear. */
-export function groupTasks<K>(tasks: Iterable<StoredTask>, keyOf: (task: StoredTask) => K): Map<K, StoredTask[]> {
-  const groups = new Map<K, StoredTask[]>();
-  for (const task of tasks) {
-    const key = keyOf(task);
-    const group = groups.get(key);
-    if (group) group.push(task);
-    else groups.set(key, [task]);
-  }
-  return groups;
-}

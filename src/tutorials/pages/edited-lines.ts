@@ -1,3 +1,5 @@
+import { singleQuoted } from '../../formats/words';
+
 /** The beginning of the shell's remark about an editor. */
 export const noEditor = '# The shell has no editor';
 
@@ -38,9 +40,6 @@ const endOf = (lines: readonly string[], ends: RegExp): number =>
 const withoutLastComments = (lines: readonly string[]): readonly string[] =>
   lines.slice(0, lines.findLastIndex((line) => !/^\s*(?:#|$)/.test(line)) + 1);
 
-/** Makes one word of the shell from a text. */
-export const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
-
 /**
  * A command that does what a reader does in the editor that a page's line opens, and the number of lines that the reader types there.
  * Undefined for other lines, and where the page has no text.
@@ -56,21 +55,21 @@ export function editedBy(page: readonly string[], at: number): readonly [line: s
   if (lines.length === 0 || (!isSaved && /^#!/m.test(lines.join('\n')))) return undefined;
   // JSON has no comments, so those are the author's remarks.
   const text = lines.map((line) => (file.endsWith('.json') && /^\s*#/.test(line) ? '' : line)).join('\n');
-  const write = (flag = '') => `${sudo}tee ${flag}${file} > /dev/null <<< ${quoted(text)}`;
+  const write = (flag = '') => `${sudo}tee ${flag}${file} > /dev/null <<< ${singleQuoted(text)}`;
   const start = file.endsWith('.service') && /^(ExecStart=[^|&\\\n]+?)(?: +#.*)?(?:\n#.*)*$/.exec(text)?.[1];
-  const unknown = `echo ${quoted(`# ${file} stays as it is: the page doesn't say where its lines belong`)} >&2`;
+  const unknown = `echo ${singleQuoted(`# ${file} stays as it is: the page doesn't say where its lines belong`)} >&2`;
   const line =
     file === 'the crontab'
-      ? `{ ${sudo}crontab -l 2> /dev/null; echo ${quoted(text)}; } | ${sudo}crontab -`
+      ? `{ ${sudo}crontab -l 2> /dev/null; echo ${singleQuoted(text)}; } | ${sudo}crontab -`
       : start
-        ? `${sudo}sed -i ${quoted(`s|^ExecStart=.*|${start}|`)} ${file}`
+        ? `${sudo}sed -i ${singleQuoted(`s|^ExecStart=.*|${start}|`)} ${file}`
         : /^\/etc\/(?:exports|fstab|hosts|sysctl\.conf)$/.test(file)
           ? write('-a ')
           : whole.test(lines.find((one) => !/^\s*(?:#(?!!)|$)/.test(one))!) || file === '/etc/hostname'
             ? write()
             : `if [ -s ${file} ]; then ${unknown}; else ${write()}; fi`;
   const count = isSaved ? typed.length + 1 : lines.length;
-  const note = `echo ${quoted(`${noEditor}: it takes the next ${count === 1 ? 'line' : `${count} lines`} for ${file}`)} >&2`;
+  const note = `echo ${singleQuoted(`${noEditor}: it takes the next ${count === 1 ? 'line' : `${count} lines`} for ${file}`)} >&2`;
   // All lines keep their numbers.
   return [`${note}; ${line}${'\n'.repeat(count - lines.length + 1)}`, count];
 }
@@ -82,8 +81,8 @@ export const openedBy = (line: string): string | undefined => editor.exec(line)?
 export function savedBy(line: string, text: string): string | undefined {
   const [, sudo = '', file = ''] = editor.exec(line)!;
   if (ofMachine.test(file) || gap.test(text)) return editedBy([line, ...text.split('\n'), ':wq'], 0)?.[0];
-  const note = `echo ${quoted(`${noEditor}: it writes what the page shows of ${file}`)} >&2`;
-  return `${note}; ${sudo}tee ${file} > /dev/null <<< ${quoted(text.trimEnd())}`;
+  const note = `echo ${singleQuoted(`${noEditor}: it writes what the page shows of ${file}`)} >&2`;
+  return `${note}; ${sudo}tee ${file} > /dev/null <<< ${singleQuoted(text.trimEnd())}`;
 }
 
 /** As `editedBy`, for a command that reads the lines behind it. Ctrl-D or the next command ends them. */
@@ -95,7 +94,7 @@ export function readBy(page: readonly string[], at: number): readonly [line: str
     const count = later.slice(0, end).findLastIndex(isSaid) + 1;
     const said = later.slice(0, count).filter(isSaid);
     // An empty line ends a request of HTTP.
-    const text = quoted(`${said.join('\n')}\n`) + '\n'.repeat(count - said.length);
+    const text = singleQuoted(`${said.join('\n')}\n`) + '\n'.repeat(count - said.length);
     return count > 0 ? [`${page[at]} <<< ${text}`, count] : undefined;
   }
   if (!reading.test(page[at]!)) return undefined;
@@ -105,5 +104,5 @@ export function readBy(page: readonly string[], at: number): readonly [line: str
   const lines = withoutLastComments(rest.slice(0, isEnded ? pressed : endOf(rest, command)));
   if (lines.length === 0) return undefined;
   const count = isEnded ? pressed + 1 : lines.length;
-  return [`${page[at]} <<< ${quoted(lines.join('\n'))}${'\n'.repeat(count - lines.length + 1)}`, count];
+  return [`${page[at]} <<< ${singleQuoted(lines.join('\n'))}${'\n'.repeat(count - lines.length + 1)}`, count];
 }

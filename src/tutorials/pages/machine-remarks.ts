@@ -1,5 +1,5 @@
 // A page without prompts says in remarks which machine a command is for, as in `# on worker1`.
-import { quoted } from './edited-lines';
+import { singleQuoted } from '../../formats/words';
 import { callsOthers } from './machine-calls';
 import { withQuotedPlaceholders } from './placeholders';
 import { ofManager } from './step-machines';
@@ -282,7 +282,7 @@ export function withRemarkedMachines(page: string): string {
     // `sudo` would drop the variable.
     const there = /^(?:sudo +)?docker /.test(command)
       ? `(export DOCKER_HOST=tcp://${name}:2375; ${withQuotedPlaceholders(command).replace(/\bsudo +(?=docker )/g, '')})`
-      : `ssh ${name} ${quoted(command)}`;
+      : `ssh ${name} ${singleQuoted(command)}`;
     return `echo '# As the page says, this runs on ${name}' >&2; ${there}`;
   };
   return lines

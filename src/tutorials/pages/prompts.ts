@@ -1,5 +1,7 @@
 // The commands that a reader types for a page with prompts and output.
-import { editedBy, openedBy, quoted, savedBy } from './edited-lines';
+
+import { singleQuoted } from '../../formats/words';
+import { editedBy, openedBy, savedBy } from './edited-lines';
 import { ofOneMachine } from './machine-remarks';
 import { missingJoins, onLeaver } from './page-joins';
 import { goesOn, ofClient, ofOutput, ofShell, stepsOf, tableHead, withUsualPrompt } from './page-steps';
@@ -46,7 +48,7 @@ function commandOf(step: Step, before: readonly Step[], later: readonly Step[]):
   if (edited) return edited[0];
   const file = source.exec(command)?.[1];
   if (!file) return command;
-  const shown = quoted(text.trimEnd());
+  const shown = singleQuoted(text.trimEnd());
   const mentions = before.filter(
     (one) => !silentlyEdited(one) && one.command.join('\n').includes(file.replace(/^.*\//, '')),
   );
@@ -54,7 +56,7 @@ function commandOf(step: Step, before: readonly Step[], later: readonly Step[]):
   if (mentions[0] && source.test(mentions[0].command.join('\n')))
     return `[ -n "$${markOf(file)}" ] && echo ${shown} > ${file}; ${command}`;
   if (mentions.length > 0) return command;
-  const note = `echo ${quoted(`# ${file} is missing: the shell writes what the page shows of it`)} >&2`;
+  const note = `echo ${singleQuoted(`# ${file} is missing: the shell writes what the page shows of it`)} >&2`;
   return `[ -e ${file} ] || { ${note}; mkdir -p "$(dirname ${file})"; echo ${shown} > ${file}; ${markOf(file)}=1; }; ${command}`;
 }
 

@@ -1,7 +1,8 @@
 import { afterLogin } from '../../cli/tools/login';
+import { singleQuoted } from '../../formats/words';
 import type { Files } from '../../unix/files';
 import { parseShell, ShellSyntaxError } from '../../unix/shell/syntax';
-import { editedBy, quoted, readBy } from './edited-lines';
+import { editedBy, readBy } from './edited-lines';
 import { substitutions, withQuotedPlaceholders } from './placeholders';
 import { afterLooking, endsLooking, inFirstTerminal, keepsTerminal } from './second-terminal';
 
@@ -84,7 +85,7 @@ export function sessionOf(line: string): Session | undefined {
   // `ssh -t NODE docker exec -it …` gives the container's prompt.
   const [, login, command] = /^(\s*ssh -t+ [^\s'"]+) +(docker [^'"]*)$/.exec(text) ?? [];
   const inner = command === undefined ? undefined : sessionOf(command);
-  if (inner) return { ...inner, with: (lines) => `${login} ${inner.with(quoted(lines))}` };
+  if (inner) return { ...inner, with: (lines) => `${login} ${inner.with(singleQuoted(lines))}` };
   if (isLogin) return { kind: 'login', with: (lines) => `${text}${words.at(-1) === 'ssh' ? ' default' : ''} ${lines}` };
   if (name === 'vagrant' && words[0] === 'ssh' && words.length <= 2)
     return { kind: 'login', with: (lines) => `${text} -c ${lines}` };
@@ -143,9 +144,6 @@ export function mistakeOf(lines: readonly string[]): ShellSyntaxError | undefine
     return error;
   }
 }
-
-/** Whether a text ends where the next command begins, and not in a block or here-document. */
-export const isWhole = (lines: readonly string[]): boolean => mistakeOf(lines) === undefined;
 
 /** Lines within which a command is whole, where its beginning alone looks like a mistake. */
 const longestCommand = 200;
@@ -356,7 +354,7 @@ export function withTypedLines(page: string, reading: Reading, after?: readonly 
       const isStray = !isInner && whole > 0 && exit.test(lines[at]!.trimEnd());
       const line = (isStray || ctrlC.test(lines[at]!)) && isAtCommand() ? '' : lines[at]!;
       // A terminal goes on behind a line that it can't read.
-      result.push(!hasPatterns && failsAlone(line) && isAtCommand() ? `eval ${quoted(line)}` : line);
+      result.push(!hasPatterns && failsAlone(line) && isAtCommand() ? `eval ${singleQuoted(line)}` : line);
       continue;
     }
     const text = !isInside(session.kind)
@@ -366,7 +364,7 @@ export function withTypedLines(page: string, reading: Reading, after?: readonly 
         ])
       : inContainer(typed, hasEngines);
     // All lines keep their numbers.
-    whole = result.push(session.with(quoted(`${count > 0 ? '\n' : ''}${text}${stays ? detachKeys : ''}`)));
+    whole = result.push(session.with(singleQuoted(`${count > 0 ? '\n' : ''}${text}${stays ? detachKeys : ''}`)));
     at += count;
   }
   return withAliases(result.map((line, at) => (closing.has(at) ? afterLooking : '') + line).join('\n'));

@@ -1,7 +1,5 @@
+import { singleQuoted } from '../../formats/words';
 import type { Program } from '../process';
-
-/** A word as a shell reads it again. */
-const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 /** `verbose,name:,colour::` by name: whether an option takes a word, or may. */
 function readSpec(text: string, isLong: boolean): Map<string, string> {
@@ -42,7 +40,7 @@ export const getopt: Program = ({ argv, stdout, stderr }) => {
   if (short.startsWith('+')) ordered = true;
   const letters = readSpec(short.replace(/^[+-]/, ''), false);
   const names = readSpec(long, true);
-  const shown = (text: string) => (unquoted ? text : quoted(text));
+  const shown = (text: string) => (unquoted ? text : singleQuoted(text));
   const options: string[] = [];
   const rest: string[] = [];
   let status = 0;

@@ -1,3 +1,4 @@
+import { singleQuoted } from '../../formats/words';
 import type { Run } from '../run-command';
 import { exportedFunction, functionText } from './bash';
 import { ShellFailure } from './control';
@@ -73,16 +74,12 @@ export function setOptions(words: readonly string[], shell: Shell): readonly str
   return rest;
 }
 
-function quoted(text: string): string {
-  return `'${text.replaceAll("'", "'\\''")}'`;
-}
-
 function set(words: readonly string[], shell: Shell): number {
   if (words.length === 0) {
     for (const name of shell.variables.names()) {
       const value = shell.variables.text(name);
       const plain = shell.isBash && /^[\w./:@%+,-]*$/.test(value ?? '');
-      if (value !== undefined && !name.endsWith('%%')) shell.out(`${name}=${plain ? value : quoted(value)}\n`);
+      if (value !== undefined && !name.endsWith('%%')) shell.out(`${name}=${plain ? value : singleQuoted(value)}\n`);
     }
     return 0;
   }
@@ -150,7 +147,7 @@ function* exported(words: readonly string[], shell: Shell): Run {
   }
   if (names.length === 0) {
     for (const [name, value] of [...shell.variables.environment()].sort(([a], [b]) => (a < b ? -1 : 1)))
-      shell.out(shell.isBash ? `${declaration(name, shell)}\n` : `export ${name}=${quoted(value)}\n`);
+      shell.out(shell.isBash ? `${declaration(name, shell)}\n` : `export ${name}=${singleQuoted(value)}\n`);
     return 0;
   }
   for (const word of names) {
@@ -361,14 +358,14 @@ export const variableBuiltins: Readonly<Record<string, Builtin>> = {
   alias(words, shell) {
     const shown = shell.isBash ? 'alias ' : '';
     if (words.length === 0)
-      for (const [name, text] of [...shell.aliases].sort()) shell.out(`${shown}${name}=${quoted(text)}\n`);
+      for (const [name, text] of [...shell.aliases].sort()) shell.out(`${shown}${name}=${singleQuoted(text)}\n`);
     let status = 0;
     for (const word of words) {
       const equals = word.indexOf('=');
       const name = equals < 0 ? word : word.slice(0, equals);
       const known = shell.aliases.get(name);
       if (equals >= 0) shell.aliases.set(name, word.slice(equals + 1));
-      else if (known !== undefined) shell.out(`${shown}${name}=${quoted(known)}\n`);
+      else if (known !== undefined) shell.out(`${shown}${name}=${singleQuoted(known)}\n`);
       else {
         shell.complain(`alias: ${name} not found`);
         status = 1;

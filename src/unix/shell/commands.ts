@@ -4,7 +4,7 @@ import { usualMask, withMask } from '../files/masked';
 import { BrokenPipe } from '../pipe';
 import { withPipedFiles } from '../piped-files';
 import type { Program } from '../process';
-import { isWriteError } from '../process';
+import { isWriteError, noInput } from '../process';
 import type { Run } from '../run-command';
 import { derive } from '../run-command';
 import { findProgram } from '../table';
@@ -492,7 +492,7 @@ function* program(argv: readonly string[], shell: Shell, takesPlace: boolean): R
     const { handler } = signals;
     if (shell.traps.size === 0) delete signals.handler;
     else if (handler) signals.handler = (number, press) => !(number === 2 && press) && handler(number);
-    const process = derive(outer, { ...options, ...(input?.source ? {} : { stdin: noStandardInput }) });
+    const process = derive(outer, { ...options, ...(input?.source ? {} : { stdin: noInput }) });
     // The first process of a machine stands for its init.
     if (process.pid !== 1 || !process.outside) process.processes.rename(process.pid, process);
     const result = started(process);
@@ -500,5 +500,3 @@ function* program(argv: readonly string[], shell: Shell, takesPlace: boolean): R
   }
   return yield* shell.front(() => startJob(started, outer, options));
 }
-
-const noStandardInput = { take: () => '', ended: true, onMore: () => {} };

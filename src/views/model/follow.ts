@@ -1,7 +1,8 @@
 import type { Service } from '../../api';
 import { countTasks, Stability } from '../../client/convergence';
 import type { EngineClient } from '../../client/engine-client';
-import { groupBy, isJob } from '../../diagnosis/observation';
+import { isJob } from '../../diagnosis/observation';
+import { groupBy } from '../../formats/collections';
 import { inWords } from '../../formats/message';
 import type { ClusterModel } from './cluster-model';
 import { observationOf, sicknessOf } from './health';

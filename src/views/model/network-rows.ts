@@ -1,5 +1,6 @@
 import type { NetworkResource, Service, Task } from '../../api';
 import { someOf } from '../../diagnosis/finding';
+import { capitalized } from '../../formats/words';
 import type { ClusterModel } from './cluster-model';
 import { taskContainers } from './container-rows';
 import { t } from './l10n';
@@ -8,7 +9,7 @@ import type { Row, RowSource } from './rows';
 import { byName, colors, describe } from './rows';
 import { serviceRow, serviceTooltip } from './service-rows';
 import { isHistory } from './task-group';
-import { nodeName, sortTasks, stateWord, taskRow, taskTooltip } from './task-rows';
+import { nodeName, sortTasks, taskRow, taskTooltip } from './task-rows';
 
 /** The tree of networks: driver, subnet, encryption; attached services with their VIPs, containers with addresses. */
 export class NetworkRows implements RowSource {
@@ -158,7 +159,7 @@ export class NetworkRows implements RowSource {
       const { State, ContainerStatus } = task.Status;
       const names = [`${made.object?.name}.${task.ID}`, ContainerStatus?.ContainerID?.slice(0, 12) ?? ''];
       const answers =
-        State === 'running' ? answersTo(this.#model.objects.networks.get(network), names) : stateWord(State);
+        State === 'running' ? answersTo(this.#model.objects.networks.get(network), names) : capitalized(State);
       return { ...made, description: describe(addressOf(task, network), nodeName(this.#model, task.NodeID), answers) };
     });
   }

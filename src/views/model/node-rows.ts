@@ -1,5 +1,6 @@
 import type { ContainerSummary, Node } from '../../api';
 import { formatCpus, formatSize } from '../../formats/size';
+import { capitalized } from '../../formats/words';
 import type { ClusterModel } from './cluster-model';
 import { containerRow, taskContainers } from './container-rows';
 import { t } from './l10n';
@@ -57,8 +58,8 @@ export class NodeRows implements RowSource {
     return facts(hostname(node), [
       [t('Node'), node.ID],
       [t('Role'), roleOf(node)],
-      [t('Availability'), word(Spec.Availability)],
-      [t('State'), describe(word(Status.State), Status.Message)],
+      [t('Availability'), capitalized(Spec.Availability)],
+      [t('State'), describe(capitalized(Status.State), Status.Message)],
       [t('Address'), Status.Addr || ManagerStatus?.Addr],
       [t('Manager status'), ManagerStatus ? managerStatus(node) : undefined],
       [t('Engine'), Description.Engine?.EngineVersion],
@@ -84,8 +85,8 @@ export class NodeRows implements RowSource {
       label: hostname(node),
       // What is unusual comes first, and the usual is left out: the end is cut off in a narrow side bar.
       description: describe(
-        node.Status.State !== 'ready' && word(node.Status.State),
-        Availability !== 'active' && word(Availability),
+        node.Status.State !== 'ready' && capitalized(node.Status.State),
+        Availability !== 'active' && capitalized(Availability),
         node.ManagerStatus?.Reachability === 'unreachable' && node.Status.State === 'ready' && t('unreachable'),
         live === 1 ? t('1 task') : t('{0} tasks', live),
         roleOf(node),
@@ -133,17 +134,12 @@ export function shortImage(image: string): string {
 
 function managerStatus(node: Node): string {
   if (node.ManagerStatus?.Leader) return 'Leader';
-  return word(node.ManagerStatus?.Reachability ?? 'unknown');
+  return capitalized(node.ManagerStatus?.Reachability ?? 'unknown');
 }
 
 function roleOf(node: Node): string {
   if (node.ManagerStatus?.Leader) return t('manager, leader');
   return node.Spec.Role === 'manager' ? t('manager') : t('worker');
-}
-
-/** Docker's words with a capital: Ready, Down, Active, Drain. */
-function word(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 function nodeIcon(node: Node): RowIcon {

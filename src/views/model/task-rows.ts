@@ -1,5 +1,6 @@
 import type { Service, Task, TaskState } from '../../api';
 import { isTerminal } from '../../api';
+import { capitalized } from '../../formats/words';
 import { age, moment } from './age';
 import { assumedImageAdvice } from './assumed-images';
 import type { ClusterModel } from './cluster-model';
@@ -26,11 +27,6 @@ const stateIcons: Readonly<Record<TaskState, RowIcon>> = {
   remove: { name: 'trash', color: colors.off },
   orphaned: { name: 'debug-disconnect', color: colors.off },
 };
-
-/** A state as Docker's command line writes it. */
-export function stateWord(state: TaskState): string {
-  return state.charAt(0).toUpperCase() + state.slice(1);
-}
 
 /** `web.1`; for a global service the node takes the place of the slot (API-112). */
 export function taskName(model: ClusterModel, task: Task): string {
@@ -68,7 +64,7 @@ export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions
   const pendingWhy = over ? undefined : Err || model.waits.of(task);
   const containerID = State === 'running' ? task.Status.ContainerStatus?.ContainerID : undefined;
   const isRestarting = State === 'ready' && !over && model.health.of(task.ServiceID ?? '') !== undefined;
-  const parted = State === 'running' && over ? t('desired {0}', stateWord(task.DesiredState)) : undefined;
+  const parted = State === 'running' && over ? t('desired {0}', capitalized(task.DesiredState)) : undefined;
   return {
     id: `${options.under}/task:${task.ID}`,
     kind: 'task',
@@ -83,7 +79,7 @@ export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions
     // Why it waits says more than that it does.
     description: describe(
       pendingWhy,
-      isRestarting ? t('waits to start again') : stateWord(State),
+      isRestarting ? t('waits to start again') : capitalized(State),
       parted,
       over && Err,
       !over && versionText(model, task),
@@ -124,8 +120,8 @@ export function taskTooltip(model: ClusterModel, id: string): string {
   const remark = model.assumed.has(task.Spec.ContainerSpec) ? assumedImageAdvice() : '';
   const lines = [
     [t('Task'), task.ID],
-    [t('State'), stateWord(Status.State)],
-    [t('Desired state'), stateWord(task.DesiredState)],
+    [t('State'), capitalized(Status.State)],
+    [t('Desired state'), capitalized(task.DesiredState)],
     [t('Since'), moment(Status.Timestamp)],
     [t('Message'), Status.Message],
     [t('Error'), Status.Err],

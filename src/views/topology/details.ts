@@ -1,6 +1,7 @@
 import type { ContainerSummary, Node, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
 import { formatCpus, formatSize } from '../../formats/size';
+import { capitalized } from '../../formats/words';
 import { moment } from '../model/age';
 import { assumedImageAdvice } from '../model/assumed-images';
 import type { ClusterModel } from '../model/cluster-model';
@@ -10,7 +11,7 @@ import { hostname } from '../model/node-rows';
 import { formatPorts } from '../model/ports';
 import type { Row } from '../model/rows';
 import { modeOf, networkName, replicasOf } from '../model/service-rows';
-import { nodeName, stateWord, taskName } from '../model/task-rows';
+import { nodeName, taskName } from '../model/task-rows';
 import type { Keys } from './model/keys';
 import type { Action, Details, Fact } from './protocol';
 import { rowOf } from './things';
@@ -54,8 +55,8 @@ function taskLines(model: ClusterModel, keys: Keys, task: Task): Line[] {
   const { Status, DesiredState } = task;
   const over = isTerminal(Status.State);
   return [
-    [t('State'), stateWord(Status.State)],
-    [t('Desired state'), DesiredState !== Status.State && stateWord(DesiredState)],
+    [t('State'), capitalized(Status.State)],
+    [t('Desired state'), DesiredState !== Status.State && capitalized(DesiredState)],
     [t('Error'), Status.Err],
     [t('Message'), Status.State !== 'running' && Status.Message !== Status.State && Status.Message],
     [t('Since'), moment(Status.Timestamp)],
@@ -78,7 +79,7 @@ function containerLines(model: ClusterModel, keys: Keys, container: ContainerSum
     ({ PublicPort, PrivatePort, Type }) => `${PublicPort}:${PrivatePort}/${Type}`,
   );
   return [
-    [t('State'), stateName(State)],
+    [t('State'), capitalized(State)],
     [t('Created'), moment(new Date(Created * 1_000).toISOString())],
     [t('Image'), Image],
     [t('Command'), Command],
@@ -99,9 +100,9 @@ function nodeLines({ Spec, Status, Description, ManagerStatus }: Node): Line[] {
   const labels = Object.entries(Spec.Labels ?? {}).map(([name, value]) => `${name}=${value}`);
   return [
     [t('Role'), ManagerStatus?.Leader ? t('manager, leader') : Spec.Role === 'manager' ? t('manager') : t('worker')],
-    [t('State'), stateName(Status.State)],
+    [t('State'), capitalized(Status.State)],
     [t('Message'), Status.Message],
-    [t('Availability'), stateName(Spec.Availability)],
+    [t('Availability'), capitalized(Spec.Availability)],
     [t('Address'), Status.Addr || ManagerStatus?.Addr],
     [t('Engine'), Description.Engine?.EngineVersion],
     [t('CPUs'), formatCpus(Description.Resources?.NanoCPUs ?? 0)],
@@ -109,8 +110,6 @@ function nodeLines({ Spec, Status, Description, ManagerStatus }: Node): Line[] {
     [t('Labels'), labels.join(', ')],
   ];
 }
-
-const stateName = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
 function serviceLines(model: ClusterModel, keys: Keys, service: Service): Line[] {
   const { Spec, Endpoint, UpdateStatus } = service;

@@ -1,4 +1,5 @@
 import type { ContainerSummary, PortSummary } from '../../../api';
+import { joinHostPort } from '../../../formats/host-port';
 import { parseReference } from '../../../formats/reference';
 import { humanSize } from '../../../formats/units';
 import { ellipsis } from '../../../formats/width';
@@ -136,19 +137,17 @@ function portsText(given: readonly PortSummary[]): string {
     const place = left.findIndex((value, at) => value !== right[at]);
     return place < 0 ? 0 : left[place]! < right[place]! ? -1 : 1;
   });
-  const host = (address: string, port: number | string) =>
-    address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`;
   const groups = new Map<string, { first: number; last: number }>();
   const done: string[] = [];
   const changed: string[] = [];
   const text = (name: string, { first, last }: { readonly first: number; readonly last: number }) => {
     const [address, type] = name.split(' ') as [string, string];
     const range = first === last ? String(first) : `${first}-${last}`;
-    return `${address === '' ? range : `${host(address, range)}->${range}`}/${type}`;
+    return `${address === '' ? range : `${joinHostPort(address, range)}->${range}`}/${type}`;
   };
   for (const { IP = '', PrivatePort: port, PublicPort = 0, Type } of ports) {
     if (IP !== '' && PublicPort !== port) {
-      changed.push(`${host(IP, PublicPort)}->${port}/${Type}`);
+      changed.push(`${joinHostPort(IP, PublicPort)}->${port}/${Type}`);
       continue;
     }
     const name = `${IP} ${Type}`;

@@ -1,3 +1,4 @@
+import { attempt } from '../../../api/errors';
 import { parseGoUint } from '../../../formats/go-numbers';
 import { parseReference } from '../../../formats/reference';
 import { parseSize } from '../../../formats/size';
@@ -80,7 +81,7 @@ function devicePath(value: string): readonly [string, string] {
 
 function deviceWeight(value: string) {
   const [Path, rest] = devicePath(value);
-  const Weight = tried(() => parseGoUint(rest, 16, true));
+  const Weight = attempt(() => parseGoUint(rest, 16, true));
   if (Weight === undefined || (Weight > 0 && (Weight < 10 || Weight > 1000))) {
     throw new Error(`invalid weight for device: ${value}`);
   }
@@ -89,7 +90,7 @@ function deviceWeight(value: string) {
 
 function deviceBytes(value: string) {
   const [Path, rest] = devicePath(value);
-  const Rate = tried(() => parseSize(rest));
+  const Rate = attempt(() => parseSize(rest));
   if (Rate !== undefined) return { Path, Rate };
   throw new Error(
     `invalid rate for device: ${value}. The correct format is <device-path>:<number>[<unit>]. Number must be a positive integer. Unit is optional and can be kb, mb, or gb`,
@@ -98,19 +99,11 @@ function deviceBytes(value: string) {
 
 function deviceOperations(value: string) {
   const [Path, rest] = devicePath(value);
-  const Rate = tried(() => parseGoUint(rest, 64, true));
+  const Rate = attempt(() => parseGoUint(rest, 64, true));
   if (Rate !== undefined) return { Path, Rate };
   throw new Error(
     `invalid rate for device: ${value}. The correct format is <device-path>:<number>. Number must be a positive integer`,
   );
-}
-
-function tried<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
-  }
 }
 
 function kernelSetting(value: string): string {

@@ -1,5 +1,6 @@
 import { bytesToHex, concatBytes } from '@noble/hashes/utils.js';
 import { fromBER, Integer, ObjectIdentifier } from 'asn1js';
+import { attempt } from '../../../api/errors';
 import { toBase64 } from '../../../sim/base64';
 import { pemBlocks, pemText } from '../../../swarm/ca/pem';
 
@@ -65,15 +66,6 @@ export function parts(value: Der | undefined, ...places: readonly number[]): Der
   for (let rest = contentOf(value); rest.length > 0; rest = rest.subarray(found.at(-1)!.length))
     found.push(rest.subarray(0, span(rest)[1]));
   return places.length > 0 ? parts(found[places[0]!], ...places.slice(1)) : found;
-}
-
-/** The result of a reader; undefined when the bytes aren't what it reads. */
-export function attempt<Result>(read: () => Result): Result | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
-  }
 }
 
 export const toPem = (label: string, bytes: Uint8Array): string => pemText({ label, body: toBase64(bytes) });

@@ -1,7 +1,7 @@
 import { concatBytes, hexToBytes } from '@noble/hashes/utils.js';
+import { attempt } from '../../../api/errors';
 import type { Der } from './der';
 import {
-  attempt,
   bigOf,
   bitsOf,
   contentOf,

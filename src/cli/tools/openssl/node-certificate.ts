@@ -1,5 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { attempt } from '../../../api/errors';
 import type { EngineClient } from '../../../client/engine-client';
 import { toBase64 } from '../../../sim/base64';
 import { certificateHead } from '../../../swarm/ca/root';
@@ -8,7 +9,7 @@ import { isSimulated } from '../../shell/engines';
 import type { Certificate } from './certificates';
 import { day, makeCertificate, readCertificate } from './certificates';
 import type { Der } from './der';
-import { attempt, bigOf, blocksOf, integer, isSame, numbered, octets, oid, sequence, toPem, utf8 } from './der';
+import { bigOf, blocksOf, integer, isSame, numbered, octets, oid, sequence, toPem, utf8 } from './der';
 import { makeExtensions } from './extensions';
 import type { Key } from './keys';
 import { curveOf, readKey } from './keys';

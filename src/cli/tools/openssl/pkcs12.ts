@@ -2,11 +2,11 @@ import { hmac } from '@noble/hashes/hmac.js';
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes } from '@noble/hashes/utils.js';
+import { attempt } from '../../../api/errors';
 import type { Certificate } from './certificates';
 import { readCertificate } from './certificates';
 import type { Der } from './der';
 import {
-  attempt,
   contentOf,
   der,
   integer,

@@ -1,4 +1,5 @@
 import { sha256 } from '@noble/hashes/sha2.js';
+import { attempt } from '../../../api/errors';
 import type { Process } from '../../../unix';
 import { normalizePath } from '../../../unix/files/file-system';
 import type { Handshake } from '../../../unix/outside';
@@ -8,7 +9,6 @@ import { otherCertificates } from '../../../unix/programs/http';
 import type { Certificate } from './certificates';
 import { day, isFor, readCertificate, time } from './certificates';
 import {
-  attempt,
   bigOf,
   bits,
   blocksOf,

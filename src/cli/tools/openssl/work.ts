@@ -1,4 +1,5 @@
 import { concatBytes } from '@noble/hashes/utils.js';
+import { attempt } from '../../../api/errors';
 import { resolvePath } from '../../docker/paths';
 import { secretLine } from '../../docker/prompt';
 import type { HostProcess } from '../../host-process';
@@ -7,7 +8,7 @@ import { readCertificate } from './certificates';
 import type { Configuration } from './configuration';
 import { readConfiguration, usualSettings } from './configuration';
 import type { Der } from './der';
-import { attempt, blocksOf, decoded, parts, tags, toPem } from './der';
+import { blocksOf, decoded, parts, tags, toPem } from './der';
 import { Failure } from './failure';
 import type { Key } from './keys';
 import { readKey } from './keys';

@@ -1,6 +1,7 @@
+import { attempt } from '../../../api/errors';
 import type { Certificate, Request, Wanted } from './certificates';
 import { day, isFor, isSignedBy, makeCertificate, readRequest } from './certificates';
-import { attempt, bigOf, blocksOf, decoded, integer, isSame, pairs, toPem } from './der';
+import { bigOf, blocksOf, decoded, integer, isSame, pairs, toPem } from './der';
 import { hashes } from './digests';
 import { extensionsText, makeExtensions, replaced } from './extensions';
 import type { Key } from './keys';

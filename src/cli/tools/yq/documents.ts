@@ -1,6 +1,8 @@
 // Documents of YAML that keep their comments, quotes and numbers as they were written.
+
 import type { Node, Scalar, ScalarTag, Tags } from 'yaml';
 import { Document, isCollection, isMap as isMapping, isNode, isScalar, parse, parseAllDocuments } from 'yaml';
+import { isRecord } from '../../../formats/collections';
 
 /** `0440` and `1.10` mean something else to other programs without their zeros. `given` has the texts of new numbers. */
 const keepingNumbers =
@@ -28,9 +30,6 @@ export function documentsOf(text: string, file: string, numbers: ReadonlyMap<unk
     : [Object.assign(new Document(undefined, options), { commentBefore: text.trim().replace(/^ *#/gm, '') })];
 }
 
-const isMap = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 /** Changes the values of a document that differ, so that all others keep their comments and form. */
@@ -38,7 +37,7 @@ export function change(document: Document, path: readonly (number | string)[], o
   if (isSame(old, now)) return;
   const node = document.getIn(path, true);
   if (now === undefined) document.deleteIn(path);
-  else if (isMap(old) && isMap(now) && isMapping(node)) {
+  else if (isRecord(old) && isRecord(now) && isMapping(node)) {
     for (const key of Object.keys({ ...old, ...now }))
       change(document, [...path, /^\d+$/.test(key) && node.has(Number(key)) ? Number(key) : key], old[key], now[key]);
     const order = Object.keys(now);

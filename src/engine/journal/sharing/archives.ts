@@ -1,3 +1,4 @@
+import { attempt } from '../../../api/errors';
 import { extracted } from '../../../daemon/build/copy';
 import { readDockerfile } from '../../../daemon/build/dockerfile';
 import { isOfSecrets } from '../../../daemon/build/secrets';
@@ -8,15 +9,6 @@ import { writeTar } from '../../../unix/archive/tar';
 import { normalizePath } from '../../../unix/files/file-system';
 import type { LeftOut } from './left-out';
 import { dockerfileWithout, fileWithout } from './passwords';
-
-/** Gives undefined where `read` throws: the engine has refused that input, too. */
-function readable<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
-  }
-}
 
 const rewritten = (entries: readonly NearEntry[], change: (entry: NearEntry, text: string) => string): Uint8Array =>
   writeTar(
@@ -44,11 +36,11 @@ export function contextWithout(
   const entries = extracted(body) ?? [];
   const dockerfile = query.get('dockerfile') || 'Dockerfile';
   const own = usedEntries(entries, [dockerfile]).find(({ kind }) => kind === 'file');
-  const instructions = readable(() => own && readDockerfile(contentOf(own.data))) ?? [];
-  const args = readable(() => JSON.parse(query.get('buildargs') ?? '')) ?? {};
+  const instructions = attempt(() => own && readDockerfile(contentOf(own.data))) ?? [];
+  const args = attempt(() => JSON.parse(query.get('buildargs') ?? '')) ?? {};
   const triggersOf = (image: string) =>
     triggers.get(image) ?? triggers.get(`${image}:latest`) ?? (image.includes('onbuild') ? ['COPY . .'] : []);
-  const sources = readable(() => contextSources(instructions, args, triggersOf)) ?? [];
+  const sources = attempt(() => contextSources(instructions, args, triggersOf)) ?? [];
   const made = instructions.flatMap(({ name, text }) => (name === 'ONBUILD' ? text : []));
   for (const name of query.getAll('t')) triggers.set(/:[^/]*$/.test(name) ? name : `${name}:latest`, made);
   const used = new Set(usedEntries(entries, [dockerfile, `${dockerfile}.dockerignore`, '.dockerignore', ...sources]));

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../formats/collections';
 import type { Constraint } from '../../constraint';
 import { nodeMatches } from '../../constraint';
 import type { ControlContext } from '../../control-loop';
@@ -9,7 +10,6 @@ import { newTask } from '../new-task';
 import { constraintsOf, isInvalidNode } from '../node-validity';
 import type { RestartSupervisor } from '../restart/supervisor';
 import type { Slot } from '../slot';
-import { groupTasks } from '../slot';
 
 /** What the reconciler decided for a whole service: the slots that the updater gets (ORCH-34). */
 export interface GlobalPlan {
@@ -35,7 +35,7 @@ export function reconcileGlobal(
 ): GlobalPlan {
   const { store } = context;
   const byNode = new Map<string, Slot>();
-  for (const [nodeID, tasks] of groupTasks(store.tasksOfService(service.ID).values(), (task) => task.NodeID ?? '')) {
+  for (const [nodeID, tasks] of groupBy(store.tasksOfService(service.ID).values(), (task) => task.NodeID ?? '')) {
     const updatable = restarts.updatableTasks(tasks, service);
     if (updatable.length > 0) byNode.set(nodeID, updatable);
   }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../formats/collections';
 import { nodeMatches } from '../../constraint';
 import type { ControlContext } from '../../control-loop';
 import type { StoredNode, StoredService, StoredTask } from '../../objects';
@@ -6,7 +7,7 @@ import { setDesired } from '../desired';
 import { newTask } from '../new-task';
 import { constraintsOf, isInvalidNode } from '../node-validity';
 import type { RestartSupervisor } from '../restart/supervisor';
-import { groupTasks, isLiveInJob, isPast } from '../slot';
+import { isLiveInJob, isPast } from '../slot';
 
 /** Active and READY: only such nodes get tasks of global jobs (ORCH-43). */
 function takesJobs(node: StoredNode): boolean {
@@ -20,7 +21,7 @@ function takesJobs(node: StoredNode): boolean {
 export function reconcileGlobalJob(context: ControlContext, restarts: RestartSupervisor, service: StoredService): void {
   const { store } = context;
   store.update((tx) => {
-    const byNode = groupTasks(store.tasksOfService(service.ID).values(), (task) => task.NodeID ?? '');
+    const byNode = groupBy(store.tasksOfService(service.ID).values(), (task) => task.NodeID ?? '');
     for (const node of store.all('node')) {
       reconcileOnNode(context, restarts, tx, service, node, byNode.get(node.ID) ?? []);
       byNode.delete(node.ID);

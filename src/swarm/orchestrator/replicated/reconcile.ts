@@ -1,3 +1,4 @@
+import { groupBy } from '../../../formats/collections';
 import type { ControlContext } from '../../control-loop';
 import type { StoredService, StoredTask } from '../../objects';
 import type { Transaction } from '../../store';
@@ -6,7 +7,6 @@ import { newTask } from '../new-task';
 import type { RestartSupervisor } from '../restart/supervisor';
 import { replicasOf } from '../service-mode';
 import type { Slot } from '../slot';
-import { groupTasks } from '../slot';
 import type { UpdateSupervisor } from '../update/supervisor';
 import { slotsByKeepOrder } from './scale-down';
 
@@ -27,7 +27,7 @@ export function reconcileReplicated(
   const { store } = context;
   const live = new Map<number, Slot>();
   const dead = new Map<number, Slot>();
-  for (const [number, slot] of groupTasks(store.tasksOfService(service.ID).values(), (task) => task.Slot ?? 0)) {
+  for (const [number, slot] of groupBy(store.tasksOfService(service.ID).values(), (task) => task.Slot ?? 0)) {
     const updatable = restarts.updatableTasks(slot, service);
     if (updatable.length > 0) live.set(number, updatable);
     else dead.set(number, slot);

@@ -1,9 +1,10 @@
 import { compareTaskStates } from '../../../api';
+import { groupBy } from '../../../formats/collections';
 import { parseTimestamp } from '../../../sim';
 import type { ControlContext } from '../../control-loop';
 import type { StoredService, StoredTask } from '../../objects';
 import { slotKey } from '../../store';
-import { groupTasks, statusTime } from '../slot';
+import { statusTime } from '../slot';
 import { restartPolicyOf } from './policy';
 import type { RestartSupervisor } from './supervisor';
 
@@ -47,7 +48,7 @@ export function checkTasks(
 /** All but the oldest task of the newest spec version count as a restart (ORCH-59). */
 function rebuildHistory(restarts: RestartSupervisor, tasks: readonly StoredTask[], byNode: boolean): void {
   const limited = tasks.filter((task) => restartPolicyOf(task.Spec).maxAttempts > 0);
-  const instances = groupTasks(limited, (task) =>
+  const instances = groupBy(limited, (task) =>
     slotKey(task.ServiceID as string, task.Slot, byNode ? task.NodeID : undefined),
   );
   for (const instance of instances.values()) {

@@ -17,11 +17,6 @@ export class UpdateSupervisor {
     this.#restarts = restarts;
   }
 
-  /** Whether an update of this service is being worked on. */
-  isRunning(serviceID: string): boolean {
-    return this.#updaters.has(serviceID);
-  }
-
   /**
    * Brings the given slots of a service up to date. While an update towards an equal spec is running, this is ignored;
    * one towards another spec is cancelled first (ORCH-83). `order` says whether the slots' order matters (ORCH-86).

@@ -1,7 +1,7 @@
 import type { LabBranch, LabCause, LabEvent } from '../../../api';
+import { capitalized } from '../../../formats/words';
 import { t } from '../../model/l10n';
 import { clockTime } from '../../model/status';
-import { stateWord } from '../../model/task-rows';
 
 /** What a request did, in a few words. */
 function requestText(action: string, name: string): string {
@@ -72,7 +72,7 @@ export function eventText({ kind, action, object, refused }: LabEvent): string {
     case 'request':
       return refused === undefined ? requestText(action, name) : t('Refused: {0}', requestText(action, name));
     case 'task':
-      return `${name}: ${action === 'stopping' ? t('is stopping') : stateWord(action as Parameters<typeof stateWord>[0])}`;
+      return `${name}: ${action === 'stopping' ? t('is stopping') : capitalized(action)}`;
     case 'service':
       return `${name}: ${updateText(action)}`;
     case 'node':

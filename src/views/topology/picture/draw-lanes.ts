@@ -1,3 +1,4 @@
+import { capitalized } from '../../../formats/words';
 import type { NodeLook } from '../model/look';
 import type { Lane, Rect } from './arrangement';
 import { livery } from './draw-tasks';
@@ -37,12 +38,10 @@ function ground({ theme, selected, hovered }: Scene, pen: Pen, { key, ...rect }:
 
 /** What makes a node other than the rest: its state when it is not ready, else its availability when it is not active. */
 export function nodeTrouble(node: NodeLook): { readonly word: string; readonly bad: boolean } | undefined {
-  if (node.state !== 'ready') return { word: capital(node.state), bad: node.state === 'down' };
-  if (node.availability !== 'active') return { word: capital(node.availability), bad: false };
+  if (node.state !== 'ready') return { word: capitalized(node.state), bad: node.state === 'down' };
+  if (node.availability !== 'active') return { word: capitalized(node.availability), bad: false };
   return node.reachable ? undefined : { word: 'Unreachable', bad: true };
 }
-
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 function roleShape(node: NodeLook): ShapeName | undefined {
   return node.leader ? 'leader' : node.role === 'manager' ? 'manager' : undefined;
