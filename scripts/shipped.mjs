@@ -18,7 +18,8 @@ export function shippedManifest(...drop) {
 
 /**
  * The Markdown of a file for pages outside the repository: links and pictures lead to its address. Without an address, links name
- * their files. VS Code and npm load pictures only from the web, so the `.txt` file beside a picture then takes its place.
+ * their files. VS Code loads only pictures from the web, not packaged ones or `data:`.
+ * So the `.txt` file beside a picture then takes its place.
  */
 export function forOtherPages(text, file, address) {
   return text.replace(/(!?)\[([^\]]*)\]\((?!\w+:)([^)\s#]*)(#[^)\s]*)?\)/g, (_, picture, words, target, part = '') => {

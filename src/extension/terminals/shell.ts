@@ -99,8 +99,11 @@ class ContainerShell implements vscode.Pseudoterminal {
     this.#run().catch((error: unknown) => {
       const text = error instanceof Error ? error.message : String(error);
       this.#write.fire(`\x1b[31m${text.replaceAll('\n', '\r\n')}\x1b[0m\r\n`);
-      if (!isRefusal(error) || error.status !== 403)
-        this.#write.fire(`${t('Close this terminal, and try again once the container runs.')}\r\n`);
+      const next =
+        isRefusal(error) && error.status === 403
+          ? t('This shell has ended. Open a new one once changes are allowed.')
+          : t('Close this terminal, and try again once the container runs.');
+      this.#write.fire(`${next}\r\n`);
     });
   }
 
