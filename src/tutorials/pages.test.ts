@@ -504,7 +504,7 @@ it('a bridge without containers is down', async () => {
   expect(await runFile(page)).toMatch(/^docker0 +DOWN .*<NO-CARRIER,.*\ndocker0 +UP /);
 });
 
-it.each(['worker2', 'ip-10-0-0-7.ec2.internal', '58spzuy565akd22s07uvo36v5'])(
+it.each(['worker2', 'ip-10-0-0-7.ec2.internal', '68mxwuy546azf64m39uso06h2'])(
   'the worker leaves that a page removes next: %s',
   async (name) => {
     const out = await runFile(`docker swarm leave

@@ -38,6 +38,7 @@ function editor(files) {
           readDirectory: async () => [],
         },
         getConfiguration: () => ({ get: () => undefined }),
+        findFiles: async () => [],
         textDocuments: [],
         notebookDocuments: [],
       },

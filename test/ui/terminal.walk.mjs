@@ -76,6 +76,8 @@ export default async function walk(workbench, step) {
         await workbench.reload();
         await workbench.statusItem('swarm-1');
         await workbench.until(() => workbench.sockets().includes(before), 'the socket at its place');
+        // Before the terminals are back, the command would open another one.
+        await workbench.terminalShows(/web +replicated/);
         await workbench.runCommand('Terminal: Focus Terminal');
         await workbench.until(async () => {
           await workbench.terminalType('clear; docker service ls --format "{{.Name}} {{.Replicas}}"');

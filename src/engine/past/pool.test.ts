@@ -16,7 +16,7 @@ it('some cluster is near every place, also after others left theirs', async () =
   const live = await LiveCluster.create({ config: defaultConfig, host: nodeTimers, paused: true });
   const service = { Name: 'ends', TaskTemplate: { ContainerSpec: { Image: 'alpine', Command: ['sleep', '5'] } } };
   await live.request('swarm-1', { method: 'POST', path: '/services/create', body: service });
-  await live.pacer.advanceTo(live.cluster.sim.now + 10 * minute);
+  await live.pacer.advanceTo(live.cluster.sim.now + 30 * minute);
   const lines = live.journal;
   const entries = lines.length - 1;
   const made: Replica[] = [];
