@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 
-export const follows = 'swarm-terminal';
+export const follows = 'terminal';
 
 export default async function walk(workbench, step) {
   const at = (name) => path.join(workbench.folder, name);

@@ -19,6 +19,8 @@ export async function createService(workbench, { name, image = 'nginx', networks
   await workbench.runCommand('Swarmscope: Create Service…');
   await workbench.question('Type a name and choose an image');
   await workbench.quickInput.fill(`${name} ${image}`);
+  // The list of the empty text may have the image too, in another row.
+  await workbench.question(`--name ${name} `);
   await workbench.quickRow(image).waitFor();
   if (networks || Object.keys(settings).length > 0) {
     await openMore(workbench);
