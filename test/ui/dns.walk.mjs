@@ -213,7 +213,7 @@ export default async function walk(workbench, step) {
   );
 
   await step('the services, the asking task and the history are there after a reload', async () => {
-    const services = async () => (await workbench.rowTexts('Services')).map((row) => row.split(' ')[0]).join();
+    const services = async () => (await workbench.rowTexts('Services')).join();
     const listed = await services();
     assert.match(listed, /web/);
     let frame = await panel();
@@ -227,6 +227,7 @@ export default async function walk(workbench, step) {
     await workbench.until(async () => (await frame.locator('#from').inputValue()) === second, 'who asked to be chosen');
     assert.equal(await count(), before);
     await workbench.until(async () => (await services()) === listed, 'the same services');
+    await workbench.row('Networks', 'backend');
     await workbench.shot('after-reload');
   });
 

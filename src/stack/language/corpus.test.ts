@@ -34,5 +34,5 @@ it('every name of published stacks can be renamed, and is found as often as befo
       renamed++;
     }
   }
-  expect(renamed).toBeGreaterThan(140);
+  expect(renamed).toBeGreaterThan(150);
 });
