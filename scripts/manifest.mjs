@@ -1,4 +1,4 @@
-// Writes `contributes` of package.json and its texts in both languages from src/extension/manifest.
+// Writes `contributes` and `capabilities` of package.json and their texts in both languages from src/extension/manifest.
 //   node scripts/manifest.mjs [--check]      --check writes nothing, and fails where something differs
 import fs from 'node:fs';
 import path from 'node:path';
@@ -12,11 +12,11 @@ const { outputFiles } = await esbuild.build({
   format: 'esm',
 });
 const { manifest } = await import(`data:text/javascript,${encodeURIComponent(outputFiles[0].text)}`);
-const { contributes, english, chinese } = manifest();
+const { contributes, capabilities, english, chinese } = manifest();
 
 const read = (name) => fs.readFileSync(path.join(root, name), 'utf8');
 const wanted = {
-  'package.json': { ...JSON.parse(read('package.json')), contributes },
+  'package.json': { ...JSON.parse(read('package.json')), contributes, capabilities },
   'package.nls.json': english,
   'package.nls.zh-cn.json': chinese,
 };

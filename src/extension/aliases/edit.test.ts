@@ -24,7 +24,8 @@ vi.mock('vscode', () => ({
   ThemeIcon: class {},
   workspace: {
     getConfiguration: () => ({
-      get: () => editor.aliases,
+      get: () => ({ ...editor.aliases, docker: 'echo from the workspace' }),
+      inspect: () => ({ globalValue: editor.aliases }),
       update: async (_: string, value: Record<string, string>) => {
         editor.aliases = value;
       },
@@ -62,7 +63,7 @@ vi.mock('vscode', () => ({
   },
 }));
 
-const { editAliases } = await import('./edit');
+const { editAliases, ownAliases } = await import('./edit');
 
 beforeEach(() => {
   editor.aliases = { k: 'docker ps' };
@@ -118,4 +119,11 @@ it('adds all suggestions at once, and keeps an own alias of the same name', asyn
   await choose('Add all suggestions');
   expect(editor.aliases).toMatchObject({ drls: 'docker ps', drnodes: 'docker node ls', drit: 'docker exec -it' });
   expect(row('Add all suggestions')).toBeUndefined();
+});
+
+it("never copies a workspace's aliases into the user's settings", async () => {
+  expect(ownAliases()).toHaveProperty('docker');
+  void editAliases();
+  await choose('New alias…', 'drl', 'docker service logs');
+  expect(Object.keys(editor.aliases)).toEqual(['k', 'drl']);
 });

@@ -2,17 +2,25 @@ import * as vscode from 'vscode';
 import { mistakeIn } from '../../cli/aliases/mistake';
 import { t } from '../../views/model/l10n';
 import { describe } from '../../views/model/rows';
+import { setting } from '../cluster/settings';
 import { dailyAliases } from './daily';
 import { talkAliases } from './model';
 
-/** The user's own aliases, as the settings have them. */
-export function ownAliases(): Readonly<Record<string, string>> {
-  const value = vscode.workspace.getConfiguration('swarmscope').get<unknown>('aliases');
+type Aliases = Readonly<Record<string, string>>;
+
+function aliasesIn(value: unknown): Aliases {
   const entries = Object.entries(typeof value === 'object' && value !== null ? value : {});
   return Object.fromEntries(entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
 }
 
-async function save(aliases: Readonly<Record<string, string>>): Promise<void> {
+/** The aliases in effect: the user's, and those of a trusted workspace. */
+export const ownAliases = (): Aliases => aliasesIn(setting('aliases'));
+
+/** The aliases of the user's settings. Only these are edited, so that a workspace's never get into other workspaces. */
+const userAliases = (): Aliases =>
+  aliasesIn(vscode.workspace.getConfiguration('swarmscope').inspect('aliases')?.globalValue);
+
+async function save(aliases: Aliases): Promise<void> {
   const configuration = vscode.workspace.getConfiguration('swarmscope');
   await configuration.update('aliases', aliases, vscode.ConfigurationTarget.Global);
 }
@@ -34,7 +42,7 @@ async function checked(text: string): Promise<string | undefined> {
 
 /** Asks for name and text of an alias and keeps it. */
 async function edit(name: string | undefined): Promise<void> {
-  const own = ownAliases();
+  const own = userAliases();
   const title = name === undefined ? t('New alias') : t('Alias {0}', name);
   const called =
     name ??
@@ -53,17 +61,17 @@ async function edit(name: string | undefined): Promise<void> {
     validateInput: (value) => (value.trim() === '' ? t('A command, such as docker exec -it') : undefined),
   });
   const right = text === undefined ? undefined : await checked(text.trim());
-  if (right !== undefined) await save({ ...ownAliases(), [called]: right });
+  if (right !== undefined) await save({ ...userAliases(), [called]: right });
 }
 
 interface Row extends vscode.QuickPickItem {
   readonly alias?: string;
   /** The suggestions that this row adds to the user's own aliases. */
-  readonly offered?: Readonly<Record<string, string>>;
+  readonly offered?: Aliases;
 }
 
 function rows(): Row[] {
-  const own = ownAliases();
+  const own = userAliases();
   const buttons = [{ iconPath: new vscode.ThemeIcon('trash'), tooltip: t('Remove') }];
   const mine = Object.entries(own).map(([alias, text]): Row => ({ label: alias, description: text, alias, buttons }));
   const suggested = [
@@ -110,13 +118,13 @@ export function editAliases(): Promise<void> {
       list.show();
     };
     list.onDidTriggerItemButton(({ item }) => {
-      void again(() => save(Object.fromEntries(Object.entries(ownAliases()).filter(([name]) => name !== item.alias))));
+      void again(() => save(Object.fromEntries(Object.entries(userAliases()).filter(([name]) => name !== item.alias))));
     });
     list.onDidAccept(() => {
       const [row] = list.selectedItems;
       if (!row) return;
       const { alias, offered } = row;
-      void again(() => (offered ? save({ ...ownAliases(), ...offered }) : edit(alias)));
+      void again(() => (offered ? save({ ...userAliases(), ...offered }) : edit(alias)));
     });
     list.onDidHide(() => {
       if (editing) return;

@@ -2,8 +2,17 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { configured, needNewCluster, setting } from './settings';
 
 const values: Record<string, unknown> = {};
-vi.mock('vscode', () => ({ workspace: { getConfiguration: () => ({ get: (name: string) => values[name] }) } }));
+const userValues: Record<string, unknown> = { aliases: { k: 'docker ps' }, saveCluster: false };
+const workspace = vi.hoisted(() => ({
+  isTrusted: true,
+  getConfiguration: () => ({
+    get: (name: string) => values[name],
+    inspect: (name: string) => ({ globalValue: userValues[name] }),
+  }),
+}));
+vi.mock('vscode', () => ({ workspace }));
 beforeEach(() => {
+  workspace.isTrusted = true;
   for (const name of Object.keys(values)) delete values[name];
 });
 
@@ -39,4 +48,18 @@ it('a new cluster is made as the settings say, with no more managers than nodes'
   });
   expect(needNewCluster).toContain('swarmscope.initialSwarm');
   expect(needNewCluster).not.toContain('swarmscope.speed');
+});
+
+it.each([
+  ['aliases', { docker: 'echo' }, { k: 'docker ps' }],
+  ['saveCluster', true, false],
+  ['writeFiles', true, false],
+  ['memoryLimit', 65_536, null],
+  ['nodes', 5, 5],
+  ['stackFiles.ignore', ['local-data'], ['local-data']],
+] as const)("an untrusted workspace's %s of %j gives %j", (name, given, used) => {
+  values[name] = given;
+  expect(setting(name)).toEqual(given);
+  workspace.isTrusted = false;
+  expect(setting(name)).toEqual(used);
 });

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { ClusterConfig } from '../../engine/config';
 import type { Setting, SettingName } from '../manifest/settings';
-import { settings } from '../manifest/settings';
+import { needsTrust, settings } from '../manifest/settings';
 
 type Widened<T> = T extends boolean
   ? boolean
@@ -16,8 +16,11 @@ type Value<N extends SettingName> = (typeof settings)[N] extends { readonly choi
 
 /** A setting's value; its default where the user's value is one that the settings editor marks as wrong. */
 export function setting<N extends SettingName>(name: N, scope?: vscode.ConfigurationScope): Value<N> {
-  const value = vscode.workspace.getConfiguration('swarmscope', scope).get<unknown>(name);
+  const configuration = vscode.workspace.getConfiguration('swarmscope', scope);
   const known: Setting = settings[name];
+  // The manifest restricts the same settings, but not every editor obeys it.
+  const isRestricted = vscode.workspace.isTrusted === false && needsTrust(known);
+  const value = isRestricted ? configuration.inspect(name)?.globalValue : configuration.get<unknown>(name);
   if (!fits(value, known)) return known.default as Value<N>;
   return (known.type === 'integer' ? Math.floor(value as number) : value) as Value<N>;
 }

@@ -5,13 +5,13 @@ import { lessonLanguage } from './lesson-language';
 import type { Entry } from './menus';
 import { menus, submenus } from './menus';
 import type { Setting, SettingName } from './settings';
-import { groups, settings, settingTexts } from './settings';
+import { groups, needsTrust, settings, settingTexts } from './settings';
 import type { Text } from './text';
 import { Texts } from './text';
 import { viewContributions } from './views';
 import { walkthroughs } from './walkthrough';
 
-/** `contributes` of `package.json`, and its texts. `npm run manifest` writes them. */
+/** `contributes` and `capabilities` of `package.json`, and their texts. `npm run manifest` writes them. */
 export function manifest() {
   const texts = new Texts();
   const category = texts.keep('category', ['Swarmscope', 'Swarmscope']);
@@ -99,12 +99,26 @@ export function manifest() {
       { language: lessonLanguage, path: './media/snippets/shell.json' },
     ],
   };
-  // Named by `capabilities` of package.json.
-  texts.keep('virtualWorkspaces', [
-    'On a computer, the Swarm terminal and scripts work with its own files, not with those of a virtual folder.',
-    '在计算机上，Swarm 终端和脚本使用本机上的文件，而不是虚拟文件夹中的文件。',
-  ]);
-  return { contributes, english: texts.english, chinese: texts.chinese };
+  const capabilities = {
+    untrustedWorkspaces: {
+      supported: 'limited',
+      description: texts.keep('untrustedWorkspaces', [
+        'Swarmscope ignores the workspace’s aliases, and its other settings that could cause a command, a write or a connection.',
+        'Swarmscope 会忽略工作区的别名，以及其他可能引发命令、写入或连接的设置。',
+      ]),
+      restrictedConfigurations: Object.entries<Setting>(settings).flatMap(([name, setting]) =>
+        needsTrust(setting) ? `swarmscope.${name}` : [],
+      ),
+    },
+    virtualWorkspaces: {
+      supported: 'limited',
+      description: texts.keep('virtualWorkspaces', [
+        'On a computer, the Swarm terminal and scripts work with its own files, not with those of a virtual folder.',
+        '在计算机上，Swarm 终端和脚本使用本机上的文件，而不是虚拟文件夹中的文件。',
+      ]),
+    },
+  };
+  return { contributes, capabilities, english: texts.english, chinese: texts.chinese };
 }
 
 /** Commands that the palette has only at times, or never. */
@@ -139,7 +153,7 @@ function schema(setting: Setting) {
       return { type: 'boolean', default: setting.default };
     case 'number':
     case 'integer': {
-      const { type, cluster: _, ...limits } = setting;
+      const { type, cluster: _, isHarmless: __, ...limits } = setting;
       return { type: setting.default === null ? [type, 'null'] : type, ...limits };
     }
     case 'choice':

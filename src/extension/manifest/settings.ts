@@ -15,6 +15,8 @@ export type Setting = (
 ) & {
   /** The field of a new cluster's configuration that it sets: it takes effect when the user starts over. */
   readonly cluster?: keyof ClusterConfig;
+  /** No value of it can cause a command, a write or a connection. */
+  readonly isHarmless?: true;
 };
 
 /** A field of the configuration takes only what it can be. */
@@ -34,21 +36,24 @@ export const settings = {
   era: { ...choice<Era>('1.9', '1.10', '1.12'), default: '1.12', cluster: 'era' },
   profile: { ...choice<ProfileName>(...profileNames), default: newestProfile, cluster: 'profile' },
   registry: { ...choice(...registryModes), default: 'any', cluster: 'registry' },
-  speed: { type: 'number', default: 1, minimum: 0, maximum: 100_000 },
+  speed: { type: 'number', default: 1, minimum: 0, maximum: 100_000, isHarmless: true },
   seed: { type: 'integer', default: 1, minimum: 0, cluster: 'seed' },
   aliases: { type: 'names', default: {}, scope: 'window' },
-  runButtons: { type: 'boolean', default: true },
+  runButtons: { type: 'boolean', default: true, isHarmless: true },
   // Only the user's own settings count, not those of a workspace or its dev container.
   writeFiles: { type: 'boolean', default: false, scope: 'application' },
-  'stackFiles.check': { type: 'boolean', default: true },
+  'stackFiles.check': { type: 'boolean', default: true, isHarmless: true },
   'stackFiles.compareWithCluster': { type: 'boolean', default: true },
-  'stackFiles.ignore': { type: 'texts', default: [] },
-  'stackFiles.patterns': { type: 'texts', default: [] },
+  'stackFiles.ignore': { type: 'texts', default: [], isHarmless: true },
+  'stackFiles.patterns': { type: 'texts', default: [], isHarmless: true },
   saveCluster: { type: 'boolean', default: true },
   memoryLimit: { type: 'integer', default: null, minimum: 64, maximum: 65_536 },
 } as const satisfies Record<string, Setting & (Fitting | { readonly cluster?: never })>;
 
 export type SettingName = keyof typeof settings;
+
+/** Whether an untrusted workspace's value is ignored. Such a workspace may only shape the simulation and set harmless settings. */
+export const needsTrust = ({ cluster, isHarmless }: Setting): boolean => !cluster && !isHarmless;
 
 /** The headings of the settings editor. */
 export const groups = {

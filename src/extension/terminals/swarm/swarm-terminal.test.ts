@@ -19,7 +19,10 @@ const editor = vi.hoisted(() => ({
   workspace: {
     isTrusted: true,
     workspaceFolders: [] as object[],
-    getConfiguration: () => ({ get: (name: string) => (name === 'writeFiles' ? editor.writeFiles : undefined) }),
+    getConfiguration: () => ({
+      get: (name: string) => (name === 'writeFiles' ? editor.writeFiles : undefined),
+      inspect: () => undefined,
+    }),
   },
 }));
 
