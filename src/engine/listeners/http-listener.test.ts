@@ -163,6 +163,26 @@ describe('the listener', () => {
     expect(back.split('\r\n\r\n')).toEqual([expect.stringMatching(/^HTTP\/1.1 200 OK\r\n/), 'GET ME.']);
   });
 
+  it('API-60: input that follows the head at once reaches a stream that starts later', async () => {
+    await listenUnix();
+    answer = async ({ input }) => ({
+      status: 200,
+      headers: {},
+      hijack: true,
+      stream: (sink) => {
+        input!.onData((chunk) => sink.write(chunk));
+        input!.onEnd(() => sink.end());
+      },
+    });
+    const line = net.connect({ path: socketPath() });
+    let back = '';
+    line.on('data', (data) => (back += data.toString('latin1')));
+    line.once('data', () => line.end('early'));
+    line.write('POST /exec/1/start HTTP/1.1\r\nHost: docker\r\nContent-Length: 2\r\n\r\n{}');
+    await new Promise((resolve) => line.on('close', resolve));
+    expect(back).toBe('HTTP/1.1 200 OK\r\n\r\nearly');
+  });
+
   it.each([
     ['with the head', '{"a":1}in', ''],
     ['after the head', '', '{"a":1}in'],

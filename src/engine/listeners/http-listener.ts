@@ -264,8 +264,11 @@ function hijackPlain(answer: EngineResponse, response: http.ServerResponse, inpu
   const socket = response.socket;
   if (!socket) return;
   response.detachSocket(socket);
-  // What comes now is no request, and the end of it does not end the answer.
+  // Node's HTTP parser reads the socket until it gets a `data` listener, and would take early input for a request.
+  socket.on('data', () => {});
   socket.removeAllListeners('data');
+  socket.pause();
+  // The end of the input doesn't end the answer.
   socket.removeAllListeners('end');
   input?.open(socket);
   const status = answer.status === 101 ? 200 : answer.status;
