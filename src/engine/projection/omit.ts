@@ -5,6 +5,22 @@ export function compact<T extends object>(object: T): T {
   return result as T;
 }
 
+/**
+ * Works like `compact`, but `object` has to name every field of `T`, so the compiler finds a projection that would drop a
+ * new field. The fields in `keepZero` stay when they are 0, false or empty, as Go's pointers and plain fields do.
+ */
+export function compactAll<T extends object>(
+  object: NoInfer<T & Record<keyof T, unknown>>,
+  ...keepZero: NoInfer<keyof T>[]
+): T {
+  const result: Partial<T> = {};
+  for (const key in object as T) {
+    const value = object[key];
+    if (!isEmpty(value) || (value !== undefined && value !== null && keepZero.includes(key))) result[key] = value;
+  }
+  return result as T;
+}
+
 function isEmpty(value: unknown): boolean {
   if (value === undefined || value === null || value === '' || value === 0 || value === false) return true;
   if (Array.isArray(value)) return value.length === 0;

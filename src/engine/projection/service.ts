@@ -10,7 +10,7 @@ import type {
 } from '../../api';
 import { once } from '../../sim/once';
 import type { StoredService } from '../../swarm/objects';
-import { compact } from './omit';
+import { compact, compactAll } from './omit';
 import { taskSpec } from './task-spec';
 
 const specOf = once(projectServiceSpec);
@@ -35,16 +35,19 @@ export function projectService(service: StoredService, status?: ServiceStatus): 
 }
 
 function projectServiceSpec(spec: ServiceSpec): ServiceSpec {
-  return {
-    Name: spec.Name,
-    Labels: spec.Labels ?? {},
-    TaskTemplate: { ...taskSpec(spec.TaskTemplate), Runtime: spec.TaskTemplate.Runtime || 'container' },
-    Mode: mode(spec.Mode),
-    ...(spec.UpdateConfig ? { UpdateConfig: updateConfig(spec.UpdateConfig) } : {}),
-    ...(spec.RollbackConfig ? { RollbackConfig: updateConfig(spec.RollbackConfig) } : {}),
-    ...(spec.Networks && spec.Networks.length > 0 ? { Networks: spec.Networks } : {}),
-    ...(spec.EndpointSpec ? { EndpointSpec: endpointSpec(spec.EndpointSpec) } : {}),
-  };
+  return compactAll<ServiceSpec>(
+    {
+      Name: spec.Name,
+      Labels: spec.Labels ?? {},
+      TaskTemplate: { ...taskSpec(spec.TaskTemplate), Runtime: spec.TaskTemplate.Runtime || 'container' },
+      Mode: mode(spec.Mode),
+      UpdateConfig: spec.UpdateConfig && updateConfig(spec.UpdateConfig),
+      RollbackConfig: spec.RollbackConfig && updateConfig(spec.RollbackConfig),
+      Networks: spec.Networks,
+      EndpointSpec: spec.EndpointSpec && endpointSpec(spec.EndpointSpec),
+    },
+    'Name',
+  );
 }
 
 /** No mode is replicated; what is left to the engine is one replica. */
@@ -63,20 +66,26 @@ function mode(given: ServiceMode | undefined): ServiceMode {
 }
 
 function updateConfig(config: UpdateConfig): UpdateConfig {
-  return {
-    Parallelism: config.Parallelism ?? 0,
-    ...compact({ Delay: config.Delay, FailureAction: config.FailureAction || 'pause', Monitor: config.Monitor }),
-    MaxFailureRatio: config.MaxFailureRatio ?? 0,
-    Order: config.Order || 'stop-first',
-  };
+  return compactAll<UpdateConfig>(
+    {
+      Parallelism: config.Parallelism ?? 0,
+      Delay: config.Delay,
+      FailureAction: config.FailureAction || 'pause',
+      Monitor: config.Monitor,
+      MaxFailureRatio: config.MaxFailureRatio ?? 0,
+      Order: config.Order || 'stop-first',
+    },
+    'Parallelism',
+    'MaxFailureRatio',
+  );
 }
 
 function endpointSpec(spec: EndpointSpec): EndpointSpec {
-  return compact({ Mode: spec.Mode || 'vip', Ports: spec.Ports?.map(projectPort) });
+  return compactAll<EndpointSpec>({ Mode: spec.Mode || 'vip', Ports: spec.Ports?.map(projectPort) });
 }
 
 export function projectPort(port: PortConfig): PortConfig {
-  return compact({
+  return compactAll<PortConfig>({
     Name: port.Name,
     Protocol: port.Protocol ?? 'tcp',
     TargetPort: port.TargetPort,

@@ -1,10 +1,9 @@
-import type { ContainerSpec, Resources, RestartPolicy, TaskSpec } from '../../api';
-import { compact, mapOrNothing } from './omit';
+import type { ContainerSpec, ResourceRequirements, RestartPolicy, TaskSpec } from '../../api';
+import { compact, compactAll, mapOrNothing } from './omit';
 
 function containerSpec(spec: ContainerSpec): ContainerSpec {
-  // Not by spreading: an object that is spread and then grows gets a hidden class of its own each time.
-  return Object.assign(
-    compact({
+  return compactAll<ContainerSpec>(
+    {
       Image: spec.Image,
       Labels: mapOrNothing(spec.Labels),
       Command: spec.Command,
@@ -15,10 +14,7 @@ function containerSpec(spec: ContainerSpec): ContainerSpec {
       User: spec.User,
       Groups: spec.Groups,
       Privileges: spec.Privileges,
-    }),
-    // A pointer: false is a value.
-    typeof spec.Init === 'boolean' ? { Init: spec.Init } : {},
-    compact({
+      Init: spec.Init,
       StopSignal: spec.StopSignal,
       TTY: spec.TTY,
       OpenStdin: spec.OpenStdin,
@@ -36,47 +32,42 @@ function containerSpec(spec: ContainerSpec): ContainerSpec {
       CapabilityDrop: spec.CapabilityDrop,
       Ulimits: spec.Ulimits,
       OomScoreAdj: spec.OomScoreAdj,
-    }),
+    },
+    'Init',
   );
 }
 
-function resources(object: Resources | undefined): Resources | undefined {
-  return object && compact(object);
+function resources({ Limits, Reservations, SwapBytes, MemorySwappiness }: ResourceRequirements): ResourceRequirements {
+  return compactAll<ResourceRequirements>(
+    { Limits: Limits && compact(Limits), Reservations: Reservations && compact(Reservations), SwapBytes, MemorySwappiness },
+    'SwapBytes',
+    'MemorySwappiness',
+  );
 }
 
-function restartPolicy(policy: RestartPolicy): RestartPolicy {
-  return {
-    Condition: policy.Condition || 'any',
-    // Pointers: a zero is a value.
-    ...(typeof policy.Delay === 'number' ? { Delay: policy.Delay } : {}),
-    MaxAttempts: policy.MaxAttempts ?? 0,
-    ...(typeof policy.Window === 'number' ? { Window: policy.Window } : {}),
-  };
+function restartPolicy({ Condition, Delay, MaxAttempts, Window }: RestartPolicy): RestartPolicy {
+  return compactAll<RestartPolicy>(
+    { Condition: Condition || 'any', Delay, MaxAttempts: MaxAttempts ?? 0, Window },
+    'Delay',
+    'MaxAttempts',
+    'Window',
+  );
 }
 
-/** The task template of a service, or a task's spec, as the API shows it. `ForceUpdate` is always there. */
+/** Projects a service's task template or a task's spec for the API. The caller adds `Runtime` where the engine shows it. */
 export function taskSpec(spec: TaskSpec): TaskSpec {
-  return {
-    ...compact({
+  return compactAll<Omit<TaskSpec, 'Runtime'>>(
+    {
       ContainerSpec: spec.ContainerSpec && containerSpec(spec.ContainerSpec),
       PluginSpec: spec.PluginSpec,
       NetworkAttachmentSpec: spec.NetworkAttachmentSpec,
-      Resources: spec.Resources && {
-        ...compact({
-          Limits: resources(spec.Resources.Limits),
-          Reservations: resources(spec.Resources.Reservations),
-        }),
-        // Pointers: a zero is a value.
-        ...(typeof spec.Resources.SwapBytes === 'number' && { SwapBytes: spec.Resources.SwapBytes }),
-        ...(typeof spec.Resources.MemorySwappiness === 'number' && {
-          MemorySwappiness: spec.Resources.MemorySwappiness,
-        }),
-      },
+      Resources: spec.Resources && resources(spec.Resources),
       RestartPolicy: spec.RestartPolicy && restartPolicy(spec.RestartPolicy),
       Placement: spec.Placement && compact(spec.Placement),
       Networks: spec.Networks?.map((network) => compact({ ...network, DriverOpts: mapOrNothing(network.DriverOpts) })),
       LogDriver: spec.LogDriver && compact({ ...spec.LogDriver, Options: mapOrNothing(spec.LogDriver.Options) }),
-    }),
-    ForceUpdate: spec.ForceUpdate ?? 0,
-  };
+      ForceUpdate: spec.ForceUpdate ?? 0,
+    },
+    'ForceUpdate',
+  );
 }
