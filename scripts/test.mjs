@@ -32,7 +32,7 @@ function lacking(reason) {
 function asCounted({ code, output }) {
   const found = counts(output) ?? { passed: 0, failed: 0 };
   if (code !== 0 && found.failed === 0) found.failed = 1; // broke off
-  return found;
+  return { ...found, flaky: output.match(/^flaky: .*/gm) ?? [] };
 }
 
 const counted = async (args) => asCounted(await node(args, { capture: true }));
@@ -126,7 +126,9 @@ const parts = {
       const args = ['scripts/replay.mjs', ...(filters.length > 0 ? filters : ['01', '30', '42'])];
       const result = await countedBeside(args);
       // The recorded client waits by the wall: once may be the machine's fault, twice is ours.
-      return result.failed > 0 ? countedBeside(args) : result;
+      if (result.failed === 0) return result;
+      const second = await countedBeside(args);
+      return second.failed > 0 ? second : { ...second, flaky: ['flaky: the replay passed on its second try'] };
     },
     beside: true,
     exists: () => Boolean(process.env.SWARMSCOPE_ORACLE),
@@ -201,6 +203,7 @@ for (const { name, passed, failed, skipped = [], seconds } of results) {
 const reasons = results.flatMap(({ skipped = [] }) => skipped);
 for (const reason of new Set(reasons))
   console.log(`${reasons.filter((one) => one === reason).length} skipped: ${reason}`);
+for (const line of results.flatMap(({ flaky = [] }) => flaky)) console.log(line);
 const sum = (key) => results.reduce((total, result) => total + (result[key] ?? 0), 0);
 console.log(`${sum('passed')} passed, ${sum('failed')} failed, ${reasons.length} skipped`);
 process.exit(sum('failed') > 0 || sum('passed') === 0 ? 1 : 0);

@@ -9,7 +9,8 @@
 // Each step counts as a test. When one fails, a picture and the logs are kept in out/shots/<walk>/, and the rest of the
 // walk is left out, since steps build on each other.
 // Two walks go side by side, since most of their time is waiting; UI_LANES changes that. What a walk prints comes at its end.
-// One that fails beside another is taken again alone, and then counts: a slow machine loses a key or a message now and then.
+// A walk that fails beside another runs again alone, since a slow machine loses a key or a message now and then. If it passes
+// then, it counts as passed, and a line that starts with `flaky:` names it.
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -48,12 +49,14 @@ async function runWalk({ name, default: walk, options, Place = Workbench }, { gi
   let workbench = given;
   let passed = 0;
   let failed = 0;
+  let failedStep;
   const step = async (title, body) => {
     const start = Date.now();
     try {
       await limited(body(), 'the step');
     } catch (error) {
       failed++;
+      failedStep = title;
       lines.push(`  FAILED ${title}`, String(error.stack ?? error));
       await workbench.page
         .screenshot({ path: path.join(workbench.shotsDir, 'failed.png'), timeout: 10_000 })
@@ -82,7 +85,7 @@ async function runWalk({ name, default: walk, options, Place = Workbench }, { gi
   }
   if (failed > 0) lines.push(`  pictures and logs: out/shots/${name}`);
   console.log([...lines, `  ${seconds(began)}`].join('\n'));
-  return { passed, failed, workbench };
+  return { passed, failed, failedStep, workbench };
 }
 
 exitOnSignals();
@@ -112,16 +115,22 @@ const lane = async () => {
     for (const walk of route) {
       const result = await runWalk(walk, { given, keeps: walk !== route.at(-1) });
       given = result.workbench;
-      if (result.failed > 0 && lanes > 1) again.push(walk);
+      if (result.failed > 0 && lanes > 1) again.push({ walk, failedStep: result.failedStep });
       else results.push(result);
     }
   }
 };
 await Promise.all(Array.from({ length: lanes }, lane));
-for (const walk of again) {
+const flaky = [];
+for (const { walk, failedStep } of again) {
   console.log(`\nonce more, alone: ${walk.name}`);
-  results.push(await runWalk(walk));
+  const result = await runWalk(walk);
+  results.push(result);
+  if (result.failed === 0)
+    flaky.push(
+      `flaky: the walk ${walk.name} passed on its second try; the first failed at: ${failedStep ?? 'its start'}`,
+    );
 }
 const sum = (key) => results.reduce((total, result) => total + result[key], 0);
-console.log(`\n${sum('passed')} passed, ${sum('failed')} failed`);
+console.log(['', ...flaky, `${sum('passed')} passed, ${sum('failed')} failed`].join('\n'));
 process.exit(sum('failed') > 0 || sum('passed') === 0 ? 1 : 0);

@@ -39,7 +39,12 @@ function containerSpec(spec: ContainerSpec): ContainerSpec {
 
 function resources({ Limits, Reservations, SwapBytes, MemorySwappiness }: ResourceRequirements): ResourceRequirements {
   return compactAll<ResourceRequirements>(
-    { Limits: Limits && compact(Limits), Reservations: Reservations && compact(Reservations), SwapBytes, MemorySwappiness },
+    {
+      Limits: Limits && compact(Limits),
+      Reservations: Reservations && compact(Reservations),
+      SwapBytes,
+      MemorySwappiness,
+    },
     'SwapBytes',
     'MemorySwappiness',
   );
