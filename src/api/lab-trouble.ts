@@ -10,7 +10,7 @@ interface OfProxy {
   readonly setting: string;
 }
 
-/** The cause of a trouble with a name or a request. `troubleText` makes the words for the cause and its fix. */
+/** The cause of a trouble with a name or a request. `diagnosis/causes.ts` has its explanation and its fix. */
 export type Trouble =
   | ({ readonly kind: 'node-unreachable' } & Between)
   | ({ readonly kind: 'data-port-closed'; readonly port: number } & Between)

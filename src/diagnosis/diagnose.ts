@@ -17,7 +17,7 @@ import { quorum } from './rules/quorum';
 import { staleName } from './rules/stale-name';
 import { subnetFull } from './rules/subnet-full';
 import { subnetOverlap } from './rules/subnet-overlap';
-import { diagnoseService } from './service-rules';
+import { diagnoseService } from './state';
 import { uncheckedOf } from './unchecked';
 
 /** Causes come before their effects. */

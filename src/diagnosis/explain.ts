@@ -6,8 +6,8 @@ import { remediesFor } from '../swarm/scheduler/remedies';
 import type { Observation } from './observation';
 import { byID, isGlobal, tasksByNode, tasksByService } from './observation';
 import { booksOf, needsOf } from './room';
-import { diagnoseService } from './service-rules';
 import { isLive } from './slots';
+import { diagnoseService } from './state';
 
 /**
  * Runs the scheduler's filters for a task, on the nodes as they are now without that task. A real engine doesn't keep

@@ -2,12 +2,12 @@ import type { Task } from '../api';
 import { shownText } from '../formats/credentials';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
+import { minute, outlivedHealthCheck, restartDelayOf } from './ends';
 import type { Severity } from './finding';
 import { someOf } from './finding';
 import type { Observation } from './observation';
 import { byID, isDown, isJob, nodeNameOf, since } from './observation';
 import type { ServiceView } from './slots';
-import { lifeOf, minute, restartDelayOf } from './slots';
 
 /** The way in which a task ended. */
 export type End = 'rejected' | 'unhealthy' | 'crashed' | 'completed';
@@ -31,16 +31,6 @@ function endOf(task: Task): End {
   return Err.includes('non-zero exit') ? 'crashed' : 'rejected';
 }
 
-/**
- * Whether a task has a health check that had the time to fail. A program that exits with 0 when it is stopped as
- * unhealthy leaves no other trace.
- */
-export function outlivedHealthCheck(task: Task, waited: number): boolean {
-  const check = task.Spec.ContainerSpec?.Healthcheck;
-  if (!check || check.Test?.[0] === 'NONE' || !(check.Test?.length || check.Interval)) return false;
-  return lifeOf(task) - waited >= (0.8 * (check.Interval || 30e9) * (check.Retries || 3)) / 1e6;
-}
-
 /** The failures of the slots whose last task ended in this way. */
 export function failuresBy(end: End, { service, slots, swarm }: ServiceView): Failures | undefined {
   const failing = slots.filter(({ failures: [last] }) => last && endOf(last) === end);
@@ -52,7 +42,8 @@ export function failuresBy(end: End, { service, slots, swarm }: ServiceView): Fa
   const last = alike.find((task) => !isDown(byID(swarm.nodes, task.NodeID))) ?? alike[0];
   if (!last) return undefined;
   const isGivenUp = failing.some(({ current }) => current.DesiredState === 'shutdown');
-  const isSure = isGivenUp || all.length > failing.length || last.Status.State === 'rejected';
+  const isSure =
+    isGivenUp || all.length > failing.length || last.Status.State === 'rejected' || restartDelayOf(last) > 10 * minute;
   const isHistory = isJob(service) && age(last) > 24 * 60 * minute;
   const isFirst = (task: Task) => Date.parse(task.CreatedAt) - Date.parse(service.CreatedAt) < 500;
   return {

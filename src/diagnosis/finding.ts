@@ -1,6 +1,7 @@
 import type { Node, Service } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
+import type { FindingCode } from './causes';
 
 /** `error`: something doesn't work. `warning`: it works in part, or will stop working. `note`: a risk. */
 export type Severity = 'error' | 'warning' | 'note';
@@ -11,9 +12,9 @@ export interface Subject {
   readonly name: string;
 }
 
-export interface Finding {
+export interface Finding<Code extends string = string> {
   /** A code never changes its meaning. */
-  readonly code: string;
+  readonly code: Code;
   readonly severity: Severity;
   readonly subject: Subject;
   /** The cause, as a sentence. */
@@ -31,7 +32,7 @@ export interface Finding {
   readonly cause?: string | undefined;
 }
 
-export interface ServiceFinding extends Finding {
+export interface ServiceFinding extends Finding<FindingCode> {
   /** The cause in a few words, for a row: "no such image". */
   readonly reason: Message;
 }

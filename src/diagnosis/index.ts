@@ -3,4 +3,5 @@ export { diagnose } from './diagnose';
 export type { Diagnosis, Finding, ServiceFinding, Severity, Subject } from './finding';
 export type { Observation } from './observation';
 export { read } from './read';
-export { diagnoseService } from './service-rules';
+export type { ServiceState } from './state';
+export { diagnoseService, stateOf } from './state';

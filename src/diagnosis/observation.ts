@@ -20,6 +20,10 @@ export interface Observation {
   readonly networks?: readonly NetworkResource[] | undefined;
   /** The last lines of some tasks' logs, by task ID. */
   readonly logs?: ReadonlyMap<string, readonly string[]> | undefined;
+  /** The time at which the asked engine started. */
+  readonly started?: string | undefined;
+  /** IDs of the nodes without power. Only a simulation knows them before the managers do. */
+  readonly poweredOff?: ReadonlySet<string> | undefined;
   readonly unread?: readonly Unread[] | undefined;
 }
 
@@ -47,6 +51,12 @@ export const takesTasks = ({ Status, Spec }: Node): boolean =>
 /** A task on a dead node stays `running`, so the desired state counts too. */
 export const isRunning = (task: Task): boolean => task.Status.State === 'running' && task.DesiredState === 'running';
 
+/** Whether a task's container runs, as far as that can be known: the store keeps `running` for a node that has gone. */
+export function runsNow({ Status, NodeID = '' }: Task, { nodes, poweredOff }: Observation): boolean {
+  if (Status.State !== 'running') return false;
+  return poweredOff ? !poweredOff.has(NodeID) : !nodes || byID(nodes, NodeID)?.Status.State === 'ready';
+}
+
 /** Milliseconds since a time of the engine. */
 export const since = ({ now }: Observation, time: string | undefined): number => now - Date.parse(time ?? '');
 
@@ -64,4 +74,6 @@ export function addressesOf({ Status, ManagerStatus }: Node): string[] {
 export const attachmentsOf = ({ Spec }: Service) => Spec.TaskTemplate.Networks ?? Spec.Networks ?? [];
 export const stackOf = ({ Spec }: Service): string | undefined => Spec.Labels?.['com.docker.stack.namespace'];
 export const isJob = ({ Spec: { Mode } }: Service): boolean => Boolean(Mode?.ReplicatedJob || Mode?.GlobalJob);
+export const isUpdating = ({ UpdateStatus }: Pick<Service, 'UpdateStatus'>): boolean =>
+  UpdateStatus?.State === 'updating' || UpdateStatus?.State === 'rollback_started';
 export const isGlobal = ({ Spec: { Mode } }: Service): boolean => Boolean(Mode?.Global || Mode?.GlobalJob);

@@ -9,8 +9,8 @@ import { verbatim } from './finding';
 import type { Observation, Unread } from './observation';
 import { byID, isDown, tasksByService } from './observation';
 import { inLanes, lanes, logOf, NoAnswer, within } from './requests';
-import { diagnoseService } from './service-rules';
 import { isInfo, isNetwork, isNode, isService, isTask, isVersion, listOf } from './shapes';
+import { diagnoseService } from './state';
 
 /** Milliseconds that a list may take. A log or a network may take a third of that. */
 const patience = 15_000;

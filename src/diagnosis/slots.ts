@@ -1,11 +1,12 @@
-import type { Node, Service, Task } from '../api';
+import type { Node, Service, Task, TaskSpec } from '../api';
 import { compareTaskStates, isTerminal } from '../api';
 import { groupBy } from '../formats/collections';
 import { nodeMatches, parseConstraints } from '../swarm/constraint';
 import { sameSpec } from '../swarm/orchestrator/spec-equality';
+import { isInterrupted, lifeOf, minute, repeatsOnPurpose, restarts } from './ends';
 import type { ServiceFinding } from './finding';
 import type { Observation } from './observation';
-import { byID, isDown, isGlobal, isJob, since } from './observation';
+import { byID, isDown, isGlobal, isJob, since, takesTasks } from './observation';
 
 /** The tasks of one replica, or those of a global service on one node. */
 export interface Slot {
@@ -22,6 +23,8 @@ export interface ServiceView {
   readonly service: Service;
   readonly name: string;
   readonly slots: readonly Slot[];
+  /** The number of slots that the service wants. */
+  readonly wanted: number;
   readonly swarm: Observation;
 }
 
@@ -32,14 +35,8 @@ export interface Symptom extends Omit<ServiceFinding, 'subject' | 'services'> {
 
 export type ServiceRule = (view: ServiceView) => Symptom | undefined;
 
-export const minute = 60_000;
-
 export const isLive = ({ Status, DesiredState }: Task): boolean =>
   !isTerminal(Status.State) && compareTaskStates(DesiredState, 'complete') <= 0;
-
-/** Milliseconds from a task's creation to its end, with the restart delay that it waited. */
-export const lifeOf = ({ CreatedAt, Status }: Task): number => Date.parse(Status.Timestamp) - Date.parse(CreatedAt);
-export const restartDelayOf = ({ Spec }: Task): number => (Spec.RestartPolicy?.Delay ?? 5e9) / 1e6;
 
 export function meets(constraints: readonly string[] | undefined, node: Node): boolean {
   try {
@@ -75,8 +72,41 @@ export function slotsOf(service: Service, tasks: readonly Task[], swarm: Observa
 
 export const replicasOf = ({ Spec }: Service): number => Spec.Mode?.Replicated?.Replicas ?? 1;
 
+export function viewOf(service: Service, tasks: readonly Task[], swarm: Observation): ServiceView {
+  const slots = slotsOf(service, tasks, swarm);
+  return { service, name: service.Spec.Name, slots, wanted: wantedBy(service, slots, swarm), swarm };
+}
+
+function wantedBy(service: Service, slots: readonly Slot[], { nodes = [] }: Observation): number {
+  const { Mode, TaskTemplate } = service.Spec;
+  if (Mode?.ReplicatedJob) return Mode.ReplicatedJob.TotalCompletions ?? Mode.ReplicatedJob.MaxConcurrent ?? 1;
+  if (!isGlobal(service)) return replicasOf(service);
+  // A global job skips nodes that joined after its start.
+  if (isJob(service) && slots.length > 0) return slots.length;
+  const served = new Set(slots.map(({ current }) => current.NodeID));
+  const constraints = TaskTemplate.Placement?.Constraints;
+  return (
+    slots.length + nodes.filter((node) => !served.has(node.ID) && takesTasks(node) && meets(constraints, node)).length
+  );
+}
+
+/** Whether a task has the spec. A new placement alone replaces no task that still fits (ORCH-80). */
+export const hasSpec = ({ Spec }: Task, spec: TaskSpec): boolean =>
+  sameSpec(
+    { ...Spec, Placement: spec.Placement, Runtime: spec.Runtime, Networks: spec.Networks ?? Spec.Networks },
+    spec,
+  );
+
+/** Two crashes are a loop when they come within minutes. A kill or a reboot may also hit twice, so those must come sooner. */
+function longestLife([last, before]: readonly Task[]): number {
+  const error = last?.Status.Err ?? '';
+  const isOwn =
+    /exit \((?!255|137)/.test(error) || last?.Spec.Resources?.Limits?.MemoryBytes || error.includes('unhealthy');
+  return (isOwn && error === before?.Status.Err ? 30 : 2) * minute;
+}
+
 function failuresOf(service: Service, current: Task, tasks: readonly Task[], swarm: Observation): Task[] {
-  const mayComplete = isJob(service) || (current.Spec.RestartPolicy?.Condition || 'any') !== 'any';
+  const mayComplete = isJob(service) || !restarts(current);
   const ends: Task[] = [];
   for (const task of tasks.slice(tasks.indexOf(current) + (isLive(current) ? 1 : 0))) {
     const { State, Err } = task.Status;
@@ -87,7 +117,9 @@ function failuresOf(service: Service, current: Task, tasks: readonly Task[], swa
       Date.parse(tasks[tasks.indexOf(task) - 1]?.CreatedAt ?? '') - Date.parse(task.CreatedAt) < minute / 2
     )
       continue;
-    if (isEvicted || (State === 'complete' && mayComplete) || !sameSpec(task.Spec, current.Spec)) break;
+    const isIntended = (State === 'complete' && mayComplete) || repeatsOnPurpose(service, task, current);
+    if (isEvicted || isIntended || !sameSpec(task.Spec, current.Spec)) break;
+    if (isInterrupted(task, swarm)) break;
     ends.push(task);
   }
   const recent = ends.filter((task) => since(swarm, task.Status.Timestamp) < 60 * minute);
@@ -95,7 +127,8 @@ function failuresOf(service: Service, current: Task, tasks: readonly Task[], swa
   if (current.Status.State !== 'running') return recent.length > 0 ? recent : ends.slice(0, 1);
   // A task of a crash loop runs for a while too. It is trusted once it has clearly outlived those before it.
   const crashes = recent.filter((task) => task.Status.State !== 'rejected');
-  const isLoop = crashes.length > 2 || (crashes.length === 2 && crashes.every((task) => lifeOf(task) < 2 * minute));
+  const isLoop =
+    crashes.length > 2 || (crashes.length === 2 && crashes.every((task) => lifeOf(task) < longestLife(crashes)));
   if (!isLoop) return [];
   const proof = Math.max(10_000, 1.5 * lifeOf(crashes[0]!), 1.5 * lifeOf(crashes[1]!));
   return since(swarm, current.Status.Timestamp) < proof ? crashes : [];

@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { profileFor } from '../api';
+import { codesIn } from '../diagnosis/causes';
 import { textOf } from '../formats/text';
 import { loadStack, readDotEnv } from '../stack';
 import type { ClusterView, StackToCheck } from '../stack/checks';
@@ -56,7 +57,7 @@ export async function check(args: readonly string[]): Promise<number> {
   if (values.engine !== undefined && !/^v?\d+(\.\d+)*$/.test(values.engine))
     throw new UsageError(`--engine must be a version of Docker such as 29, not '${values.engine}'`);
   const engine = values.engine === undefined ? {} : { engine: profileFor(values.engine.replace(/^v/, '')) };
-  const ignore = values.ignore?.flatMap((codes) => codes.split(','));
+  const ignore = values.ignore?.flatMap((codes) => codes.split(',')).flatMap((code) => codesIn('check', code));
   const unknown = ignore?.find((code) => !Object.hasOwn(pages, code));
   if (unknown !== undefined)
     throw new UsageError(`--ignore: '${unknown}' isn't a code. Each message ends with its code in brackets`);

@@ -1,15 +1,13 @@
 import { say } from '../../formats/message';
+import { lifeOf, minute } from '../ends';
 import { exitsWith, failuresBy } from '../failures';
 import type { ServiceRule } from '../slots';
-import { lifeOf, minute, restartDelayOf } from '../slots';
 
 /** The program exits with 0, and the swarm starts it again and again. */
 export const earlyExit: ServiceRule = (view) => {
   const found = failuresBy('completed', view);
   if (found?.severity !== 'error') return undefined;
   const { last, evidence } = found;
-  // People repeat work with a long restart delay, or with a sleep at the end of a script.
-  if (restartDelayOf(last) >= minute / 2 || lifeOf(last) > 5 * minute) return undefined;
   return {
     code: 'exit-loop',
     severity: lifeOf(last) < minute ? 'error' : 'warning',

@@ -1,9 +1,7 @@
-import type { Service, Task } from '../../api';
+import type { Service } from '../../api';
 import type { ServiceFinding } from '../finding';
 import { aboutService, bySeverity } from '../finding';
-import type { Observation } from '../observation';
-import type { ServiceRule } from '../slots';
-import { slotsOf } from '../slots';
+import type { ServiceRule, ServiceView, Symptom } from '../slots';
 import { crash } from './crash';
 import { earlyExit } from './early-exit';
 import { missingTasks, runsNowhere } from './missing-tasks';
@@ -27,15 +25,18 @@ const rules: readonly ServiceRule[] = [
 ];
 
 /**
- * The findings about one service, the worst first. `tasks` are its own, with those that have ended. Only a service with
- * waiting tasks looks at the swarm's other tasks, and their sums are kept with `swarm`.
+ * The findings about one service, the worst first. Only a service with tasks that wait or have ended looks at the swarm's
+ * other tasks, and their sums are kept with `swarm`.
  */
-export function diagnoseService(service: Service, tasks: readonly Task[], swarm: Observation): ServiceFinding[] {
-  const view = { service, name: service.Spec.Name, slots: slotsOf(service, tasks, swarm), swarm };
+export function findingsOf(view: ServiceView): ServiceFinding[] {
   const symptoms = rules.flatMap((rule) => rule(view) ?? []).sort(bySeverity);
-  return withUpdate(view, symptoms).map(({ needsRoom: _, ...symptom }) => ({
-    ...symptom,
-    subject: aboutService(service),
-    services: [service.ID],
-  }));
+  return withUpdate(view, symptoms)
+    .map((symptom) => findingOf(view.service, symptom))
+    .sort(bySeverity);
 }
+
+export const findingOf = (service: Service, { needsRoom: _, ...symptom }: Symptom): ServiceFinding => ({
+  ...symptom,
+  subject: aboutService(service),
+  services: [service.ID],
+});

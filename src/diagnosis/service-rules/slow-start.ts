@@ -1,9 +1,10 @@
 import { compareTaskStates } from '../../api';
 import { say } from '../../formats/message';
+import { minute, restartDelayOf } from '../ends';
 import { evidenceOf } from '../failures';
 import { nodeNameOf, since } from '../observation';
 import type { ServiceRule } from '../slots';
-import { isLive, minute, restartDelayOf } from '../slots';
+import { isLive } from '../slots';
 
 /** A task has a node, and makes no progress there. */
 export const slowStart: ServiceRule = ({ name, slots, swarm }) => {

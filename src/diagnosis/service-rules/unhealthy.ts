@@ -1,7 +1,8 @@
 import type { Task } from '../../api';
 import { shownWords } from '../../formats/credentials';
 import { say } from '../../formats/message';
-import { evidenceOf, failuresBy, outlivedHealthCheck } from '../failures';
+import { outlivedHealthCheck } from '../ends';
+import { evidenceOf, failuresBy } from '../failures';
 import { isJob } from '../observation';
 import type { ServiceRule, ServiceView } from '../slots';
 

@@ -1,5 +1,6 @@
 import type { ProfileName } from '../../api';
 import { defaultProfile, profileFor, profiles } from '../../api';
+import { codesIn } from '../../diagnosis/causes';
 import { finish } from '../../formats/steps';
 import type { DotEnv } from '../compose/dotenv';
 import type { LoadedStack } from '../compose/load';
@@ -133,7 +134,10 @@ export function* checkingStacks(
       yield;
     }
     const silenced = new Map(
-      view.loaded.sources.map(({ name, document }) => [name, [...ignore, ...silencedIn(document.text)]]),
+      view.loaded.sources.map(({ name, document }) => [
+        name,
+        [...ignore, ...silencedIn(document.text)].flatMap((code) => codesIn('check', code)),
+      ]),
     );
     found.push(
       ...sorted(report.found.filter(({ file, code }, at) => at < refusals || !silenced.get(file)!.includes(code))),

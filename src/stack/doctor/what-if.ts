@@ -1,8 +1,8 @@
 import type { Mount, Node, Task } from '../../api';
 import { diagnoseService, read } from '../../diagnosis';
+import { minute } from '../../diagnosis/ends';
 import { hostnameOf, someOf } from '../../diagnosis/finding';
 import { byID, isDown, isGlobal, isJob, isRunning, tasksByService } from '../../diagnosis/observation';
-import { minute } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';

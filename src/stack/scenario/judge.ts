@@ -1,6 +1,7 @@
 import type { Service, Task, Trouble } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { isRefusal } from '../../client/transport';
+import { codesIn } from '../../diagnosis/causes';
 import { stackLabel } from '../convert/namespace';
 import type { Amount, Expectation } from './scenario';
 
@@ -130,7 +131,9 @@ const kindsOf = (troubles: readonly Trouble[] = []): string[] => [...new Set(tro
 /** Says which causes a trace has, where they aren't as expected. */
 function otherCause(cause: string, troubles: readonly Trouble[] | undefined): string | undefined {
   const kinds = troubles?.length ? kindsOf(troubles) : ['none'];
-  return kinds.includes(cause) ? undefined : `has the cause ${kinds.join(', ')}, expected ${cause}`;
+  return codesIn('lab', cause).some((code) => kinds.includes(code))
+    ? undefined
+    : `has the cause ${kinds.join(', ')}, expected ${cause}`;
 }
 
 async function judgeRequest(trial: Asked, { from, url, status, fails, idle, cause }: Of<'request'>) {

@@ -1,8 +1,10 @@
 import type { Service, Task } from '../../api';
-import type { Observation, ServiceFinding } from '../../diagnosis';
-import { diagnoseService } from '../../diagnosis';
+import type { Observation, ServiceFinding, ServiceState } from '../../diagnosis';
+import { stateOf } from '../../diagnosis';
+import { runsNow } from '../../diagnosis/observation';
+import { isLive } from '../../diagnosis/slots';
+import { say } from '../../formats/message';
 import type { ClusterState } from './cluster-state';
-import { isSettling } from './settling';
 
 /** Some findings come and go with time alone: how often they are looked at, and for how long at once; wall milliseconds. */
 const pace = { again: 3_000, slice: 8 };
@@ -24,6 +26,19 @@ export function observationOf({ nodes, services, networks, tasks }: ClusterState
   };
 }
 
+/** The state of a service. A very large one is judged by a sample of its slots, so that the editor doesn't stall. */
+function quickStateOf(service: Service, tasks: readonly Task[], swarm: Observation): ServiceState {
+  const wanted = service.Spec.Mode?.Replicated?.Replicas;
+  if (tasks.length <= mostTasks || wanted === undefined) return stateOf(service, tasks, swarm);
+  const sample = troubled(tasks).filter(({ DesiredState }) => DesiredState !== 'remove');
+  const Replicas = new Set(sample.filter(isLive).map(({ Slot }) => Slot)).size;
+  const state = stateOf({ ...service, Spec: { ...service.Spec, Mode: { Replicated: { Replicas } } } }, sample, swarm);
+  let running = 0;
+  for (const task of tasks) if (task.DesiredState === 'running' && runsNow(task, swarm)) running++;
+  const isShort = state.kind === 'well' && running + state.completed < wanted;
+  return { ...state, running, wanted, ...(isShort && { kind: 'changing', reason: say('starting') }) };
+}
+
 /** The worst finding that makes a service sick. With `isPart`, it has more tasks than these. */
 export function sicknessOf(
   service: Service,
@@ -31,10 +46,8 @@ export function sicknessOf(
   swarm: Observation,
   isPart = false,
 ): ServiceFinding | undefined {
-  if (service.Spec.TaskTemplate.PluginSpec) return undefined;
-  const judged = tasks.length > mostTasks ? troubled(tasks) : tasks;
-  return diagnoseService(service, judged, swarm).find(
-    ({ severity, code }) => severity !== 'note' && !(code === 'tasks-missing' && (isPart || judged !== tasks)),
+  return quickStateOf(service, tasks, swarm).findings.find(
+    ({ severity, code }) => severity !== 'note' && !(code === 'tasks-missing' && isPart),
   );
 }
 
@@ -47,9 +60,9 @@ function troubled(tasks: readonly Task[]): Task[] {
   return tasks.filter((task) => slots.has(slotOf(task)));
 }
 
-/** The sick services of the current cluster. Only services that changed, or that aren't at rest, are diagnosed again. */
+/** The states of the current cluster's services. Only services that changed, or that aren't at rest, are diagnosed again. */
 export class Health {
-  readonly #findings = new Map<string, ServiceFinding>();
+  readonly #states = new Map<string, ServiceState>();
   readonly #due = new Set<string>();
   readonly #restless = new Set<string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -59,12 +72,20 @@ export class Health {
     private readonly changed: (services: Set<string>) => void,
   ) {}
 
-  of(service: string): ServiceFinding | undefined {
-    return this.#findings.get(service);
+  /** Undefined when the service doesn't exist. */
+  stateOf(id: string): ServiceState | undefined {
+    const { objects } = this.model;
+    const service = objects.services.get(id);
+    return service && (this.#states.get(id) ?? quickStateOf(service, objects.tasksOfService(id), this.#observe()));
+  }
+
+  /** The worst error or warning of a service. */
+  of(id: string): ServiceFinding | undefined {
+    return this.#states.get(id)?.findings.find(({ severity }) => severity !== 'note');
   }
 
   get sick(): number {
-    return this.#findings.size;
+    return [...this.#states.keys()].filter((id) => this.of(id)).length;
   }
 
   /** These services have changed. */
@@ -80,18 +101,19 @@ export class Health {
 
   clear(): void {
     clearTimeout(this.#timer);
-    for (const kept of [this.#findings, this.#due, this.#restless]) kept.clear();
+    for (const kept of [this.#states, this.#due, this.#restless]) kept.clear();
   }
 
-  #work(swarm = observationOf(this.model.objects, Date.parse(this.model.now()))): void {
+  #work(swarm = this.#observe()): void {
     clearTimeout(this.#timer);
     const end = performance.now() + pace.slice;
     const changed = new Set<string>();
     for (const id of this.#due) {
-      const summary = () => JSON.stringify([this.of(id)?.reason, this.of(id)?.severity]);
-      const before = summary();
+      const summary = () =>
+        JSON.stringify([{ ...this.#states.get(id), findings: this.of(id)?.reason }, this.of(id)?.severity]);
+      const before = this.#states.has(id) ? summary() : undefined;
       this.#judge(id, swarm);
-      if (summary() !== before) changed.add(id);
+      if (before === undefined ? this.of(id) : summary() !== before) changed.add(id);
       if (performance.now() > end) break;
     }
     if (this.#due.size > 0) this.#timer = setTimeout(() => this.#work(swarm));
@@ -101,14 +123,15 @@ export class Health {
 
   #judge(id: string, swarm: Observation): void {
     const { objects } = this.model;
-    for (const kept of [this.#findings, this.#due, this.#restless]) kept.delete(id);
+    for (const kept of [this.#states, this.#due, this.#restless]) kept.delete(id);
     const service = objects.services.get(id);
     if (!service) return;
-    const { all, live } = objects.countOfService(id);
-    const isMoving = isSettling(service, objects);
-    if (!isMoving && all > 0 && all === live && !service.UpdateStatus?.State.endsWith('paused')) return;
-    const finding = sicknessOf(service, objects.tasksOfService(id), swarm);
-    if (finding) this.#findings.set(id, finding);
-    if (finding || isMoving) this.#restless.add(id);
+    const state = quickStateOf(service, objects.tasksOfService(id), swarm);
+    this.#states.set(id, state);
+    if (state.kind === 'changing' || state.kind === 'sick') this.#restless.add(id);
+  }
+
+  #observe(): Observation {
+    return observationOf(this.model.objects, Date.parse(this.model.now()));
   }
 }
