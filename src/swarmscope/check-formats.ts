@@ -26,7 +26,8 @@ function text(all: readonly Diagnostic[], files: Documents): string {
   const found = grouped(all);
   const lines = found.map((one) => {
     const { line, column } = region(files, one.file, one.range);
-    const fix = one.fixes[0] ? `\n    fix: ${oneLine(english(one.fixes[0].title))}` : '';
+    const [first] = one.fixes;
+    const fix = first ? `\n    ${first.isSecondChoice ? 'or' : 'fix'}: ${oneLine(english(first.title))}` : '';
     const message = oneLine(english(one.message));
     return `${oneLine(one.file)}:${line}:${column}: ${one.severity}: ${message} [${one.code}]${fix}\n`;
   });

@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { Readable } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { check } from './check';
 import { catchOutput } from './testing/testbed';
@@ -117,6 +118,37 @@ describe('swarmscope check', () => {
     expect(await check([write('open.yml', 'services: {web: {image: "nginx:$NAME"}}\n')])).toBe(0);
     expect(out).toContain('line 1: this is UTF-16 text');
     expect(out).toContain('invalid env file (a.env): invalid utf8 bytes at line 1: [65 61 103 114 252 110]');
+  });
+
+  it('reads - from the standard input, and names the removal of "profiles" as the second choice', async () => {
+    const text = 'services: {web: {image: nginx, profiles: [a]}}';
+    vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from([Buffer.from(text, 'utf8')]) as never);
+    expect(await check(['-'])).toBe(1);
+    expect(out).toMatch(/^-:1:32: error: .*docker compose config.*\n {4}or: Remove "profiles"\n1 error/);
+  });
+
+  it('checks an override file with the base beside it, and says so', async () => {
+    const override = write('stack.prod.yml', 'services: {web: {deploy: {replicas: 2}}}\n');
+    expect(await check([override])).toBe(1);
+    expect(out).toContain('[no-image]');
+    const base = write('stack.yml', 'services: {web: {image: nginx, restart: always}}\n');
+    for (const files of [[override], [base, override]]) {
+      out = '';
+      expect(await check(files)).toBe(0);
+      expect(out).toContain(`${override}:1:1: information: This file overrides "stack.yml", so the two were checked`);
+      expect(out.match(/\[[\w-]+]$/gm)).toEqual(['[ignored-key]', '[override-file]']);
+    }
+  });
+
+  it('merges repeated messages in text, and keeps each in JSON and SARIF', async () => {
+    const file = write('stack.yml', 'services: {a: {image: x, env_file: a.env}, b: {image: x, env_file: b.env}}\n');
+    await check([file]);
+    expect(out).toContain('0 errors, 1 warning');
+    for (const format of ['json', 'sarif']) {
+      out = '';
+      await check([file, '--format', format]);
+      expect(out.match(/The file \\"[ab]\.env/g)).toHaveLength(2);
+    }
   });
 
   it('writes SARIF with the page of each code', async () => {

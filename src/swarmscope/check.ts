@@ -1,11 +1,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { profileFor } from '../api';
 import { codesIn } from '../diagnosis/causes';
 import { textOf } from '../formats/text';
 import { loadStack, readDotEnv } from '../stack';
 import type { ClusterView, StackToCheck } from '../stack/checks';
-import { checkStacks, pages, readContents } from '../stack/checks';
+import { baseFileOf, checkStacks, pages, readContents } from '../stack/checks';
 import type { StackFile } from '../stack/compose/load';
 import { lookupIn } from '../stack/compose/template';
 import { readArguments } from './arguments';
@@ -29,8 +30,9 @@ Options:
       --ignore CODE     Leave out the messages with this code, as the comment '# swarmscope-ignore CODE' does for its file
       --stack NAME      Name of the stack
 
-Each STACK.yml is a separate stack. 'swarmscope snapshot' writes the description of a cluster; or write it by hand, with the
-sections nodes, services, networks, secrets and configs.
+Each STACK.yml is a separate stack, and - is the standard input. An override file is checked with the base file beside it.
+'swarmscope snapshot' writes the description of a cluster; or write it by hand, with the sections nodes, services,
+networks, secrets and configs.
 
 The exit status is 1 if a file has an error, and 2 if a file can't be read.
 `;
@@ -73,7 +75,10 @@ export async function check(args: readonly string[]): Promise<number> {
     return 2;
   }
   const groups = [...(parts.length > 0 ? [parts] : []), ...[...new Set(positionals)].map((file) => [file])];
-  const read = groups.map((files) => readStackFiles(files, values.stack));
+  const names = [...new Set(groups.flat())];
+  const input = names.includes('-') ? textOf(await buffer(process.stdin)) : '';
+  const texts = new Map(names.map((file) => [file, file === '-' ? input : readText(file)]));
+  const read = await Promise.all(groups.map((files) => readStackFiles(files, texts, values.stack)));
   const stacks = read.filter((stack) => stack !== null);
   const contents = new Map(
     (await Promise.all(stacks.map(({ stack }) => readContents(stack, (file) => fs.promises.readFile(file))))).flatMap(
@@ -99,15 +104,29 @@ function readText(file: string): string | null {
   }
 }
 
-/** The files of one stack. Null: one cannot be read, and that was said. */
-function readStackFiles(names: readonly string[], name: string | undefined): StackToCheck | null {
-  const files = names.map((file) => ({ name: file, text: readText(file) }));
-  if (files.some(({ text }) => text === null)) return null;
-  const folder = path.dirname(path.resolve(names[0]!));
+/** The files of one stack. `texts` has all files that the user named. Null: one cannot be read, and that was said. */
+async function readStackFiles(
+  names: readonly string[],
+  texts: ReadonlyMap<string, string | null>,
+  name: string | undefined,
+): Promise<StackToCheck | null> {
+  const files = names.map((file) => ({ name: file, text: texts.get(file)! }));
+  if (names.some((file) => texts.get(file) === null)) return null;
+  const first = names[0]!;
+  const folder = path.dirname(path.resolve(first));
   const beside = path.join(folder, '.env');
   const env = environment();
   const variables = fs.existsSync(beside) ? readText(beside) : null;
-  const stack = loadStack({ files: files as StackFile[], folder, env, keepUnset: true });
+  const load = (all: readonly StackFile[]) => loadStack({ files: all, folder, env, keepUnset: true });
+  const stack = load(files);
   const dotEnv = variables === null ? {} : { dotEnv: readDotEnv(variables, lookupIn(env)) };
-  return { stack, ...dotEnv, ...(name === undefined ? {} : { name }) };
+  const found = { stack, ...dotEnv, ...(name === undefined ? {} : { name }) };
+  if (names.length > 1 || first === '-') return found;
+  const readBeside = (file: string) => fs.promises.readFile(path.join(folder, file)).then(textOf);
+  const base = await baseFileOf(stack, path.basename(first), readBeside);
+  if (!base) return found;
+  // A base that the user named too keeps that spelling, so that its messages come once.
+  const given = [...texts.keys()].find((file) => path.resolve(file) === path.join(folder, base.name));
+  const baseFile = { ...base, name: given ?? path.join(path.dirname(first), base.name) };
+  return { ...found, stack: load([baseFile, ...files]), isBaseAssumed: true };
 }

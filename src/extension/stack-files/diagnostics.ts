@@ -31,6 +31,8 @@ export function say(message: Message): string {
 /** A change that an editor can offer, with where it helps. */
 export interface Offer {
   readonly diagnostic: vscode.Diagnostic;
+  /** The diagnostic's own range, or that of a finding which it stands for too. */
+  readonly range: vscode.Range;
   readonly fixes: readonly Fix[];
 }
 
@@ -70,7 +72,7 @@ export class StackDiagnostics implements vscode.Disposable {
     const known = this.#offers.get(document.uri.toString());
     // Offsets of another version of the text would change the wrong words.
     if (known?.version !== document.version) return [];
-    return known.offers.filter(({ diagnostic }) => diagnostic.range.intersection(range));
+    return known.offers.filter((offer) => offer.range.intersection(range));
   }
 
   dispose(): void {
@@ -107,8 +109,9 @@ export class StackDiagnostics implements vscode.Disposable {
     }
     const { version } = document;
     const isWanted = () => document.version === version && !document.isClosed;
-    const stack = (await this.#documents.read(document))?.stack;
-    if (!stack) return;
+    const alone = (await this.#documents.read(document))?.stack;
+    if (!alone) return;
+    const stack = (await this.#documents.withBase(document, alone)) ?? alone;
     const dotEnv = await dotEnvBeside(document);
     const name = this.#documents.names.known(document.uri);
     const cluster = setting('stackFiles.compareWithCluster', document)
@@ -116,7 +119,7 @@ export class StackDiagnostics implements vscode.Disposable {
       : undefined;
     const contents = await contentsOf(stack, document);
     const found = await inSlices(
-      checkingStacks([{ stack, name, ...(dotEnv && { dotEnv }) }], {
+      checkingStacks([{ stack, name, isBaseAssumed: stack !== alone, ...(dotEnv && { dotEnv }) }], {
         cluster,
         contents,
         ignore: setting('stackFiles.ignore', document),
@@ -128,14 +131,18 @@ export class StackDiagnostics implements vscode.Disposable {
 
   #show(document: vscode.TextDocument, found: readonly Diagnostic[]): void {
     const isDoubled = general.some((id) => vscode.extensions.getExtension(id) !== undefined);
-    const offers = grouped(found)
-      .filter((one) => !(isDoubled && one.isGeneral))
-      .map((one) => ({ diagnostic: this.#toEditor(document, one), fixes: one.fixes }));
+    // The findings of a base file show when that file is open.
+    const shown = found.filter(({ file, isGeneral }) => file === document.uri.toString() && !(isDoubled && isGeneral));
+    const offers = grouped(shown).flatMap((merged) => {
+      const diagnostic = this.#toEditor(document, merged);
+      return [merged, ...merged.repeats].map(({ range, fixes }) => ({
+        diagnostic,
+        range: rangeOf(document, range),
+        fixes,
+      }));
+    });
     this.#offers.set(document.uri.toString(), { version: document.version, offers });
-    this.#collection.set(
-      document.uri,
-      offers.map(({ diagnostic }) => diagnostic),
-    );
+    this.#collection.set(document.uri, [...new Set(offers.map(({ diagnostic }) => diagnostic))]);
   }
 
   #toEditor(document: vscode.TextDocument, one: Diagnostic): vscode.Diagnostic {
@@ -143,13 +150,15 @@ export class StackDiagnostics implements vscode.Disposable {
     const diagnostic = new vscode.Diagnostic(rangeOf(document, one.range), say(one.message), severity);
     diagnostic.source = 'swarmscope';
     diagnostic.code = { value: one.code, target: pageLink(one.code) };
-    diagnostic.relatedInformation = one.related.map(
-      ({ range, message }) =>
-        new vscode.DiagnosticRelatedInformation(
-          new vscode.Location(document.uri, rangeOf(document, range)),
-          say(message),
-        ),
-    );
+    diagnostic.relatedInformation = one.related
+      .filter(({ file }) => file === one.file)
+      .map(
+        ({ range, message }) =>
+          new vscode.DiagnosticRelatedInformation(
+            new vscode.Location(document.uri, rangeOf(document, range)),
+            say(message),
+          ),
+      );
     if (one.code === 'ignored-key') diagnostic.tags = [vscode.DiagnosticTag.Unnecessary];
     return diagnostic;
   }

@@ -1,10 +1,14 @@
 import * as vscode from 'vscode';
+import { textOf } from '../../formats/text';
 import type { LoadedStack } from '../../stack';
 import { loadStack, SourceDocument } from '../../stack';
+import { baseFileOf } from '../../stack/checks';
 import { StackView } from '../../stack/checks/stack-view';
+import type { StackFile } from '../../stack/compose/load';
 import { StackSymbols } from '../../stack/language';
 import { setting } from '../cluster/settings';
 import { inSlices } from '../slices';
+import { readerFor } from '../stacks/files';
 import { isStackFile } from './model/stack-file';
 import type { StackNames } from './stack-names';
 import { folderOf } from './surroundings';
@@ -76,6 +80,16 @@ export class StackDocuments implements vscode.Disposable {
     return now?.isReadable ? now : (this.#whole.get(document.uri.toString()) ?? now);
   }
 
+  /** The stack of an override file together with the base file beside it; undefined for other files. */
+  async withBase(document: vscode.TextDocument, stack: LoadedStack): Promise<LoadedStack | undefined> {
+    const { uri } = document;
+    const beside = (name: string) => vscode.Uri.joinPath(uri, '..', name);
+    const read = (name: string) => readerFor(uri)(beside(name)[uri.scheme === 'file' ? 'fsPath' : 'path']).then(textOf);
+    const base = await baseFileOf(stack, uri.path.split('/').at(-1)!, read);
+    const own = stack.sources[0]!;
+    return base && this.#load(document, [base, { name: own.name, text: own.document.text, document: own.document }]);
+  }
+
   async #read(document: vscode.TextDocument): Promise<ReadStack | undefined> {
     const { version } = document;
     const text = document.getText();
@@ -84,15 +98,15 @@ export class StackDocuments implements vscode.Disposable {
       () => document.version === version && !document.isClosed,
     );
     if (!source) return undefined;
-    const stack = loadStack({
-      files: [{ name: document.uri.toString(), text, document: source }],
-      folder: folderOf(document),
-      env: process.env as Record<string, string>,
-      keepUnset: true,
-    });
+    const stack = this.#load(document, [{ name: document.uri.toString(), text, document: source }]);
     const read = new ReadStack(version, stack);
     if (read.isReadable) this.#whole.set(document.uri.toString(), read);
     return read;
+  }
+
+  #load(document: vscode.TextDocument, files: readonly StackFile[]): LoadedStack {
+    const env = process.env as Record<string, string>;
+    return loadStack({ files, folder: folderOf(document), env, keepUnset: true });
   }
 
   dispose(): void {

@@ -12,16 +12,19 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
 
   provideCodeActions(document: vscode.TextDocument, range: vscode.Range): vscode.CodeAction[] {
     const offers = this.diagnostics.offersIn(document, range);
-    const fixes = offers.flatMap(({ diagnostic, fixes: some }) =>
-      some.map((fix, index) => {
-        const action = new vscode.CodeAction(say(fix.title), vscode.CodeActionKind.QuickFix);
-        action.diagnostics = [diagnostic];
-        action.isPreferred = index === 0;
-        action.edit = new vscode.WorkspaceEdit();
-        for (const edit of fix.edits) action.edit.replace(document.uri, rangeOf(document, edit), edit.text);
-        return action;
-      }),
-    );
+    const actions = (isSecondChoice: boolean) =>
+      offers.flatMap(({ diagnostic, fixes }) =>
+        fixes
+          .filter((fix) => (fix.isSecondChoice ?? false) === isSecondChoice)
+          .map((fix, index) => {
+            const action = new vscode.CodeAction(say(fix.title), vscode.CodeActionKind.QuickFix);
+            action.diagnostics = [diagnostic];
+            action.isPreferred = index === 0 && !isSecondChoice;
+            action.edit = new vscode.WorkspaceEdit();
+            for (const edit of fix.edits) action.edit.replace(document.uri, rangeOf(document, edit), edit.text);
+            return action;
+          }),
+      );
     const codes = new Map(offers.map(({ diagnostic }) => [codeOf(diagnostic), diagnostic]));
     const pages = [...codes].map(([code, diagnostic]) => {
       const action = new vscode.CodeAction(t('Explain "{0}"', code), vscode.CodeActionKind.QuickFix);
@@ -31,7 +34,7 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
     });
     const leave = new vscode.CodeAction(t('This isn’t a stack file'), vscode.CodeActionKind.QuickFix);
     leave.command = { title: leave.title, command: 'swarmscope.ignoreStackFile', arguments: [document.uri] };
-    return offers.length > 0 ? [...fixes, ...pages, leave] : [];
+    return offers.length > 0 ? [...actions(false), ...pages, ...actions(true), leave] : [];
   }
 }
 

@@ -32,7 +32,12 @@ function marked(code: string, text: string, { cluster, dotEnv, files, engine }: 
   return found.map(({ range }) => text.slice(range.start, range.end));
 }
 
-const cases: Readonly<Record<PageCode, readonly Case[]>> = { ...fileCases, ...discoveryCases, ...dataCases };
+/** `several-files.test.ts` has the codes that need two files. */
+const cases: Readonly<Record<Exclude<PageCode, 'lost-in-merge' | 'override-file'>, readonly Case[]>> = {
+  ...fileCases,
+  ...discoveryCases,
+  ...dataCases,
+};
 
 describe('checks of stack files', () => {
   it.runIf(process.env.LONG_TESTS)(
@@ -125,6 +130,84 @@ describe('checks of stack files', () => {
       [expect.stringMatching(/"build".*1 more: b\.$/), undefined],
       [expect.stringMatching(/"restart".*1 more: b\.$/), 2],
     ]);
+  });
+
+  it('are one message for each reason, which names the other places', () => {
+    const told = (text: string, files = {}) =>
+      grouped(diagnose(text, undefined, undefined, files)).map(({ message }) => english(message));
+    const each = (body: (name: string) => string) =>
+      `services:\n${['a', 'b', 'c'].map((name) => `  ${name}: {image: x, ${body(name)}}\n`).join('')}`;
+    const gone = { '/stack/a.env': null, '/stack/b.env': null, '/stack/c.env': null };
+    expect(
+      told(
+        each((name) => `env_file: ${name}.env`),
+        gone,
+      ),
+    ).toEqual(['3 files don’t exist here. Create them before you deploy the stack: a.env, b.env, c.env.']);
+    expect(
+      told(
+        each(() => 'env_file: a.env'),
+        gone,
+      ),
+    ).toEqual([expect.stringMatching(/"a.env".* 2 more: b, c\.$/)]);
+    expect(told(each((name) => `networks: [net-${name}]`))).toEqual([
+      expect.stringMatching(/"net-a"\. Also in 2 more: b \(net-b\), c \(net-c\)\.$/),
+    ]);
+    expect(told(each((name) => `environment: {${name}: true}`))).toHaveLength(1);
+    expect(told(each((name) => (name === 'b' ? 'colour: 1' : 'flavour: 1')))).toEqual([
+      expect.stringMatching(/"flavour".* 1 more: c\.$/),
+      expect.stringMatching(/"colour" here\.$/),
+    ]);
+  });
+
+  it('join the fixes of a merged message, unless their edits collide', () => {
+    const fixes = (text: string) =>
+      grouped(diagnose(text))[0]!.fixes.map(({ title, edits }) => [english(title), edits.length]);
+    const two = (body: string) => `services:\n  a: {image: x, ${body}}\n  b: {image: x, ${body}}\n`;
+    expect(fixes(two('pull_policy: always'))).toEqual([
+      ['Remove "pull_policy" in 2 places', 2],
+      ['Remove "pull_policy"', 1],
+    ]);
+    expect(fixes(two('networks: [back]'))).toEqual([['Declare "back"', 1]]);
+    const variables = 'environment: {A_FILE: /run/secrets/a, B_FILE: /run/secrets/b}';
+    const secrets = 'secrets: {a: {external: true}, b: {external: true}}';
+    expect(fixes(`services: {web: {image: x, ${variables}}}\n${secrets}`)).toEqual([['Add the secret', 1]]);
+  });
+
+  it.each([
+    [
+      'extends',
+      'services: {a: {extends: {file: b.yml, service: b}}, c: {image: x, networks: [n], environment: {A_HOST: a}}}\nnetworks: {n: {}}',
+    ],
+    ['include', 'include: [b.yml]\nservices: {a: {image: x, networks: [n], environment: {DB_HOST: db}}}'],
+    ['profiles', 'services: {a: {image: x, profiles: [debug]}}'],
+  ])('have one message for %s, with the way through Compose before the removal', (key, text) => {
+    const found = diagnose(text);
+    expect(found.map(({ message }) => english(message))).toEqual([
+      expect.stringMatching(
+        `"${key}".*docker compose config \\| docker stack deploy -c - NAME.*"name".*ports.*"depends_on"`,
+      ),
+    ]);
+    expect(found[0]!.fixes).toMatchObject([{ isSecondChoice: true }]);
+    expect(pageText(found[0]!.code)).toContain('docker compose -p NAME config');
+  });
+
+  it('still miss the image of a service that extends nothing, and name a forbidden key once', () => {
+    const text = 'services: {a: {extends: c}, b: {user: me}, c: {image: x, mem_limit: 5m}}';
+    expect(diagnose(text).map(({ code, subject }) => `${subject} ${code}`)).toEqual([
+      'a refused-key',
+      'b no-image',
+      'c refused-key',
+    ]);
+  });
+
+  it('warn of wget and localhost only where the server is likely to lack IPv6', () => {
+    const severities = (more: string, engine?: Case['engine']) => {
+      const text = `services: {a: {image: "nginx:alpine", healthcheck: {test: wget localhost}, ${more}}}\nconfigs: {c: {file: c}}`;
+      return diagnose(text, undefined, undefined, {}, engine).map(({ severity }) => severity);
+    };
+    const site = 'configs: [{source: c, target: /etc/nginx/nginx.conf}]';
+    expect([severities(site), severities(''), severities(site, '20.10')]).toEqual([['warning'], ['information'], []]);
   });
 
   it('are silenced by a comment, unless Docker refuses the file', () => {

@@ -4,6 +4,7 @@ import { codesIn } from '../../diagnosis/causes';
 import { finish } from '../../formats/steps';
 import type { DotEnv } from '../compose/dotenv';
 import type { LoadedStack } from '../compose/load';
+import { reportBaseFile } from './base-file';
 import type { ClusterView } from './cluster/cluster-view';
 import type { Diagnostic } from './diagnostic';
 import { checkDiscovery } from './discovery/check';
@@ -11,9 +12,11 @@ import { StackNames } from './discovery/names';
 import { Neighbours } from './discovery/neighbours';
 import { silencedIn } from './fewer';
 import { Report } from './report';
+import { restsOnUnread } from './rules/compose-only';
 import { checkConstraints, checkPreferences } from './rules/constraints';
 import { checkEngine } from './rules/engine';
 import { checkEnvironment } from './rules/environment';
+import { checkFileModes } from './rules/file-modes';
 import type { FileContents } from './rules/files';
 import { checkFiles } from './rules/files';
 import { checkHealth } from './rules/health';
@@ -22,6 +25,8 @@ import { checkHiddenAddresses } from './rules/hidden-addresses';
 import { checkIgnored } from './rules/ignored';
 import { checkLabelPlaces, checkNetworkLabels } from './rules/labels';
 import { checkLocalData } from './rules/local-data';
+import { checkLocalhostProbes } from './rules/localhost-probe';
+import { checkMerge } from './rules/merge';
 import { checkMovedData } from './rules/moved-data';
 import { checkNameServers, checkNames, checkObjectNames, checkSharedNames } from './rules/names';
 import { checkNetworkDrivers } from './rules/networks';
@@ -32,6 +37,7 @@ import { checkPlacement } from './rules/placement';
 import { checkPortConflicts, checkRoundRobin, checkTargetPorts } from './rules/ports';
 import { checkProxies } from './rules/proxies';
 import { checkAllowLists, checkProxyNetworks, checkUpstreams } from './rules/proxy-paths';
+import { checkRabbitHostnames } from './rules/rabbit-hostname';
 import { checkReferences } from './rules/references';
 import { checkRefusals } from './rules/refusals';
 import { checkSlips } from './rules/slips';
@@ -49,6 +55,8 @@ export interface StackToCheck {
   readonly name?: string;
   /** What a `.env` file beside it sets. */
   readonly dotEnv?: DotEnv;
+  /** The user named only the last file, and `baseFileOf` found the first. */
+  readonly isBaseAssumed?: boolean;
 }
 
 export interface Surroundings {
@@ -92,6 +100,8 @@ export function* checkingStacks(
     const names = new StackNames(view);
     const rules: readonly Rule[] = [
       () => checkVariables(view, report, stacks[index]!.dotEnv),
+      () => stacks[index]!.isBaseAssumed && reportBaseFile(view, report),
+      checkMerge,
       checkIgnored,
       checkOldForms,
       checkReferences,
@@ -110,21 +120,25 @@ export function* checkingStacks(
       () => checkHiddenAddresses(view, report, cluster),
       checkVolumes,
       checkMovedData,
+      () => checkRabbitHostnames(view, report, contents),
       () => checkLocalData(view, report, cluster),
       () => checkWatchers(view, report, cluster),
       () => checkOldClients(view, report, profiles[engine]),
       checkEnvironment,
       () => checkFiles(view, report, contents),
-      checkHealthCommands,
+      checkFileModes,
+      // The merge joins the lists of two files, which `checkMerge` reports.
+      ...view.layers.map((layer) => () => checkHealthCommands(layer, report)),
+      () => checkLocalhostProbes(view, report, profiles[engine], contents),
       () => checkHealth(view, report, names),
       () => checkObjects(view, report, cluster, contents),
       () => checkDiscovery(view, report, names, neighbours),
       checkNetworkLabels,
-      () => checkLabelPlaces(view, report, cluster),
+      () => checkLabelPlaces(view, report, neighbours),
       checkProxies,
-      () => checkProxyNetworks(view, report, cluster),
+      () => checkProxyNetworks(view, report, neighbours),
       () => checkUpstreams(view, report, names, contents),
-      () => checkAllowLists(view, report, cluster, contents),
+      () => checkAllowLists(view, report, neighbours, contents),
       () => checkSharedNames(view, report, neighbours),
       // Last: it leaves out what the others have found wrong.
       () => checkEngine(view, report, engine),
@@ -139,11 +153,14 @@ export function* checkingStacks(
         [...ignore, ...silencedIn(document.text)].flatMap((code) => codesIn('check', code)),
       ]),
     );
-    found.push(
-      ...sorted(report.found.filter(({ file, code }, at) => at < refusals || !silenced.get(file)!.includes(code))),
-    );
+    const isShown = (finding: Diagnostic) =>
+      !silenced.get(finding.file)!.includes(finding.code) && !restsOnUnread(view, finding);
+    const shown = report.found.filter((finding, at) => at < refusals || isShown(finding));
+    found.push(...sorted(view, shown));
   }
-  return found;
+  // An anchor brings one mistake to several services, and a base file to several stacks.
+  const keyOf = ({ file, range, code, message }: Diagnostic) => JSON.stringify([file, range, code, message]);
+  return [...new Map(found.map((finding) => [keyOf(finding), finding])).values()];
 }
 
 /** The newest engine of a cluster: what it refuses fails as soon as a task gets there. */
@@ -153,8 +170,8 @@ function newestOf(cluster: ClusterView | undefined): ProfileName {
   return names.sort((a, b) => profiles[b].since - profiles[a].since)[0] ?? defaultProfile;
 }
 
-/** In the order of the text, and once: what an anchor brings to several services stands there once. */
-function sorted(found: readonly Diagnostic[]): Diagnostic[] {
-  const once = new Map(found.map((one) => [JSON.stringify([one.file, one.range, one.code, one.message]), one]));
-  return [...once.values()].sort((a, b) => (a.file === b.file ? a.range.start - b.range.start : 0));
+/** In the order of the files and of their texts. */
+function sorted({ loaded }: StackView, found: readonly Diagnostic[]): Diagnostic[] {
+  const rank = ({ file }: Diagnostic) => loaded.sources.findIndex(({ name }) => name === file);
+  return found.toSorted((a, b) => (a.file === b.file ? a.range.start - b.range.start : rank(a) - rank(b)));
 }

@@ -19,6 +19,10 @@ export interface TextEdit extends TextRange {
 export interface Fix {
   readonly title: Message;
   readonly edits: readonly TextEdit[];
+  /** The file of the edits, where it may be another than the finding's. */
+  readonly file?: string;
+  /** The message names a better way, which no edit can take. */
+  readonly isSecondChoice?: boolean;
 }
 
 /** Something that a person should know about a stack file before it is deployed. */
@@ -32,11 +36,21 @@ export interface Diagnostic {
   readonly message: Message;
   readonly fixes: readonly Fix[];
   /** Other places that belong to it. */
-  readonly related: readonly { readonly file: string; readonly range: TextRange; readonly message: Message }[];
-  /** Findings of one code with the same `key` are one message for people. `sum` makes that of their names. */
+  readonly related: readonly {
+    readonly file: string;
+    readonly range: TextRange;
+    readonly message: Message;
+    readonly subject?: string;
+  }[];
+  /** The service, network, volume, secret or config that it is about. */
+  readonly subject?: string;
+  /**
+   * Findings of one code with the same `key` have one reason, and are one message for people. Without a group, the message
+   * is the key. `sum` writes the message for several different values of `name`.
+   */
   readonly group?: {
     readonly key: string;
-    readonly name: string;
+    readonly name?: string;
     readonly sum?: (names: readonly string[]) => Message;
   };
   /** Whether an editor's own help for YAML and Compose files tells the same. */

@@ -1,5 +1,7 @@
-import type { Diagnostic } from './diagnostic';
+import { groupBy } from '../../formats/collections';
+import type { Diagnostic, Fix, MessageValue } from './diagnostic';
 import { english, say } from './diagnostic';
+import type { PageCode } from './pages';
 
 /** The codes that comments such as `# swarmscope-ignore local-data, ignored-key` silence in a file. */
 export const silencedIn = (text: string): string[] =>
@@ -7,28 +9,76 @@ export const silencedIn = (text: string): string[] =>
     codes!.toLowerCase().split(/[\s,]+/),
   );
 
-/** The findings for people: those of one group are one message, at the first of their places. */
-export function grouped(found: readonly Diagnostic[]): Diagnostic[] {
-  const groups = new Map<unknown, Diagnostic[]>();
-  for (const one of found) {
-    const key = one.group ? [one.file, one.code, one.severity, one.group.key].join('\0') : one;
-    if (!groups.get(key)?.push(one)) groups.set(key, [one]);
-  }
-  return [...groups.values()].map((all) => (all.length > 1 ? merged(all) : all[0]!));
+/** A message for people, which stands for all findings of one reason. */
+export interface Merged extends Diagnostic {
+  /** The findings after the first one. */
+  readonly repeats: readonly Diagnostic[];
 }
 
-function merged(all: readonly Diagnostic[]): Diagnostic {
-  const [first, ...others] = all as [Diagnostic, ...Diagnostic[]];
-  const names = all.map(({ group }) => group!.name);
-  const some = names.slice(1, 6).join(', ') + (names.length > 6 ? ', …' : '');
-  const fixes = all.flatMap((one) => one.fixes).map(({ title, edits }) => ({ title: english(title), edits }));
+/** Merges findings that repeat for one reason in a file into one message, at the first of their places. */
+export function grouped(found: readonly Diagnostic[]): Merged[] {
+  const groups = groupBy(found, (finding) =>
+    [finding.file, finding.code, finding.severity, finding.isAboutCluster, reasonOf(finding)].join('\0'),
+  );
+  return [...groups.values()].map(([first, ...repeats]) =>
+    repeats.length > 0 ? merged(first!, repeats) : { ...first!, repeats },
+  );
+}
+
+/** The messages of these codes quote their reason: two unknown keys are two mistakes, and two missing files are one. */
+const quotingReason: ReadonlySet<string> = new Set<PageCode>([
+  'yaml-syntax',
+  'bad-value',
+  'refused-key',
+  'compose-only-key',
+  'newer-key',
+  'unknown-key',
+  'refused-service',
+  'impossible-constraint',
+  'no-suitable-node',
+  'unknown-name',
+]);
+
+function reasonOf({ code, group, message, subject }: Diagnostic): string {
+  if (group) return group.key;
+  if (!quotingReason.has(code)) return message.text;
+  return english({ ...message, values: message.values.map((value) => (value === subject ? '' : value)) });
+}
+
+function merged(first: Diagnostic, repeats: readonly Diagnostic[]): Merged {
+  const all = [first, ...repeats];
+  const names = [...new Set(all.flatMap(({ group }) => group?.name ?? []))];
+  const places = [...new Set(repeats.map((repeat) => placeOf(repeat, first)))];
+  const some = places.slice(0, 5).join(', ') + (places.length > 5 ? ', …' : '');
+  const sum = names.length > 1 ? first.group?.sum?.(names) : undefined;
   return {
     ...first,
-    message: first.group!.sum?.(names) ?? say('{0} Also in {1} more: {2}.', [first.message], others.length, some),
-    fixes: first.fixes.map(({ title }) => ({
-      title,
-      edits: fixes.flatMap((fix) => (fix.title === english(title) ? fix.edits : [])),
-    })),
-    related: others.map(({ file, range, message }) => ({ file, range, message })),
+    message: sum ?? say('{0} Also in {1} more: {2}.', [first.message], repeats.length, some),
+    fixes: first.fixes.flatMap((fix) => [...fixForAll(fix, all), fix]),
+    related: [...first.related, ...repeats.map(({ file, range, message }) => ({ file, range, message }))],
+    repeats,
   };
+}
+
+/** Names a repetition by its subject, and by the first value in which its message differs: `api (./api.env)`. */
+function placeOf({ subject, message, file }: Diagnostic, first: Diagnostic): string {
+  const detail = message.values.find(
+    (value) => value !== subject && !first.message.values.includes(value) && /^\S{1,60}$/.test(plain(value)),
+  );
+  if (detail === undefined) return subject ?? file.replace(/^.*[/\\]/, '');
+  return subject === undefined ? plain(detail) : `${subject} (${plain(detail)})`;
+}
+
+const plain = (value: MessageValue): string => (typeof value === 'object' ? '' : String(value));
+
+/** Joins the fixes of one title. Returns none if only one place has the fix, or if two of the edits touch each other. */
+function fixForAll(fix: Fix, all: readonly Diagnostic[]): Fix[] {
+  const title = english(fix.title);
+  const same = all.flatMap(({ fixes }) => fixes.filter((other) => english(other.title) === title));
+  // Findings share an edit when they need the same declaration, or come from one anchor.
+  const distinct = new Map(same.flatMap(({ edits }) => edits).map((edit) => [JSON.stringify(edit), edit]));
+  const edits = [...distinct.values()].sort((a, b) => a.start - b.start);
+  const touch = edits.some((edit, index) => index > 0 && edit.start <= edits[index - 1]!.end);
+  if (touch || edits.length <= fix.edits.length) return [];
+  return [{ ...fix, title: say('{0} in {1} places', [fix.title], same.length), edits }];
 }

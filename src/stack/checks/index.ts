@@ -1,4 +1,5 @@
 /** Diagnostics of stack files: what a person should know before a stack meets a cluster. Each code has a page. */
+export { baseFileOf } from './base-file';
 export type { StackToCheck } from './check';
 export { checkingStacks, checkStacks } from './check';
 export type { ClusterView } from './cluster/cluster-view';

@@ -46,14 +46,16 @@ export class Report {
       severity,
       code,
       message: { ...message, values: message.values.map(shown) },
+      ...(path.length > 1 && { subject: String(path[1]) }),
       ...(details.group && { group: details.group }),
       fixes: (details.fixes ?? [])
-        .map(({ title, edits }) => ({ title, edits: fitted(document, edits) }))
-        .filter((fix) => fix.edits.length > 0),
+        .map((fix) => ({ ...fix, edits: fitted(document, fix.edits) }))
+        .filter((fix) => fix.edits.length > 0 && (fix.file ?? file) === file),
       related: (details.related ?? []).map(({ view: other = view, path: where, message: note }) => ({
         file: other.sourceOf(where).name,
         range: other.keyRange(where),
         message: note,
+        subject: String(where[1]),
       })),
       isGeneral: details.isGeneral ?? false,
       isAboutCluster: details.isAboutCluster ?? false,
@@ -68,5 +70,6 @@ export function fix(
   title: Message,
   edit: (document: SourceDocument) => readonly TextEdit[],
 ): Fix {
-  return { title, edits: edit(view.sourceOf(path).document) };
+  const { name, document } = view.sourceOf(path);
+  return { title, edits: edit(document), file: name };
 }

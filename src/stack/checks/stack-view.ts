@@ -10,6 +10,7 @@ import type { TextRange } from './diagnostic';
 export class StackView {
   readonly config: ComposeConfig;
   readonly services: readonly (readonly [string, ComposeService])[];
+  #layers: readonly StackView[] | undefined;
 
   constructor(
     readonly loaded: LoadedStack,
@@ -18,6 +19,25 @@ export class StackView {
   ) {
     this.config = loaded.config;
     this.services = Object.entries(this.config.services);
+  }
+
+  /** A view of each file by itself, in the order of the merge. */
+  get layers(): readonly StackView[] {
+    const { sources, layers } = this.loaded;
+    if (sources.length === 1) return [this];
+    this.#layers ??= layers.map(
+      (config, index) =>
+        new StackView({ ...this.loaded, config, sources: [sources[index]!], layers: [config] }, this.name),
+    );
+    return this.#layers;
+  }
+
+  /** Finds the file and the path of an item of a service's list. The merge changes the order of these lists. */
+  itemOf(service: string, list: 'volumes' | 'secrets' | 'configs', item: object): { view: StackView; path: Path } {
+    const indexIn = ({ config }: StackView) => (config.services[service]?.[list] ?? []).indexOf(item);
+    const view = this.layers.findLast((layer) => indexIn(layer) >= 0) ?? this;
+    const path = ['services', service, list, indexIn(view)];
+    return { view, path: view.has(path) ? path : path.slice(0, -1) };
   }
 
   /** The file that says something at a path: the last one, for it overrides the others. */
@@ -81,8 +101,8 @@ export class StackView {
   }
 }
 
-function valueAt(file: YamlMap, path: Path): YamlValue | undefined {
-  let value: YamlValue | undefined = file;
+export function valueAt(file: object, path: Path): YamlValue | undefined {
+  let value: YamlValue | undefined = file as YamlMap;
   for (const part of path) {
     if (typeof value !== 'object' || value === null) return undefined;
     value = (value as YamlMap)[part];

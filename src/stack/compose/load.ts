@@ -72,6 +72,8 @@ export interface LoadedStack {
   /** Everything that could be read, also when the files are refused. */
   readonly config: ComposeConfig;
   readonly sources: readonly StackSource[];
+  /** The contents of each source before the merge. */
+  readonly layers: readonly ComposeConfig[];
   /** All that is wrong, in the order in which the docker command would come upon it. */
   readonly problems: readonly LoadProblem[];
   /** What the docker command prints instead of going on; undefined when it takes the files. */
@@ -93,6 +95,7 @@ export function loadStack(input: StackInput): LoadedStack {
       folder: input.folder,
       config: nothing,
       sources,
+      layers: [],
       problems,
       warnings,
       unset,
@@ -136,6 +139,7 @@ export function loadStack(input: StackInput): LoadedStack {
     folder: input.folder,
     config: merged.config,
     sources,
+    layers: configs,
     problems,
     warnings,
     unset,

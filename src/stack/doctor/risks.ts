@@ -16,7 +16,7 @@ import { exportStack, stackText } from '../export/export-stack';
 const settled = new Set(
   `yaml-syntax bad-version refused-key compose-only-key newer-key unknown-key bad-value bad-name bad-variable unset-variable old-form
   ignored-key undeclared no-image bad-image refused-service port-conflict missing-object fixed-contents local-network subnet-overlap
-  bad-subnet no-suitable-node impossible-constraint too-many-replicas shared-name`.split(/\s+/),
+  bad-subnet no-suitable-node impossible-constraint too-many-replicas shared-name localhost-ipv6`.split(/\s+/),
 );
 
 /** Runs `check` on the specs of running services. Each kind of risk is one note. */

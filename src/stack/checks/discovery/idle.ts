@@ -31,6 +31,5 @@ export function checkIdle(
     'A connection to this database through its virtual address dies after 900 s of silence. Use "endpoint_mode: dnsrr" or "tasks.{0}", or keep connections alive.',
     target.service,
   );
-  const group = { key: '', name: target.service };
-  report.add(view, ['services', target.service], 'information', 'idle-connection', message, { key: true, group });
+  report.add(view, ['services', target.service], 'information', 'idle-connection', message, { key: true });
 }

@@ -21,8 +21,14 @@ export interface Neighbour {
 export class Neighbours {
   constructor(
     private readonly stacks: readonly StackView[],
-    private readonly cluster: ClusterView | undefined,
+    readonly cluster: ClusterView | undefined,
   ) {}
+
+  /** The other stacks that are checked. Those with the same base file are variants of this stack, and don't run beside it. */
+  stacksBeside(view: StackView): StackView[] {
+    const baseOf = ({ loaded }: StackView) => loaded.sources[0]?.name;
+    return this.stacks.filter((stack) => baseOf(stack) !== baseOf(view));
+  }
 
   /** Whether a name may belong to somebody outside the stack, as far as anybody knows. */
   mayResolve(view: StackView, networks: readonly string[], host: string): boolean {
@@ -42,7 +48,7 @@ export class Neighbours {
 
   /** Who is on a network besides a stack's own services. */
   on(network: string, besides: StackView): Neighbour[] {
-    const others = this.stacks.filter((stack) => stack !== besides).flatMap((stack) => ofStack(stack, network));
+    const others = this.stacksBeside(besides).flatMap((stack) => ofStack(stack, network));
     const own = ownServices(besides, this.cluster);
     const running = (this.cluster?.services ?? []).filter((service) => !own.has(service));
     return [...others, ...running.flatMap((service) => ofCluster(service, network, this.cluster!))];

@@ -1,9 +1,9 @@
 import type { ComposeService } from '../../compose/types';
-import type { ClusterView } from '../cluster/cluster-view';
 import type { StackView } from '../stack-view';
+import type { Neighbours } from './neighbours';
 import { ownServices } from './neighbours';
 
-/** A Traefik of the stack, or one that runs in the cluster. */
+/** A Traefik of the stack, of another stack that is checked with it, or one that runs in the cluster. */
 export interface Traefik {
   readonly name: string;
   readonly service: Pick<ComposeService, 'image' | 'command' | 'environment'>;
@@ -18,20 +18,32 @@ const isTraefik = (image = ''): boolean => /(?:^|\/)traefik(?:[:@]|$)/.test(imag
 export const usesMesh = ({ ports = [] }: ComposeService): boolean =>
   ports.length > 0 && ports.every(({ mode }) => mode !== 'host');
 
-export function traefiksOf(view: StackView, cluster: ClusterView | undefined): Traefik[] {
-  const own = view.services.filter(([, { image }]) => isTraefik(image));
+/** Whether a network of one stack is a network of another. An unknown stack name may be any prefix. */
+function isSameNetwork(view: StackView, key: string, other: StackView, otherKey: string): boolean {
+  if (view === other) return key === otherKey;
+  const [name, otherName] = [view.networkName(key), other.networkName(otherKey)];
+  return name !== undefined && (otherName === undefined ? name.endsWith(`_${otherKey}`) : name === otherName);
+}
+
+export function traefiksOf(view: StackView, neighbours: Neighbours): Traefik[] {
+  const { cluster } = neighbours;
+  const written = [view, ...neighbours.stacksBeside(view)].flatMap((stack) =>
+    stack.services
+      .filter(([, { image }]) => isTraefik(image))
+      .map(
+        ([name, service]): Traefik => ({
+          name,
+          service,
+          isOn: (network) => stack.networksOf(service).some((key) => isSameNetwork(view, network, stack, key)),
+          usesMesh: usesMesh(service),
+        }),
+      ),
+  );
   const running = (cluster?.services ?? []).filter(
     (one) => isTraefik(one.Spec.TaskTemplate.ContainerSpec?.Image) && !ownServices(view, cluster).has(one),
   );
   return [
-    ...own.map(
-      ([name, service]): Traefik => ({
-        name,
-        service,
-        isOn: (network) => view.networksOf(service).includes(network),
-        usesMesh: usesMesh(service),
-      }),
-    ),
+    ...written,
     ...running.map(({ Spec }): Traefik => {
       const { Image, Args, Env } = Spec.TaskTemplate.ContainerSpec!;
       const networks = (Spec.TaskTemplate.Networks ?? Spec.Networks ?? []).map(

@@ -10,6 +10,28 @@ export const dataPages = {
     example:
       'services:\n  db:\n    deploy:\n      placement: {constraints: [node.hostname == swarm-2]}\nvolumes:\n  media:\n    driver_opts: {type: nfs, o: "addr=192.0.2.9,rw", device: ":/media"}',
   },
+  'local-path': {
+    title: 'Only one machine has this path',
+    what: 'Other nodes reject the task: "bind source path does not exist".',
+    rule: 'docker stack deploy makes a relative path absolute, and copies nothing. Each node looks for that path on its own disk.',
+    mend: 'Use a config for a file that the service reads, and a volume for a cache. Or keep the service on the node that has the path.',
+    example:
+      'services:\n  web:\n    configs: [{source: site, target: /etc/nginx/conf.d/default.conf}]\nconfigs:\n  site: {file: ./site.conf}',
+  },
+  'changing-hostname': {
+    title: 'RabbitMQ starts empty with each new host name',
+    what: 'Queues, messages and users are gone after each update and each crash. The old data stays in the volume, unused.',
+    rule: 'RabbitMQ keeps its data in a folder with the name of its node, `rabbit@HOSTNAME`. Without `hostname`, each task has another host name.',
+    mend: 'Set a fixed `hostname`. With several replicas, put `{{.Task.Slot}}` into it. A running broker starts empty once more, so export its definitions first.',
+    example: 'services:\n  queue:\n    image: rabbitmq:4\n    hostname: queue',
+  },
+  'unreadable-secret': {
+    title: 'The user of the service can’t read this secret or config',
+    what: 'The program gets "Permission denied". It ends with an error, or starts without the file.',
+    rule: 'The file belongs to root unless `uid` and `gid` name another owner. Its `mode` is 0444 by default. A mode is octal only with a leading zero.',
+    mend: 'Give the file to the user with `uid`, or remove `mode`.',
+    example: 'user: "1000"\nsecrets:\n  - {source: key, uid: "1000", mode: 0400}',
+  },
   'shared-data': {
     title: 'Two tasks write to the same data',
     what: 'Two servers of a database that open the same files destroy them, or the second one doesn’t start.',

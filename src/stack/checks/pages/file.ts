@@ -1,5 +1,18 @@
 import type { Page } from './page';
 
+/** Tried with Compose 2.40 and docker 28. */
+const throughCompose = {
+  about:
+    'For `extends`, `include` and `profiles`, let docker compose write the stack. docker stack deploy refuses parts of its output: the top-level `name`, quoted ports and modes, unquoted `cpus`, `depends_on` and `profiles`. This command corrects them. `-p` keeps the names of volumes and networks, and `--profile` adds the services of a profile.',
+  text: String.raw`docker compose -p NAME config | sed -E \
+  -e '/^name:/d' \
+  -e 's/^( +(published|mode): )"([0-9]+)"$/\1\3/' \
+  -e 's/^( +cpus: )([0-9.]+)$/\1"\2"/' \
+  -e '/^    profiles:/,/^    [a-z]/{/^    (profiles:| )/d;}' \
+  -e '/^    depends_on:/,/^    [a-z]/{/^    (depends_on:| )/d;}' |
+  docker stack deploy -c - NAME`,
+};
+
 /** What is wrong with the file itself: `docker stack deploy` does not read it, or leaves parts out. */
 export const filePages = {
   'yaml-syntax': {
@@ -19,6 +32,7 @@ export const filePages = {
     what: 'The entry comes from an older version of the format. Docker does not ignore it, but stops.',
     rule: 'Docker refuses `extends`, `volume_driver`, `volumes_from`, `cpu_quota`, `cpu_shares`, `cpuset`, `mem_limit` and `memswap_limit`.',
     mend: 'Move limits to `deploy.resources`. Instead of `extends`, use YAML anchors, or several files with `-c`.',
+    script: throughCompose,
     example: 'deploy:\n  resources:\n    limits: {cpus: "0.5", memory: 256M}',
   },
   'compose-only-key': {
@@ -26,6 +40,7 @@ export const filePages = {
     what: 'The entry is valid for `docker compose up`, but `docker stack deploy` refuses the whole file because of it.',
     rule: 'docker stack deploy uses version 3 of the format. It refuses every entry that is not in it.',
     mend: 'Remove the entry, or move it to a separate file for docker compose.',
+    script: throughCompose,
   },
   'newer-key': {
     title: 'The version of the file is too old for this entry',
@@ -110,6 +125,18 @@ export const filePages = {
     what: 'docker stack deploy refuses the file. It never builds images: every node pulls the image from a registry.',
     rule: 'Docker ignores `build` and requires `image`.',
     mend: 'Build and push the image, and add its name with the registry.',
+  },
+  'override-file': {
+    title: 'This file overrides another one',
+    what: 'The file isn’t a whole stack, so Swarmscope checked it together with the base file beside it.',
+    rule: 'docker stack deploy reads only the files that `-c` names. Unlike docker compose, it doesn’t look for an override file.',
+    mend: 'Name both files when you deploy, the base file first. To check other files together, name each with `-c`.',
+  },
+  'lost-in-merge': {
+    title: 'The merge of the files drops an entry',
+    what: 'Docker deploys the stack without the entry, and prints no message. `docker stack config` shows the result of the merge.',
+    rule: 'When a later file has the same service, Docker keeps one port for each published number, whatever its protocol, and one secret or config for each source. It ignores empty values, `false` and most zeros of the later file, and joins the lists of health checks. A later declaration of a network, volume, secret or config replaces the whole earlier one.',
+    mend: 'Write the entry only in the last file that has the service, or repeat it there, as the message says.',
   },
   'bad-image': {
     title: 'This is not a valid image name',

@@ -14,15 +14,22 @@ const frame = { rule: 'The rule', mend: 'Solution', code: 'Code: {0}' };
 /** Every text of the pages, for the test of the translations. */
 export const pageTexts: readonly string[] = [
   ...Object.values(frame),
-  ...Object.values<Page>(pages).flatMap(({ title, what, rule, mend }) => [title, what, rule, mend]),
+  ...Object.values<Page>(pages).flatMap(({ title, what, rule, mend, script }) => [
+    title,
+    what,
+    rule,
+    mend,
+    ...(script ? [script.about] : []),
+  ]),
 ];
 
 /** The page of a code as Markdown, in the language of `translate`; undefined when there is no such code. */
 export function pageText(code: string, translate: (text: string) => string = (text) => text): string | undefined {
   if (!Object.hasOwn(pages, code)) return undefined;
-  const { title, what, rule, mend, example }: Page = pages[code as PageCode];
+  const { title, what, rule, mend, example, script }: Page = pages[code as PageCode];
   const head = (text: string) => `## ${translate(text)}`;
   const parts = [`# ${translate(title)}`, ...[what, head(frame.rule), rule, head(frame.mend), mend].map(translate)];
   if (example) parts.push(`\`\`\`yaml\n${example}\n\`\`\``);
+  if (script) parts.push(translate(script.about), `\`\`\`sh\n${script.text}\n\`\`\``);
   return `${[...parts, `*${translate(frame.code).replace('{0}', `\`${code}\``)}*`].join('\n\n')}\n`;
 }

@@ -9,4 +9,6 @@ export interface Page {
   readonly mend: string;
   /** A piece of a stack file that shows the mended state. */
   readonly example?: string;
+  /** A way that needs a shell, with its explanation. */
+  readonly script?: { readonly about: string; readonly text: string };
 }

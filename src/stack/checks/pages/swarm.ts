@@ -99,6 +99,13 @@ export const swarmPages = {
     mend: 'Write the command as a text: a shell runs it.',
     example: 'healthcheck:\n  test: curl -f http://localhost/ || exit 1',
   },
+  'localhost-ipv6': {
+    title: 'The health check asks localhost over IPv6',
+    what: 'A server that listens on IPv4 only refuses the check, so Docker stops each task as unhealthy although it works.',
+    rule: 'Since Docker 26, `localhost` also has the address `::1` in containers. The `wget` of Alpine asks that address first, and tries no other.',
+    mend: 'Write `127.0.0.1` in place of `localhost`.',
+    example: 'healthcheck:\n  test: wget -qO- http://127.0.0.1/ || exit 1',
+  },
   'health-check-cycle': {
     title: 'Services wait for each other',
     what: 'No task becomes ready. If health checks wait for each other, Docker kills each task after its retries, and starts it again.',

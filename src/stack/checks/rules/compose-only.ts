@@ -1,4 +1,7 @@
 import type { Path } from '../../yaml/values';
+import type { Diagnostic } from '../diagnostic';
+import type { PageCode } from '../pages';
+import type { StackView } from '../stack-view';
 
 /** Entries that `docker compose` knows and `docker stack deploy` refuses, by the place that they stand in. */
 const entries: readonly (readonly [RegExp, ReadonlySet<string>])[] = [
@@ -69,4 +72,26 @@ const forms = [
 export function isComposeOnlyForm(path: Path): boolean {
   const place = path.join('.');
   return forms.some((places) => places.test(place));
+}
+
+/** These codes report something that a stack lacks, and an included file may have it. */
+const lackedByStack: ReadonlySet<string> = new Set<PageCode>(['undeclared', 'unknown-name']);
+/** These codes report something that a service lacks, and the service that it extends may have it. */
+const lackedByService: ReadonlySet<string> = new Set<PageCode>([
+  'no-image',
+  'no-shared-network',
+  'no-socket',
+  'no-volume',
+  'needs-manager',
+  'missing-secret',
+  'missing-port-label',
+  'local-data',
+  'changing-hostname',
+]);
+
+/** Whether a finding may be wrong because `include` or `extends` brings entries that the checks don't read. */
+export function restsOnUnread(view: StackView, { code, subject = '', related }: Diagnostic): boolean {
+  if (lackedByStack.has(code)) return view.has(['include']);
+  const isExtending = (service = '') => view.has(['services', service, 'extends']);
+  return lackedByService.has(code) && (isExtending(subject) || related.some((place) => isExtending(place.subject)));
 }

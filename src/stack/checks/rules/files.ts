@@ -62,6 +62,9 @@ export async function readContents(
   );
 }
 
+const missingFiles = (names: readonly string[]) =>
+  say('{0} files don’t exist here. Create them before you deploy the stack: {1}.', names.length, names.join(', '));
+
 /** Files without which a deployment stops. */
 export function checkFiles(view: StackView, report: Report, contents: FileContents): void {
   for (const one of filesOf(view.loaded)) {
@@ -72,7 +75,7 @@ export function checkFiles(view: StackView, report: Report, contents: FileConten
     const name = one.name ?? String(view.at(path) ?? one.file);
     if (data === null) {
       const message = say('The file "{0}" doesn’t exist here. Create it before you deploy the stack.', name);
-      report.add(view, path, 'warning', 'missing-file', message);
+      report.add(view, path, 'warning', 'missing-file', message, { group: { key: '', name, sum: missingFiles } });
     } else if (data === '' && !isEnvironment) {
       const message = say('The file "{0}" is empty, and the engine refuses empty secrets and configs.', name);
       report.add(view, path, 'error', 'missing-file', message);

@@ -56,7 +56,7 @@ export function checkIgnored(view: StackView, report: Report): void {
       report.add(view, path, severityOf(key, service.restart), 'ignored-key', message, {
         key: true,
         fixes,
-        group: { key, name },
+        group: { key },
       });
     }
     checkAddresses(view, report, name);

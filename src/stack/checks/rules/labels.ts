@@ -1,6 +1,6 @@
 import { unsetText } from '../../compose/interpolate';
-import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
+import type { Neighbours } from '../discovery/neighbours';
 import { textsOf } from '../discovery/texts';
 import { traefiksOf } from '../discovery/traefik';
 import type { Report } from '../report';
@@ -37,8 +37,8 @@ export function checkNetworkLabels(view: StackView, report: Report): void {
 }
 
 /** Proxies that follow a swarm read the labels of services; those of containers are for single machines. */
-export function checkLabelPlaces(view: StackView, report: Report, cluster: ClusterView | undefined): void {
-  const proxies = traefiksOf(view, cluster).map(({ service }) => service);
+export function checkLabelPlaces(view: StackView, report: Report, neighbours: Neighbours): void {
+  const proxies = traefiksOf(view, neighbours).map(({ service }) => service);
   const follows = proxies.some(followsSwarm);
   const readsContainers = proxies
     .map(settingsOf)

@@ -1,11 +1,11 @@
 import type { Node } from '../../../api';
 import { parseReference } from '../../../formats/reference';
-import { nodeMatches, parseConstraints } from '../../../swarm/constraint';
 import { unsetText } from '../../compose/interpolate';
 import type { ComposeMount, ComposeService } from '../../compose/types';
 import type { Path } from '../../yaml/values';
 import { changeTo } from '../change-to';
 import type { ClusterView } from '../cluster/cluster-view';
+import { demandOf, roomFor } from '../cluster/room';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
@@ -15,20 +15,23 @@ export function checkLocalData(view: StackView, report: Report, cluster: Cluster
   for (const [name, service] of view.services) {
     const replicas = view.replicasOf(service);
     if (replicas === 0 || service.deploy?.mode?.endsWith('-job')) continue;
-    const mounts = (service.volumes ?? []).map((mount, index) => ({ mount, path: pathOf(view, name, mount, index) }));
-    const nodes = nodesFor(service, cluster?.nodes);
     checkAppendOnly(view, report, name, service);
+    if (!service.volumes) continue;
+    const mounts = service.volumes.map((mount) => placeOf(view, name, mount));
+    const nodes = nodesFor(service, cluster?.nodes);
+    const local = nodes === 'one' ? [] : mounts.filter((mount) => isLocal(view, mount));
+    const losable = local.filter((mount) => !isOnlyRead(mount) && !isCache(service, mount));
+    const needed = local.filter((mount) => !losable.includes(mount) && isBeside(mount));
+    reportPaths(report, name, needed, nodes);
     if (replicas === undefined) {
-      if (nodes !== 'one') checkGlobal(view, report, name, mounts, nodes);
+      checkGlobal(report, name, losable, nodes);
       continue;
     }
-    const local =
-      nodes === 'one' ? [] : mounts.filter(({ mount, path }) => isLocal(view, path, mount) && !isCache(service, mount));
-    if (local.length > 0) reportMove(view, report, name, local, nodes);
+    if (losable.length > 0) reportMove(report, name, losable, nodes);
     const data = isDatabase(service) ? mounts.find(({ mount }) => isDataDirectory(mount)) : undefined;
     // With one task to a node, each has files of its own.
     const alone = service.deploy?.placement?.max_replicas_per_node === 1;
-    const apart = alone && data !== undefined && isLocal(view, data.path, data.mount);
+    const apart = alone && data !== undefined && isLocal(view, data);
     if (data && !apart) checkTwice(view, report, name, service, replicas, data);
   }
 }
@@ -36,11 +39,38 @@ export function checkLocalData(view: StackView, report: Report, cluster: Cluster
 const isRedis = ({ image = '' }: ComposeService): boolean => /(?:^|\/)(?:redis|valkey|keydb)(?:[:@]|$)/.test(image);
 const appendsOnly = ({ command = [] }: ComposeService): boolean => /--appendonly[ ="']+yes/i.test(command.join(' '));
 
-/** A volume that fills again by itself. Redis counts as a cache unless its command asks it to keep data. */
-const isCache = (service: ComposeService, { type, source, target }: ComposeMount): boolean =>
-  type === 'volume' &&
-  (/cache/i.test(`${source} ${target}`) ||
-    (isRedis(service) && !appendsOnly(service) && !/--save \d|\.conf/.test(service.command?.join(' ') ?? '')));
+const cacheName = /cache(?!t)|(?:^|[_.-])te?mp(?:$|[_.-])/i;
+const cacheFolder = /cache(?!t)|\/te?mp(?:\/|$)|^(?:\/var)?\/run(?:\/|$)|^\/var\/lib\/varnish|\/node_modules\/?$/i;
+
+/** A mount that fills again by itself. Redis counts as a cache unless its command asks it to keep data. */
+const isCache = (service: ComposeService, { source, mount: { type, target = '' } }: Placed): boolean =>
+  cacheName.test(source.replace(/^.*\/(?=.)/, '')) ||
+  cacheFolder.test(target) ||
+  (type === 'volume' &&
+    isRedis(service) &&
+    !appendsOnly(service) &&
+    !/--save \d|\.conf/.test(service.command?.join(' ') ?? ''));
+
+/** Programs read settings and scripts, also where the mount would let them write. */
+const settings = /\.(?:conf|cnf|cfg|ini|ya?ml|toml|sh|sql)$|\/Caddyfile$|^\/docker-entrypoint/;
+
+const isOnlyRead = ({ mount: { type, target = '', read_only } }: Placed): boolean =>
+  read_only === true || (type === 'bind' && settings.test(target));
+
+/** A path beside the stack file is on the machine that has the file, wherever that is. */
+const isBeside = ({ mount, source }: Placed): boolean => mount.type === 'bind' && !source.startsWith('/');
+
+/** Such mounts lose no data, but a node without the path rejects the task. */
+function reportPaths(report: Report, name: string, mounts: readonly Placed[], nodes: Choice): void {
+  for (const { view, path, source } of mounts) {
+    const message = say(
+      'Only the machine that deploys has "{0}". Other nodes reject the tasks of "{1}". Use a config or a volume.',
+      source,
+      name,
+    );
+    report.add(view, path, nodes === 'perhaps' ? 'information' : 'warning', 'local-path', message);
+  }
+}
 
 function checkAppendOnly(view: StackView, report: Report, name: string, service: ComposeService): void {
   if (!isRedis(service) || !appendsOnly(service)) return;
@@ -53,9 +83,8 @@ function checkAppendOnly(view: StackView, report: Report, name: string, service:
 }
 
 /** A global service wants each node's own folders, but a path beside the stack file is on one machine. */
-function checkGlobal(view: StackView, report: Report, name: string, mounts: readonly Placed[], nodes: Choice): void {
-  for (const { mount, path } of mounts) {
-    const source = written(view, path, mount.source ?? '');
+function checkGlobal(report: Report, name: string, mounts: readonly Placed[], nodes: Choice): void {
+  for (const { view, mount, path, source } of mounts) {
     if (mount.type !== 'bind' || !source.startsWith('.')) continue;
     const message = say(
       '"{0}" runs on every node, but only the machine that deploys has "{1}". The other nodes reject its tasks. Use a config.',
@@ -67,28 +96,15 @@ function checkGlobal(view: StackView, report: Report, name: string, mounts: read
   }
 }
 
-/** Where a mount stands: short forms and long ones are items of the same list. */
-function pathOf(view: StackView, service: string, { target }: ComposeMount, index: number): Path {
-  const path: Path = ['services', service, 'volumes', index];
-  return view.has(path) || !target ? path : ['services', service, 'volumes'];
-}
-
 /** Whether one node may have the service's tasks, surely several, or perhaps several. */
 type Choice = 'one' | 'some' | 'perhaps';
 
-function nodesFor({ deploy }: ComposeService, nodes: readonly Node[] | undefined): Choice {
-  const texts = deploy?.placement?.constraints ?? [];
-  let constraints: ReturnType<typeof parseConstraints>;
-  try {
-    constraints = parseConstraints(texts);
-  } catch {
-    return 'one'; // That is told elsewhere.
-  }
-  if (texts.some((text) => text.includes(unsetText))) return 'one';
-  if (nodes) {
-    const fitting = nodes.filter((node) => nodeMatches(constraints, { ...node, Role: node.Spec.Role }));
-    return fitting.length > 1 ? 'some' : 'one';
-  }
+function nodesFor(service: ComposeService, nodes: readonly Node[] | undefined): Choice {
+  const demand = demandOf(service);
+  // Other rules report a demand that can't be read.
+  if (!demand || demand.constraints.some(({ key, value }) => `${key}${value}`.includes(unsetText))) return 'one';
+  if (nodes) return roomFor(demand, nodes).filter(({ tasks }) => tasks > 0).length > 1 ? 'some' : 'one';
+  const { constraints } = demand;
   const choosing = constraints.filter(({ operator, key }) => operator === '==' && !/^node\.platform\./i.test(key));
   // People put such a label on the one node that has the data.
   if (choosing.some(({ key }) => /^node\.(id|hostname|ip)$|^(node|engine)\.labels\./i.test(key))) return 'one';
@@ -102,12 +118,11 @@ export const everywhere =
 const shared =
   /^\/(mnt|media|net)\/|nfs|efs|cifs|smb|gluster|ceph|lustre|moosefs|seaweed|beegfs|longhorn|shared?\b|storage/i;
 
-function isLocal(view: StackView, path: Path, { type, source = '', target = '' }: ComposeMount): boolean {
+function isLocal(view: StackView, placed: Placed): boolean {
+  const { type, source = '', target = '' } = placed.mount;
   // Templates give each task a volume of its own.
   if (source === '' || target === '' || source.includes('{{') || source.includes(unsetText)) return false;
-  // A folder beside the stack file is on the machine that has the file, wherever that is.
-  const isBeside = !written(view, path, source).startsWith('/');
-  if (type === 'bind') return isBeside || (!everywhere.test(source) && !shared.test(source));
+  if (type === 'bind') return isBeside(placed) || (!everywhere.test(source) && !shared.test(source));
   const volume = view.config.volumes[source];
   if (type !== 'volume' || !volume || volume.external) return false;
   const { driver = 'local', driver_opts: options = {} } = volume;
@@ -117,22 +132,27 @@ function isLocal(view: StackView, path: Path, { type, source = '', target = '' }
   return kind !== 'tmpfs' && !/\baddr=/.test(o) && !shared.test(device) && !device.startsWith(':');
 }
 
-/** As the file has it: relative paths were made absolute. */
-function written(view: StackView, path: Path, source: string): string {
-  const raw = view.at(path);
-  const text = typeof raw === 'string' ? raw.split(':')[0]! : (view.at([...path, 'source']) ?? source);
-  return String(text);
-}
-
+/** A mount, with the file that has it. */
 interface Placed {
   readonly mount: ComposeMount;
+  readonly view: StackView;
   readonly path: Path;
+  /** As the file has it: the mount has relative paths made absolute. */
+  readonly source: string;
+}
+
+function placeOf(stack: StackView, service: string, mount: ComposeMount): Placed {
+  const { view, path } = stack.itemOf(service, 'volumes', mount);
+  const raw = view.at(path);
+  const source = typeof raw === 'string' ? raw.split(':')[0]! : (view.at([...path, 'source']) ?? mount.source ?? '');
+  return { mount, view, path, source: String(source) };
 }
 
 /** One message for a service, at the first of its mounts. */
-function reportMove(view: StackView, report: Report, service: string, mounts: readonly Placed[], nodes: Choice): void {
-  const sources = [...new Set(mounts.map(({ mount, path }) => written(view, path, mount.source!)))];
-  const [{ mount, path }] = mounts as [Placed];
+function reportMove(report: Report, service: string, mounts: readonly Placed[], nodes: Choice): void {
+  const sources = [...new Set(mounts.map(({ source }) => source))];
+  const [{ view, mount, path }] = mounts as [Placed];
+  const group = { key: 'moves' };
   const [source] = sources as [string];
   const severity = nodes === 'perhaps' ? 'information' : 'warning';
   if (sources.length > 1) {
@@ -149,7 +169,7 @@ function reportMove(view: StackView, report: Report, service: string, mounts: re
             all,
             service,
           );
-    report.add(view, path, severity, 'local-data', message);
+    report.add(view, path, severity, 'local-data', message, { group });
     return;
   }
   const isVolume = mount.type === 'volume';
@@ -171,7 +191,7 @@ function reportMove(view: StackView, report: Report, service: string, mounts: re
             source,
             service,
           );
-  report.add(view, path, severity, 'local-data', message);
+  report.add(view, path, severity, 'local-data', message, { group });
 }
 
 /** Images whose servers want their files for themselves. */
@@ -207,9 +227,8 @@ function checkTwice(
   name: string,
   { deploy = {} }: ComposeService,
   replicas: number,
-  { mount, path }: Placed,
+  { view: file, path, source }: Placed,
 ): void {
-  const source = written(view, path, mount.source!);
   if (replicas > 1) {
     const message = say(
       '{0} tasks of "{1}" write to "{2}" where they share a node or the storage. That destroys a database.',
@@ -217,7 +236,7 @@ function checkTwice(
       name,
       source,
     );
-    report.add(view, path, 'warning', 'shared-data', message);
+    report.add(file, path, 'warning', 'shared-data', message);
     return;
   }
   const order: Path = ['services', name, 'deploy', 'update_config', 'order'];

@@ -26,7 +26,7 @@ interface PublishedPort {
 }
 
 /** The ports that a stack publishes under numbers of its own choice. */
-function publishedPorts(view: StackView, services = view.services): PublishedPort[] {
+export function publishedPorts(view: StackView, services = view.services): PublishedPort[] {
   return services.flatMap(([service]) => {
     const ports: Path = ['services', service, 'ports'];
     const entries = view.at(ports);

@@ -4,9 +4,9 @@ import { utf8Of } from '../../../formats/text';
 import { fromBase64 } from '../../../sim/base64';
 import type { ComposeService } from '../../compose/types';
 import type { Path } from '../../yaml/values';
-import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
+import type { Neighbours } from '../discovery/neighbours';
 import { textsOf } from '../discovery/texts';
 import { traefiksOf, usesMesh } from '../discovery/traefik';
 import type { Report } from '../report';
@@ -18,8 +18,8 @@ import { routeLabel } from './proxies';
 import { followsSwarm, settingsOf } from './watchers';
 
 /** Without a label or a default, Traefik takes any network of a service, also one that it isn't on. */
-export function checkProxyNetworks(view: StackView, report: Report, cluster: ClusterView | undefined): void {
-  const proxies = traefiksOf(view, cluster);
+export function checkProxyNetworks(view: StackView, report: Report, neighbours: Neighbours): void {
+  const proxies = traefiksOf(view, neighbours);
   if (proxies.some(({ service }) => /(?:docker|swarm)[._]network\b/i.test(settingsOf(service)))) return;
   const proxy = proxies.find(({ service }) => followsSwarm(service));
   for (const [name, service] of view.services) {
@@ -39,20 +39,13 @@ export function checkProxyNetworks(view: StackView, report: Report, cluster: Clu
       view.networkName(near) ?? `STACK_${near}`,
     );
     // The settings of a Traefik elsewhere, or in a file, may name a default.
-    const details = { key: true, ...(!proxy && { group: { key: '', name } }) };
-    report.add(
-      view,
-      ['services', name, 'networks'],
-      proxy ? 'warning' : 'information',
-      'proxy-network',
-      message,
-      details,
-    );
+    const severity = proxy ? 'warning' : 'information';
+    report.add(view, ['services', name, 'networks'], severity, 'proxy-network', message, { key: true });
   }
 }
 
 /** The texts of a service's configs and mounted settings, without comments. */
-function settingFiles(view: StackView, service: ComposeService, contents: FileContents): string {
+export function settingFiles(view: StackView, service: ComposeService, contents: FileContents): string {
   const configs = (service.configs ?? []).map(({ source = '' }) => view.config.configs[source]?.file ?? '');
   return [...configs, ...mountedSettings(service)]
     .map((file) => utf8Of(fromBase64(contents.get(file) ?? '')).replace(/#.*/g, ''))
@@ -87,12 +80,7 @@ const allowRule = /\b(?:allow|deny|Require ip|src|remote_ip|client_ip)\s+(?!127\
 const forwarded = /proxy_?protocol|accept-proxy|ipstrategy|real_ip_header|RemoteIPHeader|trusted_proxies/i;
 
 /** The routing mesh replaces the client's address with one of the ingress network. */
-export function checkAllowLists(
-  view: StackView,
-  report: Report,
-  cluster: ClusterView | undefined,
-  contents: FileContents,
-): void {
+export function checkAllowLists(view: StackView, report: Report, neighbours: Neighbours, contents: FileContents): void {
   const warn = (path: Path, proxy: string) => {
     const message = say(
       'The routing mesh hides the client’s address from "{0}", so this allow list treats all clients alike. Publish the ports of "{0}" with "mode: host".',
@@ -100,7 +88,7 @@ export function checkAllowLists(
     );
     report.add(view, path, 'warning', 'hidden-client', message, { key: true });
   };
-  const proxy = traefiksOf(view, cluster).find((one) => one.usesMesh && !forwarded.test(settingsOf(one.service)));
+  const proxy = traefiksOf(view, neighbours).find((one) => one.usesMesh && !forwarded.test(settingsOf(one.service)));
   for (const [name, service] of view.services) {
     const labels = proxy ? textsOf(view, name, 'label') : [];
     const list = labels.find(({ key }) => allowLabel.test(key));

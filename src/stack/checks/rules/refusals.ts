@@ -3,6 +3,7 @@ import { closest } from '../../../formats/spelling';
 import { isUtf16 } from '../../../formats/text';
 import type { LoadProblem } from '../../compose/load';
 import { versionOf } from '../../compose/load';
+import { forbidden } from '../../compose/properties';
 import { knownEntries, versionWith } from '../../schema/lookup';
 import type { SchemaError } from '../../schema/validate';
 import { fieldName } from '../../schema/validate';
@@ -11,6 +12,7 @@ import { isMap } from '../../yaml/values';
 import type { Fix, Message } from '../diagnostic';
 import { say } from '../diagnostic';
 import { removal, renaming, replacement } from '../edits';
+import type { PageCode } from '../pages';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
@@ -39,6 +41,8 @@ export function checkRefusals(view: StackView, report: Report): void {
       case 'variable':
         report.add(view, problem.path, 'error', 'bad-variable', say('{0}', withoutValue(problem)), {
           fixes: escaped(view, problem),
+          // The first word tells a stray dollar sign from a value of the wrong type.
+          group: { key: problem.message.split(' ')[0]! },
         });
         break;
       case 'schema':
@@ -82,9 +86,24 @@ function reportVersion(view: StackView, report: Report, { path, message }: LoadP
 
 function reportForbidden(view: StackView, report: Report, { path }: LoadProblem): void {
   const key = String(path.at(-1));
+  if (key === 'extends') {
+    reportComposed(view, report, path, 'refused-key');
+    return;
+  }
   const message = say('docker stack deploy refuses the whole file because of "{0}".', key);
   const fixes = [fix(view, path, say('Remove "{0}"', key), (file) => removal(file, path))];
   report.add(view, path, 'error', 'refused-key', message, { key: true, fixes });
+}
+
+/** `extends`, `include` and `profiles` decide which services a stack has, so their removal makes another stack. */
+function reportComposed(view: StackView, report: Report, path: Path, code: PageCode): void {
+  const key = String(path.at(-1));
+  const message = say(
+    'Only docker compose knows "{0}". Let it write the stack: docker compose config | docker stack deploy -c - NAME. Between the two, remove the top-level "name", the quotes around ports, and "depends_on".',
+    key,
+  );
+  const remove = fix(view, path, say('Remove "{0}"', key), (file) => removal(file, path));
+  report.add(view, path, 'error', code, message, { key: true, fixes: [{ ...remove, isSecondChoice: true }] });
 }
 
 /** A dollar sign that begins no variable has to be doubled. */
@@ -106,11 +125,17 @@ function reportSchema(view: StackView, report: Report, error: SchemaError): void
   }
   const message = say('docker stack deploy refuses this: {0} {1}', fieldName(error.path), error.text);
   const fixes = error.kind === 'type' || /'duration'/.test(error.text) ? retyped(view, error) : [];
-  report.add(view, error.path, 'error', 'bad-value', message, { fixes, isGeneral: !isComposeOnlyForm(error.path) });
+  report.add(view, error.path, 'error', 'bad-value', message, {
+    fixes,
+    group: { key: `${error.path[2]} ${error.text}` },
+    isGeneral: !isComposeOnlyForm(error.path),
+  });
 }
 
 function reportUnknown(view: StackView, report: Report, parent: Path, entry: string): void {
   const path = [...parent, entry];
+  // A forbidden entry has its own message.
+  if (parent.length === 2 && parent[0] === 'services' && Object.hasOwn(forbidden, entry)) return;
   const remove = fix(view, path, say('Remove "{0}"', entry), (file) => removal(file, path));
   const newer = versionWith(parent, entry);
   if (newer) {
@@ -123,6 +148,10 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
     return;
   }
   if (isComposeOnlyEntry(parent, entry)) {
+    if (entry === 'include' || entry === 'profiles') {
+      reportComposed(view, report, path, 'compose-only-key');
+      return;
+    }
     const message = say('docker stack deploy refuses the file, because only docker compose knows "{0}".', entry);
     report.add(view, path, 'error', 'compose-only-key', message, { key: true, fixes: [remove] });
     return;

@@ -12,6 +12,11 @@ const mount = '"data:/var/lib/mysql"';
 const asking = (image: string) =>
   service(`image: ${image}, volumes: ["/var/run/docker.sock:/var/run/docker.sock"]`).replace('image: nginx, ', '');
 
+const rabbit = (more = '', target = '/var/lib/rabbitmq') =>
+  `${services(`mq: {image: "rabbitmq:4", volumes: ["data:${target}"], ${more}}`)}volumes: {data: {}}\n`;
+const keyed = (user: string, rights: string) =>
+  `${service(`user: "${user}", secrets: [{source: key, ${rights}}]`)}secrets: {key: {external: true}}\n`;
+
 const files = {
   '/stack/gone.env': null,
   '/stack/there.env': '',
@@ -48,6 +53,17 @@ export const dataCases = {
       fine: db('', undefined, 'driver_opts: {type: nfs, o: "addr=192.0.2.1", device: ":/x"}'),
     },
     { bad: db(), marks: mount, fine: db('', undefined, 'external: true') },
+    { bad: db(), marks: mount, fine: db('', 'data:/var/lib/mysql:ro') },
+    { bad: db('', '/srv/db:/db'), marks: '"/srv/db:/db"', fine: db('', '/srv/db:/db:ro') },
+    { bad: db('', '/srv/cachet:/db'), marks: '"/srv/cachet:/db"', fine: db('', '/srv/page-cache:/db') },
+    { bad: db(), marks: mount, fine: db('', 'data:/tmp') },
+    { bad: db('', './acme.json:/acme.json'), marks: '"./acme.json:/acme.json"', fine: db('', './my.cnf:/etc/my.cnf') },
+    {
+      cluster: 'nodes: [{name: m, role: manager, availability: drain}, {name: w, memory: 8G}, {name: v, memory: 1G}]',
+      bad: db(),
+      marks: mount,
+      fine: db(deploy('resources: {reservations: {memory: 2G}}')),
+    },
     // A cluster tells what a constraint leaves.
     { cluster: nodes, bad: db(on('node.role == worker')), marks: mount, fine: db(on('node.labels.zone == a')) },
     {
@@ -60,6 +76,29 @@ export const dataCases = {
       marks: '"./site:/usr/share/nginx/html"',
       fine: service('volumes: ["/etc/localtime:/etc/localtime:ro", "/var/run/docker.sock:/var/run/docker.sock"]'),
     },
+  ],
+  'local-path': [
+    { bad: db('', './site:/site:ro'), marks: '"./site:/site:ro"', fine: db('', '/srv/site:/site:ro') },
+    { bad: db('', './a.conf:/a.conf'), marks: '"./a.conf:/a.conf"', fine: db(on('node.id == a'), './a.conf:/a.conf') },
+  ],
+  'changing-hostname': [
+    { bad: rabbit(), marks: '"rabbitmq:4"', fine: rabbit('hostname: mq') },
+    { bad: rabbit('deploy: {replicas: 3}'), marks: '"rabbitmq:4"', fine: rabbit('', '/etc/rabbitmq') },
+    { bad: rabbit('hostname: "{{.Task.ID}}"'), marks: '"{{.Task.ID}}"', fine: rabbit('hostname: "mq{{.Task.Slot}}"') },
+    {
+      bad: rabbit('environment: [RABBITMQ_NODENAME=one]'),
+      marks: '"rabbitmq:4"',
+      fine: rabbit('environment: [RABBITMQ_NODENAME=one@localhost]'),
+    },
+  ],
+  'unreadable-secret': [
+    { bad: keyed('1000', 'mode: 0400'), marks: '0400', fine: keyed('1000', 'mode: 0400, uid: "1000"') },
+    { bad: keyed('1000', 'mode: 0400, uid: "999"'), marks: '0400', fine: keyed('0', 'mode: 0400, uid: "999"') },
+    { bad: keyed('app', 'mode: 0600'), marks: '0600', fine: keyed('app', 'mode: 0600, uid: "1000"') },
+    { bad: keyed('1000:1000', 'mode: 0440'), marks: '0440', fine: keyed('1000:1000', 'mode: 0440, gid: "1000"') },
+    // A user that the image doesn't list is in the group of root.
+    { bad: keyed('nginx', 'mode: 0440'), marks: '0440', fine: keyed('1000', 'mode: 0440') },
+    { bad: keyed('1000', 'mode: 400'), marks: '400', fine: keyed('$UNSET', 'mode: 0400') },
   ],
   'shared-data': [
     { bad: db(deploy('replicas: 2')), marks: mount, fine: db(deploy('replicas: 1')) },

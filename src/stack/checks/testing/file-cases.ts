@@ -6,6 +6,9 @@ const nodes = `nodes:
   - {name: w, labels: {zone: a}, cpus: 2, memory: 4G}
 `;
 
+const probed = (image: string, test: string, more = '') =>
+  services(`web: {image: "${image}", healthcheck: {test: ${test}}${more}}`);
+
 /** Faults of the file itself, and what the swarm makes of it. */
 export const fileCases = {
   'yaml-syntax': [
@@ -353,6 +356,29 @@ export const fileCases = {
       bad: `${service('networks: [a]')}networks: {a: {ipam: {config: [{subnet: 10.9.0.0}]}}}`,
       marks: '10.9.0.0',
       fine: `${service('networks: [a]')}networks: {a: {ipam: {config: [{subnet: 10.9.0.0/24}]}}}`,
+    },
+  ],
+  'localhost-ipv6': [
+    {
+      bad: probed('node:22-alpine', '"wget -qO- http://localhost:3000/ || exit 1"'),
+      marks: 'localhost',
+      fine: probed('node:22-alpine', '"wget -qO- http://127.0.0.1:3000/ || exit 1"'),
+    },
+    {
+      bad: probed('acme/app:1-alpine3.21', '[CMD, wget, --spider, "localhost:80"]'),
+      marks: 'localhost',
+      fine: probed('node:22', '[CMD, wget, --spider, "localhost:80"]'),
+    },
+    { bad: probed('caddy', 'wget localhost'), marks: 'localhost', fine: probed('caddy', 'curl localhost') },
+    {
+      bad: probed('alpine', 'wget localhost', ', environment: {HOST: 0.0.0.0}'),
+      marks: 'localhost',
+      fine: probed('alpine', 'wget localhost', ', environment: {HOST: "::"}'),
+    },
+    {
+      bad: probed('alpine', 'wget localhost'),
+      marks: 'localhost',
+      fine: probed('alpine', 'wget localhost', ', sysctls: [net.ipv6.conf.all.disable_ipv6=1]'),
     },
   ],
   'bad-health-check': [

@@ -1,0 +1,57 @@
+import type { LoadedStack } from '../compose/load';
+import { SourceDocument } from '../yaml/source';
+import { isMap } from '../yaml/values';
+import { say } from './diagnostic';
+import type { Report } from './report';
+import type { StackView } from './stack-view';
+import { valueAt } from './stack-view';
+
+/** Usual names of base files. Each may override those before it. */
+const usualBases = ['base', 'compose', 'docker-compose', 'docker-stack', 'stack'];
+
+/**
+ * Looks for the file that a single file overrides, as `stack.yml` for `stack.prod.yml`. `name` has no folder, and `readBeside`
+ * rejects when the folder lacks a file. Returns undefined for a file that is a whole stack.
+ */
+export async function baseFileOf(
+  stack: LoadedStack,
+  name: string,
+  readBeside: (name: string) => Promise<string>,
+): Promise<{ readonly name: string; readonly text: string; readonly document: SourceDocument } | undefined> {
+  const stem = name.replace(/\.ya?ml$/, '');
+  const has = (service: string, key: string) =>
+    valueAt(stack.sources[0]!.raw, ['services', service, key]) !== undefined;
+  const partial = Object.keys(stack.config.services).filter(
+    (service) => /override/i.test(stem) || !(has(service, 'image') || has(service, 'extends')),
+  );
+  if (partial.length === 0) return undefined;
+  // A service with `build` is whole for Compose, so only the name of its file can show a base.
+  const rank = partial.every((service) => has(service, 'build')) ? 0 : usualBases.indexOf(stem);
+  const prefixes = [...stem.matchAll(/[._-]/g)].map(({ index }) => stem.slice(0, index)).reverse();
+  const stems = new Set([
+    ...prefixes.flatMap((prefix) => [prefix, `${prefix}.base`, `${prefix}-base`]),
+    ...(rank < 0 ? usualBases : usualBases.slice(0, rank)),
+  ]);
+  stems.delete(stem);
+  for (const candidate of [...stems].flatMap((base) => [`${base}.yml`, `${base}.yaml`])) {
+    const text = await readBeside(candidate).catch(() => undefined);
+    if (text === undefined) continue;
+    const document = new SourceDocument(text);
+    const { value } = document;
+    const defines = (service: string) =>
+      isMap(value) && ['image', 'build', 'extends'].some((key) => valueAt(value, ['services', service, key]));
+    if (partial.some(defines)) return { name: candidate, text, document };
+  }
+  return undefined;
+}
+
+/** Says that the check added a base file. */
+export function reportBaseFile(view: StackView, report: Report): void {
+  const [base, override] = view.loaded.sources.map(({ name }) => name.replace(/^.*[/\\]/, ''));
+  const message = say(
+    'This file overrides "{0}", so the two were checked together. Deploy them with "-c {0} -c {1}".',
+    base!,
+    override!,
+  );
+  report.add(view, ['services'], 'information', 'override-file', message, { key: true });
+}

@@ -1,0 +1,69 @@
+import type { ComposeService, FileReference } from '../../compose/types';
+import { say } from '../diagnostic';
+import { describedImage } from '../discovery/served-ports';
+import { entryBefore, replacement } from '../edits';
+import type { Report } from '../report';
+import { fix } from '../report';
+import type { StackView } from '../stack-view';
+
+/** The account that a container runs as. A number is undefined where only the image knows it. */
+interface Account {
+  readonly name: string;
+  readonly uid: number | undefined;
+  readonly gid: number | undefined;
+}
+
+/** Secrets and configs whose owner and mode keep the service's user from reading them. */
+export function checkFileModes(stack: StackView, report: Report): void {
+  for (const [name, service] of stack.services) {
+    for (const list of ['secrets', 'configs'] as const) {
+      for (const reference of service[list] ?? []) {
+        const account = reference.mode === undefined ? undefined : accountOf(service);
+        if (!account || mayRead(account, reference)) continue;
+        const { view, path } = stack.itemOf(name, list, reference);
+        const [mode, uid] = [
+          [...path, 'mode'],
+          [...path, 'uid'],
+        ];
+        const message = say(
+          '"{0}" runs as the user {1}, which can’t read "{2}": the file has the mode {3} and the owner {4}.',
+          name,
+          account.name,
+          reference.source ?? '',
+          reference.mode!.toString(8).padStart(4, '0'),
+          reference.uid ?? 'root',
+        );
+        const owner = `"${account.uid}"`;
+        const give = fix(view, mode, say('Give the file to the user {0}', account.name), (file) =>
+          view.has(uid) ? replacement(file, uid, owner) : entryBefore(file, mode, `uid: ${owner}`),
+        );
+        const helps = account.uid !== undefined && (reference.mode! & 0o400) !== 0;
+        report.add(view, mode, 'warning', 'unreadable-secret', message, { fixes: helps ? [give] : [] });
+      }
+    }
+  }
+}
+
+const numberOf = (text = ''): number | undefined => (/^\d+$/.test(text) ? Number(text) : undefined);
+
+/** Returns undefined for root, which reads every file, and for a user that a variable hides. */
+function accountOf(service: ComposeService): Account | undefined {
+  const image = describedImage(service);
+  const [name = '', group] = (service.user ?? image?.user ?? '').split(':');
+  if (!/^[\w.-]+$/.test(name) || name === 'root' || numberOf(name) === 0) return undefined;
+  const accounts = Object.entries(image?.accounts ?? {}).map(([key, numbers]) => [key, ...numbers.split(':')]);
+  const [, uid = name, gid = uid] = accounts.find(([key, number]) => key === name || number === name) ?? [];
+  const isListed = accounts.some((account) => account[1] === uid);
+  // A number that the image doesn't list gets the group of root.
+  return { name, uid: numberOf(uid), gid: numberOf(group === 'root' ? '0' : (group ?? (isListed ? gid : ''))) };
+}
+
+/** False only if the user surely can't read the file. The owner's bits apply first, then the group's, then the others'. */
+function mayRead(account: Account, { uid = '0', gid = '0', mode = 0o444 }: FileReference): boolean {
+  const [owner, group] = [numberOf(uid), numberOf(gid)];
+  if (owner === undefined || group === undefined) return true;
+  if (account.uid === owner) return (mode & 0o400) !== 0;
+  const mayOwn = account.uid === undefined && owner !== 0;
+  const mayBeInGroup = account.gid === undefined || account.gid === group;
+  return (mode & ((mayOwn ? 0o400 : 0) | (mayBeInGroup ? 0o040 : 0) | (account.gid === group ? 0 : 0o004))) !== 0;
+}

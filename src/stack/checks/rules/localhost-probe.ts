@@ -1,0 +1,52 @@
+import type { Profile } from '../../../api';
+import { wgetOfLocalhost } from '../../../diagnosis/localhost';
+import type { ComposeService } from '../../compose/types';
+import { changePartTo } from '../change-to';
+import { say } from '../diagnostic';
+import { describedImage } from '../discovery/served-ports';
+import { textsOf } from '../discovery/texts';
+import type { Report } from '../report';
+import type { StackView } from '../stack-view';
+import type { FileContents } from './files';
+import { settingFiles } from './proxy-paths';
+import { settingsOf } from './watchers';
+
+/** Servers that listen on IPv6 too, unless their settings name an address. */
+const dualStack = /(?:^|\/)(?:caddy|httpd|nginx|traefik)(?:[:@]|$)/;
+
+/** Alpine's wget connects to `::1` for `localhost`, and tries no other address. */
+export function checkLocalhostProbes(view: StackView, report: Report, engine: Profile, contents: FileContents): void {
+  // Containers of older engines have no IPv6 address on their loopback interface.
+  if (!engine.checksNetworks) return;
+  for (const [name, service] of view.services) {
+    const { test = [], disable } = service.healthcheck ?? {};
+    if (disable || !wgetOfLocalhost.test(test.join(' ')) || !isAlpine(service)) continue;
+    if (
+      Object.entries(service.sysctls ?? {}).some(([key, value]) => /(?:all|lo)\.disable_ipv6=1/.test(`${key}=${value}`))
+    )
+      continue;
+    const settings = `${settingsOf(service)} ${settingFiles(view, service, contents)}`;
+    if (/\[::1?\]|[\s=]::(?:\s|$)/.test(settings)) continue;
+    const text = textsOf(view, name, 'healthcheck').find(({ text }) => /\blocalhost\b/.test(text));
+    if (!text) continue;
+    // In a list of words, wget and the address are two texts.
+    const part = { offset: text.text.indexOf('localhost', text.text.indexOf('wget')), length: 'localhost'.length };
+    const message = say(
+      'The wget of Alpine asks ::1 for "localhost", so the health check of "{0}" fails if its server listens on IPv4 only. Use 127.0.0.1.',
+      name,
+    );
+    const fixes = changePartTo(view, text.path, part, '127.0.0.1');
+    // An application that is only built on Alpine chooses its own addresses.
+    const isLikely = namesAlpine(service) && !hasIPv6(service);
+    report.add(view, text.path, isLikely ? 'warning' : 'information', 'localhost-ipv6', message, { part, fixes });
+  }
+}
+
+const namesAlpine = ({ image = '' }: ComposeService): boolean => image.includes('alpine');
+const isAlpine = (service: ComposeService): boolean =>
+  namesAlpine(service) || describedImage(service)?.base === 'alpine';
+
+/** The script of nginx's image adds IPv6 only to the site that comes with it. */
+function hasIPv6({ image = '', configs = [], volumes = [] }: ComposeService): boolean {
+  return dualStack.test(image) && ![...configs, ...volumes].some(({ target }) => target?.startsWith('/etc/nginx'));
+}

@@ -1,0 +1,170 @@
+// Entries that the merge of several files drops although no file asks for it. `compose/merge.ts` has the rules of the merge.
+
+import type { ComposePort } from '../../compose/types';
+import type { Path, YamlValue } from '../../yaml/values';
+import { isList, isMap } from '../../yaml/values';
+import type { Fix, Message } from '../diagnostic';
+import { say } from '../diagnostic';
+import { removal } from '../edits';
+import type { Report } from '../report';
+import { fix } from '../report';
+import type { StackView } from '../stack-view';
+import { valueAt } from '../stack-view';
+import { placeOfVariable } from './environment';
+import { publishedPorts } from './ports';
+
+/** One file of a stack, between the files that it overrides and those that override it. */
+interface Layer {
+  readonly merged: StackView;
+  readonly own: StackView;
+  readonly earlier: readonly StackView[];
+  readonly later: readonly StackView[];
+  readonly warn: (path: Path, message: Message, fixes?: readonly Fix[]) => void;
+}
+
+export function checkMerge(merged: StackView, report: Report): void {
+  const { layers } = merged;
+  if (layers.length === 1) return;
+  for (const [index, own] of layers.entries()) {
+    const warn: Layer['warn'] = (path, message, fixes) =>
+      report.add(own, path, 'warning', 'lost-in-merge', message, { key: true, fixes });
+    const layer = { merged, own, earlier: layers.slice(0, index), later: layers.slice(index + 1), warn };
+    for (const [name] of own.services) {
+      checkPorts(layer, name);
+      checkSources(layer, name);
+      checkAliases(layer, name);
+      checkHealthTest(layer, name);
+      if (index > 0) checkOverrides(layer, name);
+    }
+    checkDeclarations(layer);
+  }
+}
+
+const protocolOf = ({ protocol }: ComposePort): string => protocol || 'tcp';
+const portText = (port: ComposePort): string => `${port.published || port.target}/${protocolOf(port)}`;
+
+/** The merge keeps one port for each published number, and one of all those that have none. */
+function checkPorts({ merged, own, later, warn }: Layer, name: string): void {
+  const portsOf = ({ config }: StackView) => config.services[name]?.ports ?? [];
+  const keyOf = (port: ComposePort) => `${Boolean(port.published)} ${portText(port)}`;
+  const kept = new Set([merged, ...later].flatMap(portsOf).map(keyOf));
+  for (const port of portsOf(own).filter((port) => !kept.has(keyOf(port)))) {
+    const place = publishedPorts(own, [[name, own.config.services[name]!]]).find(
+      ({ number, protocol }) => number === port.published && protocol === protocolOf(port),
+    );
+    const message = say(
+      'The merge drops the port {0} of "{1}" and keeps {2}. Write all its ports only in the last file that has the service.',
+      portText(port),
+      name,
+      portText(portsOf(merged).find(({ published }) => published === port.published) ?? port),
+    );
+    warn(place?.path ?? ['services', name, 'ports'], message);
+  }
+}
+
+/** The merge keeps one secret or config for each source. A later file may move a single one to another target. */
+function checkSources({ merged, own, warn }: Layer, name: string): void {
+  for (const list of ['secrets', 'configs'] as const) {
+    const items = own.config.services[name]![list] ?? [];
+    const kept = merged.config.services[name]![list] ?? [];
+    for (const [index, { source = '', target }] of items.entries()) {
+      const isRepeated = items.some((item) => item.source === source && item.target !== target);
+      if (!isRepeated || kept.some((item) => item.source === source && item.target === target)) continue;
+      const message = say(
+        'The merge keeps one target of "{0}", so "{1}" doesn’t get "{2}". Declare the source again with another name.',
+        source,
+        name,
+        target ?? source,
+      );
+      warn(['services', name, list, index], message);
+    }
+  }
+}
+
+/** A later file with other settings for a network takes the aliases away. */
+function checkAliases({ merged, own, later, warn }: Layer, name: string): void {
+  for (const [network, attachment] of Object.entries(own.config.services[name]!.networks ?? {})) {
+    const path = ['services', name, 'networks', network, 'aliases'];
+    if (!attachment?.aliases || valueAt(merged.config, path) || later.some((view) => view.has(path))) continue;
+    warn(path, say('The merge drops the aliases of "{0}" on "{1}". Repeat them in the later file.', name, network));
+  }
+}
+
+/** Values of a later file that the merged service doesn't get. */
+function checkOverrides({ merged, own, later, warn }: Layer, name: string): void {
+  const service = own.config.services[name]!;
+  const root = ['services', name];
+  const isLast = (path: Path) => !later.some((view) => view.has(path));
+  const nameOf = (path: Path) => path.slice(root.length).join('.');
+  const warnOf = (path: Path, entry: string, cause = entry) =>
+    warn(path, say('The merge ignores this value of "{0}". Remove "{1}" from the earlier file.', entry, cause));
+  for (const path of emptyValues(own.at(root), root)) {
+    if (!isEmpty(valueAt(merged.config, path)) && isLast(path)) warnOf(path, nameOf(path));
+  }
+  const networkOptions = Object.keys(service.networks ?? {}).map((key) => [...root, 'networks', key, 'driver_opts']);
+  for (const path of [[...root, 'logging', 'options'], ...networkOptions]) {
+    const options = Object.entries(valueAt(own.config, path) ?? {});
+    const isLost = options.some(([key, value]) => valueAt(merged.config, [...path, key]) !== value);
+    if (isLost && isLast(path.slice(0, -1))) warnOf(path, nameOf(path), nameOf(path.slice(0, -1)));
+  }
+  for (const [key, value] of Object.entries(service.environment ?? {})) {
+    const valueIn = ({ config }: StackView) => config.services[name]?.environment?.[key];
+    if (value === '' && valueIn(merged) && !later.some(valueIn)) warnOf(placeOfVariable(own, name, key), key);
+  }
+}
+
+/** The merge joins the lists of two health checks, so the later one never runs as it is written. */
+function checkHealthTest({ own, earlier, warn }: Layer, name: string): void {
+  const path = ['services', name, 'healthcheck', 'test'];
+  if (!own.has(path) || !earlier.some((view) => view.has(path))) return;
+  const message = say(
+    'The merge appends this health check of "{0}" to that of an earlier file, and doesn’t replace it. Keep only one of them.',
+    name,
+  );
+  warn(path, message);
+}
+
+const isEmpty = (value: YamlValue | undefined): boolean =>
+  isList(value) ? value.length === 0 : !value || (typeof value === 'string' && /^0(?:ms|[smh])$/.test(value));
+
+/** The paths of `false`, zeros, empty texts and empty lists in a service, without those of its variables. */
+function emptyValues(value: YamlValue | undefined, path: Path): Path[] {
+  if (!isMap(value)) return value !== null && isEmpty(value) ? [path] : [];
+  return Object.entries(value).flatMap(([key, item]) =>
+    key === 'environment' ? [] : emptyValues(item, [...path, key]),
+  );
+}
+
+/** A declaration with one of these entries describes another object, which needs nothing of the earlier one. */
+const redefining = ['external', 'file', 'driver'];
+
+/** A later declaration replaces the whole earlier one. */
+function checkDeclarations({ merged, own, earlier, warn }: Layer): void {
+  for (const section of ['networks', 'volumes', 'secrets', 'configs'] as const) {
+    for (const [key, object] of Object.entries(own.config[section])) {
+      const path = [section, key];
+      const before = earlier.findLast((view) => view.has(path));
+      if (!before || merged.config[section][key] !== object) continue;
+      const entries = own.entryNames(path);
+      const differs = (entry: string) => own.at([...path, entry]) !== before.at([...path, entry]);
+      // `overlay` and `local` are the drivers without an entry, too.
+      const isDefault = (view: StackView, entry: string) =>
+        entry === 'driver' && /^(?:overlay|local)$/.test(String(view.at([...path, entry])));
+      const isNew = (entry: string) =>
+        entries.has(entry) && differs(entry) && !(isDefault(own, entry) && !before.has([...path, entry]));
+      if (redefining.some(isNew)) continue;
+      const lost = [...before.entryNames(path)].filter(
+        (entry) =>
+          !entries.has(entry) && !entry.startsWith('x-') && before.at([...path, entry]) && !isDefault(before, entry),
+      );
+      if (lost.length === 0) continue;
+      const message = say(
+        'This declaration of "{0}" replaces the earlier one, so the merge drops {1}. Repeat that here.',
+        key,
+        lost.map((entry) => `"${entry}"`).join(', '),
+      );
+      const remove = fix(own, path, say('Remove "{0}"', key), (file) => removal(file, path));
+      warn(path, message, entries.size === 0 ? [remove] : []);
+    }
+  }
+}

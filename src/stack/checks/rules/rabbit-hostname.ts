@@ -1,0 +1,51 @@
+import { utf8Of } from '../../../formats/text';
+import { fromBase64 } from '../../../sim/base64';
+import { unsetText } from '../../compose/interpolate';
+import { absolute } from '../../compose/paths';
+import type { ComposeService } from '../../compose/types';
+import { changeTo } from '../change-to';
+import { say } from '../diagnostic';
+import { entryBefore, scalar } from '../edits';
+import type { Report } from '../report';
+import { fix } from '../report';
+import type { StackView } from '../stack-view';
+import type { FileContents } from './files';
+import { settingsOf } from './watchers';
+
+/** Bitnami's image names its node `rabbit@localhost`. */
+const rabbit = /(?<!bitnami\w*)(?:^|\/)rabbitmq(?:[:@]|$)/;
+
+/** RabbitMQ names its data folder after its host, and each task has another host name. */
+export function checkRabbitHostnames(view: StackView, report: Report, contents: FileContents): void {
+  for (const [name, service] of view.services) {
+    const { image = '', hostname, volumes = [] } = service;
+    if (!rabbit.test(image) || (hostname && !/\.Task\.(?:ID|Name)\b/.test(hostname))) continue;
+    const keepsData = volumes.some(
+      ({ source, target = '' }) => source && /^\/var\/lib\/rabbitmq(?:\/mnesia)?\/?$/.test(target),
+    );
+    if (!keepsData || mayNameNode(view, service, contents)) continue;
+    const message = say(
+      '"{0}" starts empty after each restart, because RabbitMQ keeps its data under its host name, and each task has another one. Set a fixed "hostname".',
+      name,
+    );
+    const replicas = view.replicasOf(service);
+    const suffix = replicas === undefined ? '-{{.Node.ID}}' : replicas > 1 ? '-{{.Task.Slot}}' : '';
+    const fixed = `${name.replace(/[^a-z\d-]/gi, '-')}${suffix}`;
+    const path = ['services', name, hostname ? 'hostname' : 'image'];
+    const set = hostname
+      ? changeTo(view, path, fixed)
+      : fix(view, path, say('Set a fixed host name'), (file) => entryBefore(file, path, `hostname: ${scalar(fixed)}`));
+    report.add(view, path, 'warning', 'changing-hostname', message, { fixes: [set] });
+  }
+}
+
+/** Whether a variable or a mounted file may give the node a name with a fixed host. */
+function mayNameNode(view: StackView, service: ComposeService, contents: FileContents): boolean {
+  const { env_file: files = [], configs = [], volumes = [] } = service;
+  const texts = files.map((file) => utf8Of(fromBase64(contents.get(absolute(view.loaded.folder, file)) ?? '')));
+  const names = [settingsOf(service), ...texts].flatMap((text) => text.match(/\bRABBITMQ_NODENAME=\S*/) ?? []);
+  return (
+    names.some((name) => name.includes('@') || name.includes(unsetText)) ||
+    [...configs, ...volumes].some(({ target }) => target?.endsWith('/rabbitmq-env.conf'))
+  );
+}
