@@ -23,8 +23,14 @@ export type Outcome =
   | { readonly Kind: 'rejected' | 'failed'; readonly Err: string }
   /** Its program ends right after the start. */
   | { readonly Kind: 'exits'; readonly ExitCode: number }
-  /** `healthy`: its health check passes. `runs`: a plain server also takes the place of its program. */
-  | { readonly Kind: 'healthy' | 'runs' };
+  /**
+   * `starts`: its node accepts the `Waived` settings. `healthy`: its health check passes too. `runs`: a plain server also takes the
+   * place of its program; without `Waived`, that server has none of these settings.
+   */
+  | { readonly Kind: 'starts' | 'healthy' | 'runs'; readonly Waived?: readonly NodeSetting[] };
+
+/** The settings of a container that a real node may accept although the simulation refuses them. */
+export type NodeSetting = 'LogConfig' | 'Sysctls' | 'Ulimits';
 
 /** The outcome of a service's tasks that have these traits. Null stands for a trait that isn't set. */
 export type Precedent = Outcome & { readonly When: Readonly<Partial<Record<Trait, unknown>>> };
@@ -44,4 +50,4 @@ export function precedentFor(task: Subject, precedents: readonly Precedent[] | u
   );
 }
 
-export const isFailure = ({ Kind }: Outcome): boolean => Kind !== 'healthy' && Kind !== 'runs';
+export const isFailure = ({ Kind }: Outcome): boolean => Kind === 'rejected' || Kind === 'failed' || Kind === 'exits';

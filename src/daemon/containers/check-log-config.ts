@@ -56,6 +56,11 @@ export function checkLogConfig(
       throw invalid(`error parsing option max-buffer-size: invalid size: '${buffer}'`);
   }
   if (driver === 'gelf' && !given['gelf-address']) throw invalid('gelf-address is a required parameter');
+  if (driver === 'gelf' && !/^(?:tcp|udp):/i.test(given['gelf-address']!))
+    throw invalid('gelf: endpoint needs to be TCP or UDP');
+  const syslog = given['syslog-address'] ?? '';
+  if (driver === 'syslog' && /^\d[^/]*:/.test(syslog))
+    throw invalid(`parse ${goQuote(syslog)}: first path segment in URL cannot contain colon`);
   const known = options[driver]?.filter((name) => !former.includes(name));
   const unknown = known && Object.keys(given).find((key) => !known.includes(key) && !ofAll.includes(key));
   if (unknown === undefined) return;

@@ -1,21 +1,15 @@
 import type { HostConfig, Profile } from '../../api';
 import { DaemonError } from '../../api/errors';
+import { addressFault } from '../../formats/go-addresses';
 import type { FileSystem } from '../../unix/files/file-system';
 import { isIpcMode } from './check-host-config';
+import { checkRuntime } from './check-runtime';
 import type { Container } from './container';
 import type { ContainerContext } from './context';
 import { checkLogOptions } from './log-options';
 import { checkLogServer } from './sent-logs';
 import { hasEntry } from './users';
 import { imageFolder } from './views';
-
-/** Settings of the kernel that each container has for itself. */
-const own = /^(?:net\.|fs\.mqueue\.)/;
-const named = new Set(
-  'domainname hostname msgmax msgmnb msgmni sem shmall shmmax shmmni shm_rmid_forced'
-    .split(' ')
-    .map((name) => `kernel.${name}`),
-);
 
 /** Machines have what stands in /dev, and no graphics cards. Throws. */
 function checkDevices({ Devices, DeviceRequests }: HostConfig, { findsCardsByDescription }: Profile): void {
@@ -64,13 +58,10 @@ export function checkStart(
     const why = `failed to initialize logging driver: ${(error as Error).message}`;
     throw new DaemonError('system', `${profile.startFailure}${why}`);
   }
-  for (const name of Object.keys((hostConfig.Sysctls as object | null | undefined) ?? {})) {
-    const onHost = name.startsWith('net.') && hostConfig.NetworkMode === 'host';
-    if (!onHost && (own.test(name) || named.has(name))) continue;
-    const why = onHost ? 'not allowed in host network namespace' : 'is not in a separate kernel namespace';
-    throw new DaemonError(
-      'system',
-      `${profile.startFailure}failed to create shim task: OCI runtime create failed: runc create failed: sysctl ${JSON.stringify(name)} ${why}${profile.failureEnd}`,
-    );
+  // Engine 20.10 writes any text into resolv.conf.
+  for (const server of profile.checksNetworks ? (hostConfig.Dns ?? []) : []) {
+    const fault = addressFault(server);
+    if (fault !== undefined) throw new DaemonError('system', `bad nameserver address ${server}: ${fault}`);
   }
+  checkRuntime(container, profile);
 }

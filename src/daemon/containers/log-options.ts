@@ -19,6 +19,7 @@ export function checkLogOptions(container: Container, machine: string): void {
   // Unlike json-file, this driver compresses by default.
   if (driver === 'local' && /^[01]$/.test(options['max-file'] ?? '') && parseGoBool(options.compress ?? 'true'))
     throw new Error('compression cannot be enabled when max file count is 1');
+  if (driver === 'local' && options['max-size'] !== undefined) checkLocalSize(options['max-size']);
   if (Object.keys(options).length === 0 || driver !== 'json-file') return;
   const { 'max-size': size, 'max-file': count = '1', compress = 'false' } = options;
   if (size !== undefined && parseSize(size) === 0) throw new Error('max-size must be a positive number');
@@ -27,6 +28,14 @@ export function checkLogOptions(container: Container, machine: string): void {
   if (parseGoBool(compress) && (files === 1 || size === undefined))
     throw new Error('compress cannot be true when max-file is less than 2 or max-size is not set');
   logAttributes(container, machine);
+}
+
+function checkLocalSize(size: string): void {
+  try {
+    parseSize(size);
+  } catch (error) {
+    throw new Error(`invalid value for max-size: ${size}: ${(error as Error).message}`);
+  }
 }
 
 function wholeNumber(text: string): number {

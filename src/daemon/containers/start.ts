@@ -8,6 +8,7 @@ import { FileSystem, normalizePath } from '../../unix/files/file-system';
 import { asDaemonError } from '../errors';
 import { contentsOf, layersOf } from '../images/contents';
 import { checkBound } from '../volumes/volume-place';
+import { runtimeError } from './check-runtime';
 import { checkStart } from './check-start';
 import type { Container, MountPoint } from './container';
 import type { ProcessHost } from './container-process';
@@ -39,11 +40,6 @@ export interface StartHost extends ProcessHost {
   emit(container: Container, action: string): void;
   /** The first process ended. */
   ended(container: Container, exitCode: number): void;
-}
-
-/** Texts of an error at a container's start, in the engine's words; those of older engines begin later. */
-function runtimeError(text: string, { startFailure, initFailure, failureEnd }: Profile): string {
-  return `${startFailure}failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: ${initFailure}${text}${failureEnd}`;
 }
 
 /** Whether an init or the image's script starts the first process. */

@@ -73,6 +73,12 @@ describe('containers of tasks, as an engine of 20.10 showed them', () => {
 describe('what the runtime finds wrong', () => {
   it.each([
     [{ Sysctls: { a: 'b' } }, /runc create failed: sysctl "a" is not in a separate kernel namespace: unknown$/],
+    [{ Sysctls: { 'net.core.rmem_max': '1' } }, /open sysctl net.core.rmem_max file: permission denied: unknown$/],
+    [{ Sysctls: { 'net.core.somaxconn': 'lots' } }, /somaxconn = "lots": invalid argument: unknown$/],
+    [{ Ulimits: [{ Name: 'core', Soft: -1, Hard: 5 }] }, /rlimit type 4: invalid argument: unknown$/],
+    [{ Ulimits: [{ Name: 'nofile', Soft: -1, Hard: -1 }] }, /rlimit type 7: operation not permitted: unknown$/],
+    [{ Ulimits: [{ Name: 'nofiles', Soft: 1, Hard: 1 }] }, /wrong rlimit value: RLIMIT_NOFILES: unknown$/],
+    [{ Hostname: 'a'.repeat(65) }, /sethostname: invalid argument: unknown$/],
     [
       { Groups: ['nosuch'] },
       /^starting container failed: Unable to find group nosuch: no matching entries in group file$/,

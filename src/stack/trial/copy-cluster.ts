@@ -33,7 +33,7 @@ export async function copyCluster(
   const networks = (view.networks ?? []).filter(
     (network) => network.Scope === 'swarm' && !network.Ingress && !isPredefined(network.Name),
   );
-  await make('network ingress', () => moveIngress(trial, view));
+  await make('network ingress', () => copyIngress(trial, view));
   for (const network of networks) {
     // A network that got no subnet shows neither its driver nor the range that it asked for. A taken range keeps it so.
     const taken = network.Driver === '' && (await client.networks.list()).find(({ Ingress }) => Ingress);
@@ -71,11 +71,13 @@ export async function copyCluster(
   return failures;
 }
 
-/** Gives the routing mesh the subnet that it has in the swarm. */
-async function moveIngress({ client }: TrialCluster, { networks = [] }: ClusterView): Promise<void> {
+/** Gives the routing mesh the subnet that it has in the swarm, or removes it if the swarm has none. */
+async function copyIngress({ client }: TrialCluster, { networks, tasks }: ClusterView): Promise<void> {
   const subnetOf = (network?: NetworkResource) => network?.IPAM.Config?.[0]?.Subnet;
-  const wanted = networks.find(({ Ingress }) => Ingress);
+  const wanted = networks?.find(({ Ingress }) => Ingress);
   const own = (await client.networks.list()).find(({ Ingress }) => Ingress);
+  // A description that was written by hand has no tasks, and names only some networks.
+  if (own && !wanted && networks && tasks) await client.networks.remove(own.Id);
   if (!wanted || !own || subnetOf(wanted) === undefined || subnetOf(wanted) === subnetOf(own)) return;
   await client.networks.remove(own.Id);
   await client.networks.create({ ...likewise(wanted), Ingress: true });

@@ -34,6 +34,9 @@ function checkReservations(view: StackView, report: Report, name: string, { depl
   }
 }
 
+/** The tasks of a job take turns where there isn't room for all. */
+const isJob = ({ deploy }: ComposeService): boolean => deploy?.mode?.endsWith('-job') ?? false;
+
 function cpusOf(text: string): number {
   try {
     return parseCpus(text);
@@ -46,7 +49,7 @@ function cpusOf(text: string): number {
 function checkOneNode(view: StackView, report: Report, name: string, service: ComposeService): void {
   const demand = demandOf(service);
   const wanted = view.replicasOf(service) ?? 1;
-  if (!demand || !isPinned(demand) || wanted <= demand.maximum) return;
+  if (!demand || !isPinned(demand) || isJob(service) || wanted <= demand.maximum) return;
   const message = say(
     '"{0}" needs {1} tasks on the only node that it may use, which has room for {2}.',
     name,
@@ -68,7 +71,7 @@ function checkRoom(
   const rooms = roomFor(demand, nodes);
   const room = rooms.reduce((sum, { tasks }) => sum + tasks, 0);
   const wanted = view.replicasOf(service) ?? 1;
-  if (wanted === 0 || room >= wanted) return;
+  if (wanted === 0 || room >= (isJob(service) ? 1 : wanted)) return;
   const placement = ['services', name, 'deploy', 'placement'];
   const deploy = ['services', name, 'deploy'];
   if (room === 0) {
@@ -102,7 +105,7 @@ function checkTotal(view: StackView, report: Report, nodes: ClusterView['nodes']
   }
   const wants = { cpus: 0, memory: 0 };
   for (const [, service] of view.services) {
-    const tasks = view.replicasOf(service) ?? active.length;
+    const tasks = isJob(service) ? 0 : (view.replicasOf(service) ?? active.length);
     const { cpus, memory = 0 } = service.deploy?.resources?.reservations ?? {};
     wants.cpus += tasks * (cpus ? cpusOf(cpus) : 0);
     wants.memory += tasks * memory;
