@@ -28,12 +28,12 @@ export function registerDns(context: vscode.ExtensionContext, app: App): void {
     vscode.window.registerWebviewViewProvider(DnsPanel.viewType, panel, {
       webviewOptions: { retainContextWhenHidden: true },
     }),
-    // With a question as argument it is asked at once and the answer returned; else the panel opens, filled as far as known.
+    // With a question as argument it is asked at once and the answer returned. Else the panel opens, and answers for a row.
     vscode.commands.registerCommand('swarmscope.askDns', async (argument?: unknown) => {
       const question = readQuestion(argument);
       if (question) return panel.host.ask(question);
       const { containerID, serviceName } = readTarget(argument);
-      await panel.open({ from: containerID, name: serviceName });
+      await panel.open({ container: containerID, service: serviceName });
       return undefined;
     }),
   );

@@ -7,7 +7,7 @@ import type { RealSwarm } from '../../views/dns/real';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { hasMachine } from '../cluster/reach';
-import { attachNetwork } from '../topology/attach';
+import { attachNetwork, attachNewNetwork } from '../topology/attach';
 import { showPage } from '../ui/webview-page';
 import { realSwarm } from './real';
 
@@ -47,6 +47,7 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
         post({ kind: 'told', message: t('Copied: {0}', command) });
       },
       connect: (service, network) => attachNetwork(app, service, network),
+      createNetwork: (name, services) => attachNewNetwork(app, name, services),
       run: async (command, row) =>
         vscode.commands.executeCommand(`swarmscope.${command}`, { webview: DnsPanel.viewType, row }),
     });
@@ -78,9 +79,9 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
     void showPage(view.webview, this.#app.context.extensionUri, 'dns', dnsHtml);
   }
 
-  /** Opens the panel with the form filled as far as given. */
-  async open(form: { readonly from?: string; readonly name?: string }): Promise<void> {
+  /** Opens the panel, and answers for a row. */
+  async open(row: Parameters<DnsHost['open']>[0]): Promise<void> {
     await vscode.commands.executeCommand(`${DnsPanel.viewType}.focus`);
-    await this.host.fill(form);
+    await this.host.open(row);
   }
 }

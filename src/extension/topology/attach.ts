@@ -1,16 +1,16 @@
 import type { Service, ServiceSpec } from '../../api';
 import { t } from '../../views/model/l10n';
 import type { RowObject } from '../../views/model/rows';
-import { withNetwork } from '../../views/model/spec';
+import { networkRequest, withNetwork } from '../../views/model/spec';
 import type { App } from '../app';
-import { showConvergence } from '../ui/convergence';
+import { namesOf } from '../commands/command';
+import { showConvergence, showProgress } from '../ui/convergence';
 import { confirm } from '../ui/undo';
 
 /** Puts a service on a further network, after a question: all its tasks are replaced. Can be undone. False when declined. */
 export async function attachNetwork(app: App, service: RowObject, network: RowObject): Promise<boolean> {
   const title = t('Add {0} to the network {1}?', service.name, network.name);
-  const detail = t('The swarm replaces its tasks one after another, because running containers can’t change networks.');
-  if (!(await confirm(title, t('Add'), app.real ? `${t('REAL: {0}', app.real)}. ${detail}` : detail))) return false;
+  if (!(await confirm(title, t('Add'), replacementText(app)))) return false;
   const before = await app.client.services.inspect(service.id);
   await update(app, before, withNetwork(before.Spec, network.id));
   const undo = async () => {
@@ -20,6 +20,26 @@ export async function attachNetwork(app: App, service: RowObject, network: RowOb
   const done = t('{0} is on the network {1}.', service.name, network.name);
   showConvergence(app, service.id, t('Updating {0}', service.name), { text: done, run: undo });
   return true;
+}
+
+/** Creates an overlay network, and puts services on it. A real swarm needs a confirmation. False when declined. */
+export async function attachNewNetwork(app: App, name: string, services: readonly RowObject[]): Promise<boolean> {
+  const names = namesOf(services);
+  const question = t('Create the network {0} and connect {1}?', name, names);
+  if (app.real && !(await confirm(question, t('Create'), replacementText(app)))) return false;
+  const { Id } = await app.client.networks.create(networkRequest({ name }));
+  const ids = services.map(({ id }) => id);
+  for (const id of ids) {
+    const service = await app.client.services.inspect(id);
+    await update(app, service, withNetwork(service.Spec, Id));
+  }
+  showProgress(app, ids, t('Connecting {0} to the new network {1}', names, name));
+  return true;
+}
+
+function replacementText({ real }: App): string {
+  const text = t('The swarm replaces its tasks one after another, because running containers can’t change networks.');
+  return real ? `${t('REAL: {0}', real)}. ${text}` : text;
 }
 
 async function update(app: App, { ID, Version }: Service, spec: ServiceSpec): Promise<void> {

@@ -41,6 +41,12 @@ export function joinNetwork(service: RowObject, network: RowObject): Deed {
   return whole(`docker service update --network-add ${shellQuoted(network.name)} ${shellQuoted(service.name)}`);
 }
 
+/** Creates an overlay network, and puts services on it. */
+export function joinNewNetwork(name: string, services: readonly RowObject[]): Deed {
+  const joins = services.map((service) => joinNetwork(service, { type: 'network', id: name, name }).text);
+  return whole([`docker network create --driver overlay ${shellQuoted(name)}`, ...joins].join(' && '));
+}
+
 /** The command for a button; undefined for one that is no command here. */
 export function deedFor(action: string, object: RowObject): Deed | undefined {
   return Object.hasOwn(deeds, action) ? deeds[action]!(object) : undefined;

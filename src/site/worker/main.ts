@@ -119,9 +119,7 @@ class Site {
     await client.lab.step({ milliseconds: 60_000 });
     await client.lab.setClock({ paused: false });
     await model.refresh();
-    const { dns } = this.#pictures;
-    const { question } = await dns.ask({ from: 'demo_util', name: 'go-demo', type: 'A', times: 1, cache: 'none' });
-    await dns.fill({ from: question.from, name: question.name });
+    await this.#pictures.dns.open({ service: 'go-demo' });
   }
 
   /** Keeps the person's own swarm for the tab; that of a lesson begins anew with the lesson. */

@@ -10,7 +10,7 @@ import type { FromPage as FromTopology } from '../../views/topology/protocol';
 import { readFromPage as readFromTopology } from '../../views/topology/protocol';
 import type { Picture, PicturePort } from '../protocol';
 import type { Deed } from './deeds';
-import { deedFor, isOffered, joinNetwork, power } from './deeds';
+import { deedFor, isOffered, joinNetwork, joinNewNetwork, power } from './deeds';
 
 /** What the pictures ask for that is done elsewhere. */
 export interface PicturesOptions {
@@ -84,6 +84,10 @@ export class Pictures {
       copy: async (text, node) => type({ text, node, enter: false }),
       async connect(service, network) {
         type(joinNetwork(service, network));
+        return true;
+      },
+      async createNetwork(name, services) {
+        type(joinNewNetwork(name, services));
         return true;
       },
       run: async (command, service) => type(deedFor(command, service)!),

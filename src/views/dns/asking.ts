@@ -1,4 +1,4 @@
-import type { DnsReply, LabDnsLookup } from '../../api';
+import type { DnsReply, LabDnsLookup, Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { EngineApiError } from '../../client/transport';
 import type { Micros } from '../../sim';
@@ -8,6 +8,7 @@ import { moment } from '../model/age';
 import { t } from '../model/l10n';
 import { hostname } from '../model/node-rows';
 import { byName } from '../model/rows';
+import { whyNoTask } from './model/causes';
 import type { ClientCaches, KeptReply } from './model/client-cache';
 import { cacheKey } from './model/client-cache';
 import { digArguments, questionName } from './model/dig';
@@ -105,6 +106,7 @@ export async function askDns(
   return {
     question,
     asker: asker.name,
+    answeredAt: Date.now(),
     finding,
     expectedOn: resolver.real,
     text: isOpen ? '' : digText(first.reply, parseTimestamp(now), digArguments(question)).trim(),
@@ -114,6 +116,14 @@ export async function askDns(
     ...(held && { note: t('The client caches this answer {0}.', keptText(held, held.at)) }),
     replies,
   };
+}
+
+/** The answer about a service that no running task can ask for. */
+export function unasked(question: Question, service: Service, directory: Directory): Answer {
+  const sentence = t('No running task shares a network with {0}, so none can ask for it.', service.Spec.Name);
+  const cause = whyNoTask(service, directory);
+  const finding = { name: question.name, from: '', sentence, isGood: false, targets: [], causes: cause ? [cause] : [] };
+  return { question, asker: '', answeredAt: Date.now(), finding, text: '', trace: [], outcome: '' };
 }
 
 function keptText({ until }: KeptReply, now: Micros): string {
@@ -141,6 +151,7 @@ async function fromCache(
   return {
     question,
     asker,
+    answeredAt: Date.now(),
     finding: { ...finding, isGood: finding.isGood && !stale, ...(stale && { causes: [] }) },
     text: digText(kept.reply, kept.at, digArguments(question)).trim(),
     trace: [
@@ -212,5 +223,5 @@ async function askEach(
     await giveWay();
   }
   const { now } = await resolver.clock();
-  return { by, question, at: moment(now).slice(11), answers: markDifferences(answers) };
+  return { by, question, at: moment(now).slice(11), answeredAt: Date.now(), answers: markDifferences(answers) };
 }

@@ -110,9 +110,13 @@ it('shows a trouble of the network with its fix, also where the name resolves', 
   await panel.send({ kind: 'unwatch' });
 });
 
-it('Connect joins the network, and then watches the name from the new task', async () => {
-  expect((await panel.send({ kind: 'fix', label: 'Connect web to shop_back' })).watch).toBeUndefined();
+it('Connect joins the network, and the answer follows from the new task', async () => {
+  await panel.send({ kind: 'fix', label: 'Connect web to shop_back' });
+  expect((await panel.client.services.inspect('web')).Spec.TaskTemplate.Networks).toHaveLength(1);
   await panel.ask('db');
   await panel.send({ kind: 'fix', label: 'Connect client to shop_back' });
-  expect(await panel.line(1)).toMatchObject({ bad: false, added: [{ owner: 'shop_db.1' }] });
+  await expect.poll(panel.front).toMatchObject({
+    first: { result: 'not found' },
+    finding: { isGood: true, targets: [{ behind: [{ owner: 'shop_db.1' }] }] },
+  });
 });

@@ -1,15 +1,19 @@
+import { messageOf } from '../../api/errors';
 import { t } from '../model/l10n';
 import type { RowObject } from '../model/rows';
 import { byName } from '../model/rows';
 import type { Shown } from '../shown';
 import type { Asked, AskOptions, Resolver } from './asking';
-import { askDns, askEveryNode, askEveryService, viewpointOf } from './asking';
+import { askDns, askEveryNode, askEveryService, unasked, viewpointOf } from './asking';
+import type { Follower } from './follow';
+import { followAnswer, followTable } from './follow';
 import type { LastAsker } from './model/asker';
-import { describeAsker, successorOf } from './model/asker';
+import { askerNear, describeAsker, replacementOf, successorOf } from './model/asker';
 import { ClientCaches } from './model/client-cache';
 import { digArguments, questionName } from './model/dig';
 import { Directory } from './model/directory';
 import { knownNames, shortName } from './model/names';
+import { resultText } from './model/result';
 import type { Answer, Asker, Everywhere, FromPage, OpenResolver, Question, ToPage } from './protocol';
 import type { RealSwarm } from './real';
 import { compared, expectedResolver } from './real';
@@ -35,6 +39,8 @@ export interface DnsPlace {
   copy(command: string, node?: string): Promise<void>;
   /** Puts a service on a network. False when the user declines. */
   connect(service: RowObject, network: RowObject): Promise<boolean>;
+  /** Creates an overlay network, and puts the services on it. False when the user declines. */
+  createNetwork(name: string, services: readonly RowObject[]): Promise<boolean>;
   run(command: string, service: RowObject): Promise<unknown>;
 }
 
@@ -51,6 +57,10 @@ export class DnsHost {
   #refresh: ReturnType<typeof setTimeout> | undefined;
   #everywhere: Everywhere | undefined;
   #watch: NameWatch | undefined;
+  /** The place in the history of the answer in front. */
+  #front = 0;
+  #follower: Follower | undefined;
+  #halted: string | undefined;
   #resolvers: readonly OpenResolver[] = [];
   /** Messages that need the next state before them. */
   #pending: ToPage[] = [];
@@ -66,6 +76,8 @@ export class DnsHost {
     // No client remembers an answer of another history.
     if (/^\/lab\/(reset|rewind|journal|fork|branches|moment)/.test(path)) this.#caches.clear();
     this.#watch?.touch();
+    if (this.#place.visible) this.#follower?.touch();
+    else this.#unfollow();
     this.#refreshSoon();
   }
 
@@ -75,16 +87,19 @@ export class DnsHost {
     this.#refresh = undefined;
     this.#running?.abort();
     this.#unwatch();
-    this.#everywhere = undefined;
+    this.#bringToFront(0);
     this.#asking = undefined;
   }
 
-  /** Fills the form as far as given. */
-  async fill(form: { readonly from?: string; readonly name?: string }): Promise<void> {
-    // A row names its task by the container, and a real swarm's tasks ask by their own IDs.
-    const tasks = this.#place.real && form.from ? this.#shown.model.objects.tasks.values() : [];
-    const task = tasks.find(({ Status }) => Status.ContainerStatus?.ContainerID === form.from);
-    this.#pending.push({ kind: 'fill', ...form, from: task?.ID ?? form.from });
+  /** Answers for the row of a service or a container at once. Without a row, it only readies the form. */
+  async open({ service, container }: { readonly service?: string; readonly container?: string }): Promise<void> {
+    try {
+      if (container !== undefined) await this.#busy((options) => this.#askFrom(container, options));
+      else if (service !== undefined) await this.#busy((options) => this.#askNear(service, options));
+      else this.#pending.push({ kind: 'fill' });
+    } catch (error) {
+      this.#pending.push({ kind: 'failed', message: messageOf(error) });
+    }
     await this.#sendState();
   }
 
@@ -114,9 +129,13 @@ export class DnsHost {
       case 'cancel':
         return this.#running?.abort();
       case 'clear':
-        this.#everywhere = undefined;
+        this.#bringToFront(0);
         this.#caches.clear();
         return this.#keep([]);
+      case 'front':
+        return this.#bringToFront(message.index);
+      case 'askNear':
+        return this.#busy((options) => this.#askNear(message.name, options));
       case 'ask':
         await this.#remember(message.question.from);
         return this.#busy((options) => this.#ask(message.question, options));
@@ -126,9 +145,11 @@ export class DnsHost {
       case 'everyService':
         return this.#busy(async (options) => {
           const { kind, question } = message;
-          this.#everywhere = await (kind === 'everyNode'
+          const table = await (kind === 'everyNode'
             ? askEveryNode(question, this.#asker(question.from), options)
             : askEveryService(question, options));
+          this.#bringToFront(0);
+          this.#everywhere = table;
           this.#pending.push({ kind: 'show', what: 'everywhere' });
         });
       case 'watch':
@@ -199,16 +220,96 @@ export class DnsHost {
   async #ask(
     question: Question,
     options: AskOptions,
-    real?: (answer: Asked) => Promise<Answer['real']>,
+    more?: (answer: Asked) => Promise<Pick<Answer, 'real' | 'service'>>,
   ): Promise<Asked> {
     const asker = this.#asker(question.from);
     const once = options.resolver.real !== undefined && ({ times: 1, cache: 'none' } as const);
     const answer = await askDns({ ...question, from: asker.id, ...once }, asker, this.#caches, options);
-    const { replies: _, ...kept } = { ...answer, real: await real?.(answer) };
-    await this.#keep([kept, ...this.#history].slice(0, historyLength));
-    this.#everywhere = undefined;
-    this.#pending.push({ kind: 'show', what: 'answer' });
+    const { replies: _, ...kept } = { ...answer, ...(await more?.(answer)) };
+    await this.#add(kept);
     return answer;
+  }
+
+  /** Asks for a service's name, alias or tasks from a task that shares a network with it. */
+  async #askNear(name: string, options: AskOptions): Promise<void> {
+    const { directory } = options;
+    const wanted = name.replace(/^tasks\./, '');
+    const service =
+      directory.services.find(({ Spec }) => Spec.Name === wanted) ??
+      directory.services.find((other) => directory.memberships(other).some(({ names }) => names.includes(wanted)));
+    if (!service) throw new Error(t('The service is gone.'));
+    const asker = askerNear(service, directory, this.#asking?.id);
+    const question = plainQuestion(asker?.id ?? '', name);
+    await this.#fill(question);
+    if (asker) await this.#ask(question, options, async () => ({ service: service.ID }));
+    else await this.#add({ ...unasked(question, service, directory), service: service.ID, expectedOn: this.#place.real?.name });
+  }
+
+  /** Asks from a container: a task for the name of its service, another container for its own. */
+  async #askFrom(container: string, options: AskOptions): Promise<void> {
+    // A row names its task by the container, and a real swarm's tasks ask by their own IDs.
+    const task = options.directory.state.tasks.values().find(({ Status }) => Status.ContainerStatus?.ContainerID === container);
+    const asker = this.#asker(task?.ServiceID ? task.ID : container);
+    const question = plainQuestion(asker.id, options.directory.serviceOf(asker)?.Spec.Name ?? asker.name);
+    await this.#fill(question);
+    await this.#ask(question, options);
+  }
+
+  async #fill({ from, name, type }: Question): Promise<void> {
+    if (from !== '') await this.#remember(from);
+    this.#pending.push({ kind: 'fill', from, name, type });
+  }
+
+  async #add(answer: Answer): Promise<void> {
+    this.#bringToFront(0);
+    await this.#keep([answer, ...this.#history].slice(0, historyLength));
+    this.#pending.push({ kind: 'show', what: 'answer' });
+  }
+
+  #bringToFront(index: number): void {
+    this.#unfollow();
+    this.#front = index;
+    this.#everywhere = undefined;
+  }
+
+  /** Lets the table or the answer in front follow the simulation. */
+  #follow(): Follower | undefined {
+    if (this.#place.real) return undefined;
+    const how = { options: (signal: AbortSignal) => this.#options(signal), rest: this.#askers.length / 10 };
+    const shown = (halted: string | undefined) => {
+      this.#halted = halted;
+      this.#refreshSoon();
+    };
+    const table = this.#everywhere;
+    if (table) {
+      const container = this.#askers.find(({ id }) => id === table.question.from)?.name ?? this.#asking?.name ?? '';
+      return followTable(table, container, {
+        ...how,
+        rest: 500 + how.rest,
+        show: (now, halted) => {
+          this.#everywhere = now;
+          shown(halted);
+        },
+      });
+    }
+    let answer = this.#answers[this.#front];
+    return (
+      answer &&
+      followAnswer(answer, this.#caches, {
+        ...how,
+        show: (now, halted) => {
+          if (now !== answer) void this.#keep(this.#history.map((kept) => (kept === answer ? now : kept)));
+          answer = now;
+          shown(halted);
+        },
+      })
+    );
+  }
+
+  #unfollow(): void {
+    this.#follower?.stop();
+    this.#follower = undefined;
+    this.#halted = undefined;
   }
 
   async #askForReal(question: Question, options: AskOptions): Promise<void> {
@@ -218,7 +319,8 @@ export class DnsHost {
     const asker = this.#asker(question.from);
     const { name, type } = question;
     const got = await real.ask({ task: asker.id, name: questionName(name, type), type }, options.signal);
-    if (got) await this.#ask(question, options, (answer) => compared(answer, got, viewpointOf(asker, options)));
+    const view = viewpointOf(asker, options);
+    if (got) await this.#ask(question, options, async (answer) => ({ real: await compared(answer, got, view) }));
   }
 
   async #keep(history: readonly Answer[]): Promise<void> {
@@ -232,29 +334,33 @@ export class DnsHost {
   }
 
   async #fix(label: string): Promise<void> {
-    const [watch, table] = [this.#watch, this.#everywhere];
-    const offers = [
-      ...(table?.answers.map((row) => ({ ...row, question: table.question })) ?? []),
-      ...(watch ? [{ question: watch.question, finding: watch.finding, asker: undefined }] : []),
-      ...this.#answers,
-    ].flatMap(({ finding, question, asker }) =>
-      (finding?.causes ?? []).flatMap(({ fixes = [] }) => fixes.map((fix) => ({ fix, question, asker }))),
-    );
-    const offer = offers.find(({ fix }) => fix.label === label);
-    if (!offer || offer.fix.kind === 'ask') return;
-    const { fix, question, asker } = offer;
-    const directory = new Directory(this.#shown.model.objects, this.#askers);
-    const found = await this.#shown.client.services.inspect(fix.service);
-    const service: RowObject = { type: 'service', id: found.ID, name: found.Spec.Name };
+    const findings = [
+      ...(this.#everywhere?.answers.map(({ finding }) => finding) ?? []),
+      this.#watch?.finding,
+      ...this.#answers.map(({ finding }) => finding),
+    ];
+    const fix = findings
+      .flatMap((finding) => finding?.causes.flatMap(({ fixes = [] }) => fixes) ?? [])
+      .find((offered) => offered.label === label);
+    if (!fix || fix.kind === 'ask') return;
+    const { client, model } = this.#shown;
+    const ids = fix.kind === 'network' ? fix.services : [fix.service];
+    const found = await Promise.all(ids.map((id) => client.services.inspect(id)));
+    const services = found.map(({ ID, Spec }): RowObject => ({ type: 'service', id: ID, name: Spec.Name }));
+    const directory = new Directory(model.objects, this.#askers);
+    const joined = directory.memberships(found[0]!).map(({ network }) => network);
     if (fix.kind === 'command') {
-      await this.#place.run(fix.command, service);
+      await this.#place.run(fix.command, services[0]!);
       if (fix.command === 'showLogs') return;
-    } else if (!directory.memberships(found).some(({ network }) => network.Id === fix.network)) {
-      const { Id, Name } = await this.#shown.client.networks.inspect(fix.network);
-      if (!(await this.#place.connect(service, { type: 'network', id: Id, name: Name }))) return;
+    } else if (fix.kind === 'network') {
+      if (joined.length === 0 && !(await this.#place.createNetwork(fix.name, services))) return;
+    } else if (!joined.some(({ Id }) => Id === fix.network)) {
+      const { Id, Name } = await client.networks.inspect(fix.network);
+      if (!(await this.#place.connect(services[0]!, { type: 'network', id: Id, name: Name }))) return;
     }
-    // The user sees the name appear as the fix takes effect.
-    if (asker !== undefined) this.#startWatch(question, asker);
+    // An answer follows the simulation by itself. On a real swarm, a watch shows the name as the fix takes effect.
+    const answer = this.#answers[this.#front];
+    if (this.#place.real && answer?.asker && !this.#everywhere) this.#startWatch(answer.question, answer.asker);
   }
 
   /** For a terminal: of the resolver that is open to this machine, or by way of the container. */
@@ -272,21 +378,13 @@ export class DnsHost {
   /** Watches a name in place of an earlier one. When the container ends, another task of its service goes on asking. */
   #startWatch(question: Question, container: string): void {
     this.#unwatch();
-    const first = this.#askers.find(({ name }) => name === container) ?? {
-      id: '',
-      name: container,
-      node: '',
-      networks: [],
-    };
-    const last = describeAsker(first.id, [first]);
     this.#watch = new NameWatch(question, {
       changed: () => this.#refreshSoon(),
       // Each look lists all containers, and copies a real swarm.
       rest: (this.#place.real ? 2_000 : 0) + this.#askers.length / 10,
       look: async () => {
         const options = await this.#options();
-        const own = this.#askers.filter(({ name }) => name === container || name.startsWith(`${last.service}.`));
-        const asker = successorOf(last, own);
+        const asker = replacementOf(container, options.directory.askers);
         return asker && { resolver: options.resolver, view: viewpointOf(asker, options) };
       },
     });
@@ -354,12 +452,14 @@ export class DnsHost {
     this.#askers = this.#askers.toSorted((a, b) => byName(a.node, b.node) || byName(a.name, b.name));
     const { selected, told } = this.#choose();
     const watch = this.#watch;
+    this.#follower ??= this.#follow();
     place.post({
       kind: 'state',
       askers: this.#askers,
       selected,
       names: knownNames(services.values(), wanted, networks.values()).slice(0, 5_000),
-      history: this.#answers,
+      history: this.#answers.map((answer) => ({ ...answer, result: resultText(answer) })),
+      halted: this.#halted,
       busy: this.#running !== undefined,
       everywhere: this.#everywhere,
       watch: watch && { question: watch.question, finding: watch.finding, lines: watch.lines },
@@ -374,9 +474,11 @@ export class DnsHost {
   }
 
   #fail(error: unknown): void {
-    this.#place.post({ kind: 'failed', message: error instanceof Error ? error.message : String(error) });
+    this.#place.post({ kind: 'failed', message: messageOf(error) });
   }
 }
+
+const plainQuestion = (from: string, name: string): Question => ({ from, name, type: 'A', times: 1, cache: 'none' });
 
 /** A command line for real dig on this machine: `address` is `127.0.0.1:PORT`. */
 function digCommand(address: string, question: { readonly name: string; readonly type: string }): string {

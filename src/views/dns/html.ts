@@ -41,6 +41,7 @@ export function dnsHtml(options: PageOptions): string {
 <h2 id="answer-title" class="unseen" data-text="answer">Answer</h2>
 <p id="failure" class="cause" role="alert" hidden></p>
 <div id="start" hidden></div>
+<p id="age" hidden><span id="age-text"></span><button type="button" class="small" id="age-again" data-text="again">Ask again</button></p>
 <div id="everywhere"></div>
 <div id="findings"></div>
 <ul id="resolvers" hidden></ul>

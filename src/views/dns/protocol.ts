@@ -44,6 +44,8 @@ export interface Target {
 export type Fix = { readonly label: string } & (
   | { readonly kind: 'ask'; readonly change: Partial<Question> }
   | { readonly kind: 'connect'; readonly service: string; readonly network: string }
+  /** Creates the overlay network `name`, and connects the services to it. */
+  | { readonly kind: 'network'; readonly name: string; readonly services: readonly string[] }
   | {
       readonly kind: 'command';
       readonly command: 'showLogs' | 'scaleService' | 'updateService';
@@ -89,6 +91,8 @@ export interface NodeAnswer {
   readonly learned: string;
   /** Most nodes say something else. */
   readonly differs: boolean;
+  /** The answer has changed since the user asked. */
+  readonly isChanged?: boolean;
 }
 
 /** The same question from every node or from every service. */
@@ -96,6 +100,8 @@ export interface Everywhere {
   readonly by: 'node' | 'service';
   readonly question: Question;
   readonly at: string;
+  /** Wall time in milliseconds. */
+  readonly answeredAt: number;
   readonly answers: readonly NodeAnswer[];
 }
 
@@ -136,8 +142,14 @@ export interface Distribution {
 /** An answered question, as kept in the history. */
 export interface Answer {
   readonly question: Question;
-  /** Name of the container that asked. */
+  /** Name of the container that asked; empty where none could. */
   readonly asker: string;
+  /** ID of the service whose row the user asked on. Any task that shares a network with it may ask. */
+  readonly service?: string;
+  /** Wall time in milliseconds. Answers that earlier releases stored don't have it. */
+  readonly answeredAt?: number;
+  /** The result when the user asked, once the answer has followed the swarm. */
+  readonly first?: { readonly result: string; readonly ends: readonly Target[] };
   /** Answers that earlier releases stored don't have it. */
   readonly finding?: Finding;
   /** The real swarm from whose copy the answer comes. */
@@ -161,7 +173,9 @@ export type ToPage =
       readonly askers: readonly Asker[];
       readonly selected: string;
       readonly names: readonly string[];
-      readonly history: readonly Answer[];
+      readonly history: readonly (Answer & { readonly result: string })[];
+      /** The reason why the answer in front doesn't follow the simulation at the moment. */
+      readonly halted?: string;
       /** Whether a question is still being asked. */
       readonly busy: boolean;
       readonly everywhere?: Everywhere;
@@ -180,7 +194,7 @@ export type ToPage =
   /** Said aloud and shown beside the buttons. */
   | { readonly kind: 'told'; readonly message: string }
   | { readonly kind: 'failed'; readonly message: string }
-  /** Fill the form, and ask at once if wanted. */
+  /** Fills the form. */
   | { readonly kind: 'fill'; readonly from?: string; readonly name?: string; readonly type?: string };
 
 const aboutQuestion = ['ask', 'askForReal', 'everyNode', 'everyService', 'watch', 'copyDig', 'openResolver'] as const;
@@ -192,6 +206,10 @@ export type FromPage =
   /** The user pressed the button of a fix. The host runs only fixes that it has offered. */
   | { readonly kind: 'fix'; readonly label: string }
   | { readonly kind: 'unwatch' }
+  /** The user brought this answer of the history to the front. */
+  | { readonly kind: 'front'; readonly index: number }
+  /** Asks for a service's name from a task that shares a network with it. */
+  | { readonly kind: 'askNear'; readonly name: string }
   | { readonly kind: 'closeResolver' | 'copyResolver'; readonly id: string }
   | { readonly kind: 'cancel' }
   | { readonly kind: 'clear' };
@@ -203,11 +221,13 @@ function isText(value: unknown, longest: number): value is string {
 /** Reads a message of the page; undefined for anything that is not one. */
 export function readFromPage(message: unknown): FromPage | undefined {
   if (typeof message !== 'object' || message === null) return undefined;
-  const { kind, from, question, id, label } = message as Record<string, unknown>;
+  const { kind, from, question, id, label, index, name } = message as Record<string, unknown>;
   if (kind === 'ready' || kind === 'cancel' || kind === 'clear' || kind === 'unwatch') return { kind };
   if (kind === 'select' && isText(from, 200)) return { kind, from };
   if ((kind === 'closeResolver' || kind === 'copyResolver') && isText(id, 200)) return { kind, id };
   if (kind === 'fix' && isText(label, 1_000)) return { kind, label };
+  if (kind === 'front' && Number.isInteger(index)) return { kind, index: index as number };
+  if (kind === 'askNear' && isText(name, 300)) return { kind, name };
   const about = aboutQuestion.find((known) => known === kind);
   if (about) {
     const read = readQuestion(question);

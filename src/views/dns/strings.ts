@@ -63,5 +63,12 @@ export function pageStrings(): Record<string, string> {
     learned: t('Learned'),
     everyNode: t('{0} from every node', '{0}'),
     differs: t('differs'),
+    changed: t('changed'),
+    changedSince: t('Changed since you asked.'),
+    changedFrom: t('Changed since you asked: {0} → {1}', '{0}', '{1}'),
+    seconds: t('Answered {0} s ago.', '{0}'),
+    minutes: t('Answered {0} min ago.', '{0}'),
+    answeredOn: t('Answered on {0}.', '{0}'),
+    earlier: t('This is an earlier answer.'),
   };
 }

@@ -10,6 +10,7 @@ import { questionName } from './model/dig';
 import { answerText } from './model/everywhere';
 import type { Viewpoint } from './model/finding';
 import { findingOf } from './model/finding';
+import { endsOf, missingIn } from './model/targets';
 import type { Finding, Question, Target, WatchLine } from './protocol';
 
 /** When to look, in wall milliseconds: soon after something happened, then slower while news is under way. */
@@ -23,16 +24,8 @@ export interface WatchOptions {
   readonly look: () => Promise<{ readonly resolver: Resolver; readonly view: Viewpoint } | undefined>;
   /** The least wall time between two looks, in milliseconds. */
   readonly rest: number;
-  /** Called after each look. */
-  readonly changed: () => void;
-}
-
-/** The addresses at which connections end. */
-const endsOf = (finding: Finding | undefined): Target[] => finding?.targets.flatMap((one) => one.behind ?? one) ?? [];
-
-function missingIn(others: readonly Target[], targets: readonly Target[]): Target[] {
-  const known = new Set(others.map(({ address }) => address));
-  return targets.filter(({ address }) => !known.has(address));
+  /** Called after each look. The next look waits for it. */
+  readonly changed: () => void | Promise<void>;
 }
 
 /** An answer in a few words. The line lists the addresses that came and went below it. */
@@ -118,6 +111,7 @@ export class NameWatch {
         this.#plan(pace.fastest);
       } else this.#note('', error instanceof Error ? error.message : String(error), true);
     } finally {
+      if (!this.#over) await this.#options.changed();
       await new Promise((resolve) => setTimeout(resolve, this.#options.rest));
       this.#looking = false;
       if (this.#again) {
@@ -192,6 +186,5 @@ export class NameWatch {
     // A task that goes keeps the name under which it came.
     this.#ends = [...missingIn(removed, this.#ends), ...added];
     this.#finding = finding;
-    this.#options.changed();
   }
 }

@@ -140,19 +140,38 @@ function apart(service: Service, asker: Asker, directory: Directory, preferred: 
   const here = directory.networksOf(asker);
   const own = directory.serviceOf(asker);
   const text = apartText(Name, there, own?.Spec.Name ?? shortName(asker.name), here);
-  if (own && directory.memberships(own).some(({ network }) => there.includes(network.Name)))
-    return { text, advice: t('{0} is joining that network. Its new tasks will find the name.', own.Spec.Name) };
+  const joined = own && directory.memberships(own).find(({ network }) => there.includes(network.Name));
+  if (own && joined)
+    return { text: t('{0} is joining {1}. Its new tasks will find the name.', own.Spec.Name, joined.network.Name) };
   const connect = (joiner: Service | undefined, names: readonly string[]): Fix | undefined => {
     const network = names.map((name) => directory.network(name)).find((one) => one?.Driver === 'overlay');
-    if (!joiner || !network) return undefined;
-    // A service on the host's network can't join another one.
-    if ((joiner.Spec.TaskTemplate.Networks?.length ?? 0) > directory.memberships(joiner).length) return undefined;
+    if (!joiner || !network || !canJoin(joiner, directory)) return undefined;
     const label = t('Connect {0} to {1}', joiner.Spec.Name, network.Name);
     return { kind: 'connect', label, service: joiner.ID, network: network.Id };
   };
   const fix = connect(own, preferred ? [preferred] : there) ?? connect(service, here);
   if (fix) return { text, fixes: [fix] };
+  if (own && canJoin(own, directory) && canJoin(service, directory)) {
+    const advice = t('Services find each other by name only on an overlay network that they share.');
+    return { text, advice, fixes: [newNetwork([...new Set([service, own])], directory)] };
+  }
   return { text, advice: t('Put both on one overlay network. A container that isn’t a task needs an attachable one.') };
+}
+
+/** A service on the host's network can't join another one. */
+function canJoin(service: Service, directory: Directory): boolean {
+  return (service.Spec.TaskTemplate.Networks?.length ?? 0) <= directory.memberships(service).length;
+}
+
+function newNetwork(services: readonly Service[], directory: Directory): Fix {
+  let name = 'app-net';
+  for (let number = 2; directory.network(name); number++) name = `app-net-${number}`;
+  const [first = '', second] = services.map(({ Spec }) => Spec.Name);
+  const label =
+    second === undefined
+      ? t('Create a Network and Connect {0}', first)
+      : t('Create a Network and Connect {0} and {1}', first, second);
+  return { kind: 'network', label, name, services: services.map(({ ID }) => ID) };
 }
 
 function containersApart(container: Asker, asker: Asker, directory: Directory): Cause {
@@ -167,7 +186,7 @@ function containersApart(container: Asker, asker: Asker, directory: Directory): 
 }
 
 function apartText(name: string, there: readonly string[], asker: string, here: readonly string[]): string {
-  if (there.length === 0 || here.length === 0)
-    return t('No shared network: {0} isn’t on any network that has names.', there.length === 0 ? name : asker);
+  if (there.length === 0) return t('{0} isn’t on any network that you created, so it has no name in the DNS.', name);
+  if (here.length === 0) return t('{0} isn’t on any network that you created, so it can’t find other services.', asker);
   return t('No shared network: {0} is on {1}, and {2} is on {3}.', name, there.join(', '), asker, here.join(', '));
 }

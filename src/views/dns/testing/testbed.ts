@@ -54,6 +54,11 @@ export async function openPanel() {
     post: (message) => posted.push(message),
     copy: async () => {},
     connect: (service, network) => update(service.id, (spec) => withNetwork(spec, network.id)).then(() => true),
+    async createNetwork(Name, services) {
+      await client.networks.create({ Name, Driver: 'overlay' });
+      for (const { id } of services) await update(id, (spec) => withNetwork(spec, Name));
+      return true;
+    },
     run: async () => {},
   };
   const host = new DnsHost({ client, model }, place);
@@ -71,7 +76,11 @@ export async function openPanel() {
   const watched = async () => (await send({ kind: 'ready' })).watch!;
   return {
     client,
+    host,
     place,
+    create,
+    /** The answer in front, as the page gets it now. */
+    front: async (index = 0) => (await send({ kind: 'ready' })).history[index]!,
     settle,
     update,
     send,

@@ -7,7 +7,7 @@ import type { Owners } from './finding';
 import { ownersIn, withOwners } from './finding';
 
 export function showDetails(answer: Answer | undefined): void {
-  element('details').hidden = !answer;
+  element('details').hidden = !answer?.asker;
   if (!answer) return;
   const owners = ownersIn(answer.finding);
   element('dig-column').hidden = answer.text === '';

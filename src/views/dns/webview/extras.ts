@@ -23,7 +23,7 @@ export function everywhereView({ by, question, at, answers }: Everywhere, real: 
     'answer',
     ...(hasLearned ? ['learned'] : []),
   ]);
-  for (const { node, asker, answer, learned, differs, finding } of answers) {
+  for (const { node, asker, answer, learned, differs, finding, isChanged } of answers) {
     const isOdd = differs && by === 'node';
     const row = make('tr', isOdd ? 'differs' : '');
     const label = make('th', finding ? (finding.isGood ? 'good' : 'bad') : 'quiet', node);
@@ -33,6 +33,7 @@ export function everywhereView({ by, question, at, answers }: Everywhere, real: 
     else if (finding.targets.length > 0) said.append(few(finding.targets, 6, (some) => some.map(withNetwork)));
     else if (finding.causes.length === 0) said.append(answer);
     if (isOdd) said.append(make('span', 'badge', say('differs')));
+    if (isChanged) said.append(make('span', 'badge new', say('changed')));
     said.append(...(finding?.causes ?? []).map((cause) => causeView(cause, fixer)));
     row.append(label, make('td', 'quiet', by === 'node' ? shortName(asker) : finding?.from), said);
     if (hasLearned) row.append(withOwners(make('td', 'quiet'), finding ? learned : '', ownersIn(finding)));

@@ -1,7 +1,8 @@
 /** An answer as a sentence, its causes with their fixes, and a picture: name → virtual address → tasks on their nodes. */
 
 import { make, say } from '../../webview/dom';
-import type { Cause, Finding, Fix, Target } from '../protocol';
+import { endsOf, missingIn } from '../model/targets';
+import type { Answer, Cause, Finding, Fix, Target } from '../protocol';
 
 export interface Fixer {
   readonly readOnly: boolean;
@@ -24,14 +25,29 @@ function box(className: string, ...parts: (Node | string)[]): HTMLElement {
   return made;
 }
 
-export function findingView(finding: Finding, title: string, fixer: Fixer): HTMLElement {
+/** An answer with marks on the parts that have changed since the user asked. */
+export function answerView({ finding, first, result }: Answer & { readonly result: string }, title: string, fixer: Fixer): HTMLElement[] {
+  if (!finding) return [];
+  const ends = endsOf(finding);
+  const [added, removed] = first ? [missingIn(first.ends, ends), missingIn(ends, first.ends)] : [[], []];
+  const view = findingView(finding, title, fixer, added);
+  if (first && (first.result !== result || added.length + removed.length > 0)) {
+    const text = first.result === result ? say('changedSince') : say('changedFrom', first.result, result);
+    view.querySelector('.sentence')?.after(make('p', 'change', text));
+    const gone = few(removed, 5, (some) => some.map((target) => targetView(target, target.node)));
+    if (removed.length > 0) view.append(box('removed', gone));
+  }
+  return [view];
+}
+
+export function findingView(finding: Finding, title: string, fixer: Fixer, added: readonly Target[] = []): HTMLElement {
   const view = make('section');
   if (title) view.append(make('h2', '', title));
   view.append(
     make('p', `sentence ${finding.isGood ? 'good' : 'bad'}`, finding.sentence),
     ...finding.causes.filter(({ isNote }) => !isNote).map((cause) => causeView(cause, fixer)),
   );
-  if (finding.targets.length > 0 || !finding.isGood) view.append(picture(finding));
+  if (finding.targets.length > 0 || (!finding.isGood && finding.from)) view.append(picture(finding, new Set(added)));
   view.append(...finding.causes.filter(({ isNote }) => isNote).map((cause) => causeView(cause, fixer)));
   return view;
 }
@@ -40,21 +56,26 @@ export function causeView({ text, advice, fixes = [], isNote }: Cause, fixer: Fi
   const words = box('', make('p', '', text), ...(advice ? [make('p', 'quiet', advice)] : []));
   const buttons = fixes.map((fix) => {
     const made = button(fix.label, () => fixer.run(fix), 'primary');
-    const changes = fix.kind === 'connect' || (fix.kind === 'command' && fix.command !== 'showLogs');
+    const changes = fix.kind === 'command' ? fix.command !== 'showLogs' : fix.kind !== 'ask';
     if (changes && fixer.readOnly) Object.assign(made, { disabled: true, title: say('readOnly') });
     return made;
   });
   return box(isNote ? 'cause note' : 'cause', words, ...buttons);
 }
 
-function picture({ name, from, targets }: Finding): HTMLElement {
+function picture({ name, from, targets }: Finding, added: ReadonlySet<Target>): HTMLElement {
+  const taskView = (task: Target) => {
+    const view = targetView(task, task.node);
+    view.classList.toggle('new', added.has(task));
+    return view;
+  };
   const next = (stage: HTMLElement) => box('next', box('arrow'), stage);
   const ends = (tasks: readonly Target[], none: string) =>
     next(
       tasks.length > 0
         ? box(
             'stage tasks',
-            few(tasks, 8, (some) => some.map((task) => targetView(task, task.node))),
+            few(tasks, 8, (some) => some.map(taskView)),
           )
         : box('stage none', say(none)),
     );

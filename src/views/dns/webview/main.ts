@@ -7,7 +7,7 @@ import type { Answer, Asker, FromPage, Question, ToPage } from '../protocol';
 import { showDetails } from './details';
 import { everywhereView, showResolvers, showWatch } from './extras';
 import type { Fixer } from './finding';
-import { button, causeView, findingView, ownersIn, withOwners } from './finding';
+import { answerView, button, causeView, findingView, ownersIn, withOwners } from './finding';
 import '../../webview/page.css';
 import './style.css';
 import './finding.css';
@@ -119,7 +119,8 @@ function showResult(): void {
   const question = (answer ?? everywhere ?? watch)?.question;
   const examples = question || askers.length === 0 ? undefined : examplesOf(names);
   const live = watch && (watch.finding ?? watch.lines[0]?.text);
-  if (!isNew('result', [answer, everywhere, live, examples, real, readOnly])) return;
+  showAge();
+  if (!isNew('result', [answer, everywhere && [everywhere.question, everywhere.by, everywhere.answers], live, examples, real, readOnly])) return;
 
   const again = watch ? 'watch' : !everywhere ? 'ask' : everywhere.by === 'node' ? 'everyNode' : 'everyService';
   const fixer: Fixer = {
@@ -131,8 +132,8 @@ function showResult(): void {
   const views: HTMLElement[] = [];
   if (typeof live === 'string') views.push(make('p', 'quiet', live));
   else if (live) views.push(findingView(live, expected, fixer));
-  if (answer?.finding) views.push(findingView(answer.finding, expected, fixer));
-  if (answer && real) views.push(realView(answer, fixer));
+  if (answer) views.push(...answerView(answer, expected, fixer));
+  if (answer?.asker && real) views.push(realView(answer, fixer));
   views[0]?.querySelector('.sentence')?.setAttribute('id', 'summary');
   element('findings').replaceChildren(...views);
   element('everywhere').replaceChildren(...(everywhere ? [everywhereView(everywhere, real, fixer)] : []));
@@ -142,9 +143,32 @@ function showResult(): void {
   element('start').replaceChildren(
     make('p', 'quiet', say(examples ? 'nothingYet' : 'startFirst')),
     ...(examples ?? []).map((example) =>
-      button(example, () => repeat({ from: '', name: example, type: 'A', times: 1, cache: 'none' })),
+      button(example, () => send({ kind: 'askNear', name: example })),
     ),
   );
+}
+
+/** Shows the age of an answer that doesn't follow the swarm. */
+function showAge(): void {
+  const front = typeof shown === 'number' ? state?.history[shown] : shown === 'everywhere' ? state?.everywhere : undefined;
+  const isOld = front !== undefined && Boolean(state?.real || state?.halted);
+  element('age').hidden = !isOld;
+  element('result').classList.toggle('halted', isOld && !state?.real);
+  if (isOld) element('age-text').textContent = `${state?.halted ?? ''} ${ageText(front.answeredAt)}`.trim();
+}
+
+function ageText(answeredAt: number | undefined): string {
+  if (answeredAt === undefined) return say('earlier');
+  const seconds = Math.max(0, Math.floor((Date.now() - answeredAt) / 1_000));
+  if (seconds < 60) return say('seconds', seconds);
+  if (seconds < 3_600) return say('minutes', Math.floor(seconds / 60));
+  return say('answeredOn', new Date(answeredAt).toLocaleString());
+}
+
+/** A question from a service's row chooses its asker again, so that it never comes from an unrelated task. */
+function askAgain({ question, service }: Answer): void {
+  if (service === undefined) repeat(question);
+  else send({ kind: 'askNear', name: question.name });
 }
 
 /** The real swarm's own answer, or the button that gets it. */
@@ -166,7 +190,9 @@ function realView({ question, real }: Answer, fixer: Fixer): HTMLElement {
   return view;
 }
 
-function showHistory(answers: readonly Answer[]): void {
+function showHistory(answers: State['history']): void {
+  const buttons = () => [...history.querySelectorAll('button')];
+  const focused = buttons().indexOf(document.activeElement as HTMLButtonElement);
   history.replaceChildren();
   for (const [index, answer] of answers.entries()) {
     const row = make('li');
@@ -178,19 +204,23 @@ function showHistory(answers: readonly Answer[]): void {
         'what',
         `${typedText({ ...answer.question, host: answer.question.name })} ${answer.question.type.replace(/^A$/, '')}`,
       ),
-      make('span', 'who', `${shortName(answer.asker)} · ${answer.outcome}`),
+      make('span', 'said', answer.result),
     );
+    const asker = answer.asker && say('askedFrom', shortName(answer.asker));
+    entry.title = [answer.question.name, asker, answer.outcome].filter(Boolean).join(' · ');
     entry.addEventListener('click', () => {
+      send({ kind: 'front', index });
       bringToFront(index);
       fillWith(answer.question);
     });
     const again = make('button', 'again', '↻');
     again.title = say('again');
     again.setAttribute('aria-label', `${say('again')}: ${answer.question.name}`);
-    again.addEventListener('click', () => repeat(answer.question));
+    again.addEventListener('click', () => askAgain(answer));
     row.append(entry, again);
     history.append(row);
   }
+  buttons()[focused]?.focus();
 }
 
 function isNew(list: keyof typeof drawn, of: unknown): boolean {
@@ -303,6 +333,12 @@ watchToggle.addEventListener('click', () => {
   // The present answer takes the place of the live one, since the history's newest may be out of date.
   if (shown === 'watch') send({ kind: 'ask', question: { ...state.watch.question, from: from.value } });
 });
+element('age-again').addEventListener('click', () => {
+  const [answer, table] = [typeof shown === 'number' && state?.history[shown], state?.everywhere];
+  if (answer) askAgain(answer);
+  else if (table) repeat(table.question, table.by === 'node' ? 'everyNode' : 'everyService');
+});
+setInterval(showAge, 1_000);
 cancel.addEventListener('click', () => send({ kind: 'cancel' }));
 element('clear').addEventListener('click', () => send({ kind: 'clear' }));
 from.addEventListener('change', choose);

@@ -1,0 +1,111 @@
+/** Keeps the answer or the table in front current while the simulation changes. */
+import { messageOf } from '../../api/errors';
+import { t } from '../model/l10n';
+import type { AskOptions } from './asking';
+import { askDns, askEveryNode, askEveryService, unasked, viewpointOf } from './asking';
+import { askerNear, replacementOf } from './model/asker';
+import type { ClientCaches } from './model/client-cache';
+import { shortName } from './model/names';
+import { resultText } from './model/result';
+import { endsOf } from './model/targets';
+import type { Answer, Asker, Everywhere, NodeAnswer, Question } from './protocol';
+import { NameWatch } from './watch';
+
+export interface Follower {
+  /** The swarm has changed. */
+  touch(): void;
+  stop(): void;
+}
+
+export interface FollowOptions<Shown> {
+  /** Lists the containers again. */
+  readonly options: (signal: AbortSignal) => Promise<AskOptions>;
+  /** The least wall time between two looks, in milliseconds. */
+  readonly rest: number;
+  /** Gets the current answer after each look, and the reason if it can't be renewed. */
+  readonly show: (shown: Shown, halted?: string) => void;
+}
+
+/** Asks again only when a lookup shows a change, since a question may send a request or fill a client's cache. */
+export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOptions<Answer>): Follower {
+  const first = answer.first ?? { result: resultText(answer), ends: endsOf(answer.finding) };
+  const { question } = answer;
+  // A lookup knows nothing about ports and caches, so its first result can be compared only in part.
+  const parts = question.port === undefined && question.cache === 'none' ? undefined : ['targets', 'behind', 'address'];
+  let seen: string | undefined;
+  const serviceIn = ({ directory }: AskOptions) => directory.state.services.get(answer.service ?? '');
+  const askerIn = (options: AskOptions) => {
+    const service = serviceIn(options);
+    const same = replacementOf(answer.asker, options.directory.askers);
+    return service ? askerNear(service, options.directory, same?.id) : same;
+  };
+  return follow(question, how, askerIn, async (watch, options, asker) => {
+    const service = serviceIn(options);
+    if (!asker && answer.asker !== '') return goneText(answer.asker, options);
+    if (!asker && !service) return t('The service is gone.');
+    const before = seen;
+    seen = JSON.stringify([watch.finding, watch.lines[0]?.text]);
+    const isSame = before
+      ? before === seen
+      : asker?.id === question.from && JSON.stringify(watch.finding, parts) === JSON.stringify(answer.finding, parts);
+    if (asker && isSame) return undefined;
+    const { replies: _, ...now } = asker
+      ? await askDns({ ...question, from: asker.id }, asker, caches, options)
+      : { ...unasked(question, service!, options.directory), replies: [] };
+    answer = { ...now, service: answer.service, first };
+    return undefined;
+  }, () => answer);
+}
+
+/** Asks again after each change, since any row may be affected. */
+export function followTable(table: Everywhere, container: string, how: FollowOptions<Everywhere>): Follower {
+  const { question, by } = table;
+  const summary = ({ answer, finding }: NodeAnswer) => [answer, finding?.isGood, ...endsOf(finding).map(({ address }) => address)].join();
+  const first = new Map(table.answers.map((row) => [row.node, row.isChanged ? '' : summary(row)]));
+  const askerIn = ({ directory }: AskOptions) =>
+    replacementOf(container, directory.askers) ?? (by === 'service' ? directory.askers[0] : undefined);
+  return follow(question, how, askerIn, async (_, options, asker) => {
+    if (by === 'node' && !asker) return goneText(container, options);
+    const now = await (by === 'node' ? askEveryNode(question, asker!, options) : askEveryService(question, options));
+    table = { ...now, answers: now.answers.map((row) => ({ ...row, isChanged: first.get(row.node) !== summary(row) })) };
+    return undefined;
+  }, () => table);
+}
+
+function goneText(container: string, { directory }: AskOptions): string {
+  const name = shortName(container);
+  return directory.services.some(({ Spec }) => container.startsWith(`${Spec.Name}.`))
+    ? t('{0} has stopped. Its next task will ask again.', name)
+    : t('{0} is gone, so this answer no longer follows the swarm.', name);
+}
+
+/** A watch knows when to look, also for gossip that is on its way. `renew` returns the reason if it can't renew the answer. */
+function follow<Shown>(
+  question: Question,
+  { options, rest, show }: FollowOptions<Shown>,
+  askerIn: (options: AskOptions) => Asker | undefined,
+  renew: (watch: NameWatch, options: AskOptions, asker: Asker | undefined) => Promise<string | undefined>,
+  current: () => Shown,
+): Follower {
+  const abort = new AbortController();
+  let listed: AskOptions | undefined;
+  const watch: NameWatch = new NameWatch(question, {
+    rest,
+    async look() {
+      listed = await options(abort.signal);
+      const asker = askerIn(listed);
+      return asker && { resolver: listed.resolver, view: viewpointOf(asker, listed) };
+    },
+    async changed() {
+      const halted = listed ? await renew(watch, listed, askerIn(listed)).catch(messageOf) : watch.lines[0]?.text;
+      if (!abort.signal.aborted) show(current(), halted);
+    },
+  });
+  return {
+    touch: () => watch.touch(),
+    stop() {
+      abort.abort();
+      watch.stop();
+    },
+  };
+}

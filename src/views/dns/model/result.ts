@@ -1,0 +1,18 @@
+import { t } from '../../model/l10n';
+import type { Answer } from '../protocol';
+import { endsOf } from './targets';
+
+/** An answer in two or three words, for the history. */
+export function resultText({ finding, outcome, stale, real, question }: Answer): string {
+  if (stale) return t('out of date');
+  if (real && !real.verdict.isNote) return t('differs');
+  if (outcome === 'NXDOMAIN') return t('not found');
+  if (outcome === 'NODATA') return t('no record');
+  if (/^(SERVFAIL|REFUSED|NOTIMP|FORMERR|silence)$/.test(outcome)) return t('no answer');
+  if (outcome !== 'NOERROR') return t('not checked');
+  const ends = endsOf(finding);
+  if (finding && !finding.isGood) return ends.length === 0 ? t('no task') : t('has a problem');
+  if (ends.length === 0 || question.type === 'PTR') return t('found');
+  if (ends.every(({ kind }) => kind === 'task')) return ends.length === 1 ? t('1 task') : t('{0} tasks', ends.length);
+  return ends.length === 1 ? t('1 address') : t('{0} addresses', ends.length);
+}

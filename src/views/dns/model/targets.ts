@@ -1,0 +1,10 @@
+import type { Finding, Target } from '../protocol';
+
+/** The addresses at which connections end. */
+export const endsOf = (finding: Finding | undefined): Target[] =>
+  finding?.targets.flatMap((target) => target.behind ?? target) ?? [];
+
+export function missingIn(others: readonly Target[], targets: readonly Target[]): Target[] {
+  const known = new Set(others.map(({ address }) => address));
+  return targets.filter(({ address }) => !known.has(address));
+}
