@@ -44,6 +44,7 @@ function open(
       size,
       place: () => 'swarm-1',
       aliases: () => settings,
+      suggestedAliases: { drls: 'echo suggested' },
       history: new History({ load: () => saved, save: (entries) => (saved = entries) }),
       write: (text) => xterm.write(text),
       complete: async (text, at): Promise<Choices> => {
@@ -260,14 +261,24 @@ describe('TALK-19: Tab', () => {
   });
 });
 
-it('TALK-23: knows the aliases of the settings, as they are at each prompt, and keeps those typed here', async () => {
+it('TALK-23: knows the aliases of the settings, as they are at each command, and keeps those typed here', async () => {
   settings = { hi: 'echo hello' };
   const { type } = open({ columns: 100 });
   await type("alias own='echo mine'\r");
   expect(await type('hi you\r')).toContain('hello you');
   settings = {};
-  await type('\r');
   expect((await type('hi; own\r')).slice(-3)).toEqual([expect.stringContaining('hi: command not found'), 'mine', '$']);
+});
+
+it('a new alias works at a prompt that is already shown; the user’s names come before the suggested ones', async () => {
+  const { type } = open({ columns: 100 });
+  expect((await type('drls\r')).at(-2)).toBe('suggested');
+  settings = { drls: 'echo own' };
+  expect((await type('drls\r')).at(-2)).toBe('own');
+  settings = {};
+  expect((await type('drls\r')).at(-2)).toBe('suggested');
+  await type('drls() { echo function; }\r');
+  expect((await type('drls\r')).at(-2)).toBe('function');
 });
 
 it('an alias of the settings with arguments in its text is a function', async () => {

@@ -37,6 +37,8 @@ export interface SessionOptions {
   place(): string;
   /** What the shell knows from the start, as from ~/.bashrc: alias -> text. */
   aliases?(): Readonly<Record<string, string>>;
+  /** Further aliases. The user's aliases and functions of the same name come first. */
+  readonly suggestedAliases?: Readonly<Record<string, string>>;
   /** The typed commands have run. Gives remarks to show before the next prompt. */
   finished?(): readonly string[];
   /** Text for the screen. */
@@ -92,9 +94,10 @@ export class Session {
     let hasRemarked = false;
     const reader = (shell: Shell): CommandReader => {
       let known: Readonly<Record<string, string>> = {};
-      // What was changed in the settings holds from the next prompt on; what was typed here stays.
+      // A change of the settings holds from the next command on. Aliases and functions that were typed here stay.
       const renewAliases = (): void => {
-        const wanted = options.aliases?.() ?? {};
+        const suggested = Object.entries(options.suggestedAliases ?? {}).filter(([name]) => !shell.functions.has(name));
+        const wanted = { ...Object.fromEntries(suggested), ...options.aliases?.() };
         for (const name of Object.keys(known)) if (!Object.hasOwn(wanted, name)) shell.aliases.delete(name);
         for (const [name, text] of Object.entries(wanted))
           if (known[name] !== text) shell.aliases.set(name, terminalAlias(name, text));
@@ -172,6 +175,7 @@ export class Session {
         renewAliases();
         const place = options.place();
         typed = yield* editor.line(shell.variables.get('PS1') ? prompt : promptOf(shell, place, isFirst));
+        renewAliases();
         if (typeof typed === 'object') enqueue(typed.line.slice(0, -1));
         else write(typed === 'end' ? 'exit\r\n' : '\r\n');
         session.#isGiven = false;

@@ -106,19 +106,19 @@ it('refuses names that a shell would not know', async () => {
 
 it('TALK-23: offers those of the talk, and explains the mistake in the first of them', async () => {
   void editAliases();
-  await choose('drit');
-  expect(editor.aliases.drit).toBe('docker exec -it');
+  expect(row('drit')).toMatchObject({ description: 'docker exec -it' });
   await choose('New alias…', 'rmall', 'docker rmi $(docker images -a)', 'Use docker rmi $(docker images -aq)');
   expect(editor.warned).toEqual([expect.stringContaining('Add -q to print only the IDs')]);
   expect(editor.aliases.rmall).toBe('docker rmi $(docker images -aq)');
 });
 
-it('adds all suggestions at once, and keeps an own alias of the same name', async () => {
-  editor.aliases = { drls: 'docker ps' };
+it('a changed built-in alias becomes the user’s own, and comes back when that is removed', async () => {
   void editAliases();
-  await choose('Add all suggestions');
-  expect(editor.aliases).toMatchObject({ drls: 'docker ps', drnodes: 'docker node ls', drit: 'docker exec -it' });
-  expect(row('Add all suggestions')).toBeUndefined();
+  await choose('drls', 'docker ps');
+  expect(editor.aliases).toEqual({ k: 'docker ps', drls: 'docker ps' });
+  expect(editor.list.items.filter(({ label }) => label === 'drls')).toMatchObject([{ description: 'docker ps' }]);
+  editor.remove({ item: row('drls') });
+  await vi.waitFor(() => expect(row('drls').description).toBe('Lists the services'), 20_000);
 });
 
 it("never copies a workspace's aliases into the user's settings", async () => {

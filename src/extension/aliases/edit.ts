@@ -4,7 +4,7 @@ import { t } from '../../views/model/l10n';
 import { describe } from '../../views/model/rows';
 import { setting } from '../cluster/settings';
 import { dailyAliases } from './daily';
-import { talkAliases } from './model';
+import { suggestedAliases, talkAliases } from './model';
 
 type Aliases = Readonly<Record<string, string>>;
 
@@ -57,7 +57,7 @@ async function edit(name: string | undefined): Promise<void> {
     title,
     prompt: t('Command behind {0}. With "$1" or "$@" in it, it becomes a function.', called),
     placeHolder: 'docker exec -it',
-    value: own[called] ?? '',
+    value: new Map(Object.entries({ ...suggestedAliases(), ...own })).get(called) ?? '',
     validateInput: (value) => (value.trim() === '' ? t('A command, such as docker exec -it') : undefined),
   });
   const right = text === undefined ? undefined : await checked(text.trim());
@@ -66,33 +66,22 @@ async function edit(name: string | undefined): Promise<void> {
 
 interface Row extends vscode.QuickPickItem {
   readonly alias?: string;
-  /** The suggestions that this row adds to the user's own aliases. */
-  readonly offered?: Aliases;
 }
 
 function rows(): Row[] {
   const own = userAliases();
   const buttons = [{ iconPath: new vscode.ThemeIcon('trash'), tooltip: t('Remove') }];
   const mine = Object.entries(own).map(([alias, text]): Row => ({ label: alias, description: text, alias, buttons }));
-  const suggested = [
-    ...dailyAliases().map(({ name, text, operands, about }) => ({
-      name,
-      text,
-      description: describe(operands, about),
-    })),
-    ...talkAliases.map(({ name, text }) => ({ name, text, description: text })),
-  ].filter(({ name }) => !Object.hasOwn(own, name));
-  const others = suggested.map(
-    ({ name, text, description }): Row => ({ label: `$(add) ${name}`, description, offered: { [name]: text } }),
-  );
-  if (others.length > 1) {
-    const offered = Object.fromEntries(suggested.map(({ name, text }) => [name, text]));
-    others.unshift({ label: `$(add) ${t('Add all suggestions')}`, offered });
-  }
+  const others = [
+    ...dailyAliases().map(({ name, operands, about }) => ({ name, description: describe(operands, about) })),
+    ...talkAliases.map(({ name, text }) => ({ name, description: text })),
+  ]
+    .filter(({ name }) => !Object.hasOwn(own, name))
+    .map(({ name, description }): Row => ({ label: name, description, alias: name }));
   return [
     ...mine,
     { label: `$(add) ${t('New alias…')}`, alwaysShow: true },
-    ...(others.length > 0 ? [{ label: t('Suggestions'), kind: vscode.QuickPickItemKind.Separator }, ...others] : []),
+    ...(others.length > 0 ? [{ label: t('Built in'), kind: vscode.QuickPickItemKind.Separator }, ...others] : []),
   ];
 }
 
@@ -122,9 +111,7 @@ export function editAliases(): Promise<void> {
     });
     list.onDidAccept(() => {
       const [row] = list.selectedItems;
-      if (!row) return;
-      const { alias, offered } = row;
-      void again(() => (offered ? save({ ...userAliases(), ...offered }) : edit(alias)));
+      if (row) void again(() => edit(row.alias));
     });
     list.onDidHide(() => {
       if (editing) return;

@@ -34,6 +34,10 @@ export const talkAliases: readonly TalkAlias[] = [
   },
 ];
 
+/** The aliases that every Swarm terminal has. */
+export const suggestedAliases = (): Readonly<Record<string, string>> =>
+  Object.fromEntries([...dailyAliases(), ...talkAliases].map(({ name, text }) => [name, text]));
+
 /** What is wrong with a talk's alias, for a comment above the right one. */
 function commentOf({ talk }: TalkAlias): string {
   const mistake = mistakeIn(talk);

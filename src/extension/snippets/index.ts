@@ -17,8 +17,11 @@ function snippetItem(label: string, description: string, body: string, range: vs
 
 function inStackFile(document: vscode.TextDocument, position: vscode.Position, isStack: boolean) {
   const found = stackSnippets(document.getText(), document.offsetAt(position), isStack);
-  return found.map(({ prefix, detail, body, range, declaration }) => {
+  return found.map(({ prefix, detail, body, range, declaration, isIndented }) => {
     const item = snippetItem(prefix, say(detail), body, rangeOf(document, range));
+    item.keepWhitespace = isIndented;
+    // Only a file without services gets it, and there it comes before the keys of the format.
+    if (prefix === 'swarm-stack') Object.assign(item, { sortText: '!', preselect: true });
     if (declaration)
       item.additionalTextEdits = [vscode.TextEdit.insert(document.positionAt(declaration.offset), declaration.text)];
     return item;

@@ -11,11 +11,12 @@ const offered = (marked: string, isStack = true) =>
 const prefixes = (marked: string, isStack = true) => offered(marked, isStack).map(({ prefix }) => prefix.slice(6));
 
 /** The file after the user has accepted every default. */
-function inserted(marked: string, { body, range, declaration }: PlacedSnippet): string {
+function inserted(marked: string, { body, range, declaration, isIndented }: PlacedSnippet): string {
   const text = marked.replace('^', '');
-  const indent = / *$/.exec(text.slice(0, range.start))![0];
+  const indent = isIndented ? '' : / *$/.exec(text.slice(0, range.start))![0];
   const filled = body
     .replace(/\$\{\d+\|([^,|]+)[^|]*\|\}|\$\{\d+:([^}]*)\}/g, '$1$2')
+    .replace('$0', '')
     .replaceAll('\t', '  ')
     .replaceAll('\n', `\n${indent}`);
   const edits = [{ ...range, text: filled }];
@@ -75,10 +76,21 @@ it('offers the file’s own networks and secrets as choices', () => {
   expect(offered(`${web}  ^\n${declared}`)[0]?.body).toContain('|front,back|');
 });
 
+it.each([
+  [`${web}    ^`, ''],
+  [`${web}    ^\n`, ''],
+  [`${web}    ^\n\n# the cache\n  cache:\n    image: redis\n\n# all networks\nnetworks: {}\n`, '\n# all networks\nnetworks: {}\n'],
+])('a new section of secrets goes below the services of %j', (marked, after) => {
+  const text = inserted(marked, offered(marked).find(({ prefix }) => prefix === 'swarm-use-secret')!);
+  expect(text).toMatch(/^services:.*\n {4}secrets:\n {6}- source: db_password\n/s);
+  expect(text.split(/\S\n\nsecrets:\n {2}db_password:\n {4}external: true\n/)[1]).toBe(after);
+});
+
 it('stays out of other YAML, and comes to a Compose file only by its prefix', () => {
   expect(prefixes('apiVersion: v1\nkind: Service\nswarm-^', false)).toEqual([]);
   expect(prefixes('apiVersion: v1\nkind: Service\n---\nswarm-^', false)).toEqual([]);
-  expect(prefixes('^', false)).toEqual([]);
+  expect(prefixes('^', false)).toEqual(['stack']);
+  expect(prefixes('api^', false)).toEqual([]);
   expect(prefixes(`${web}    ^`, false)).toEqual([]);
   expect(prefixes(`${web}    swarm-^`, false)).toContain('update');
 });

@@ -13,6 +13,8 @@ export interface PlacedSnippet {
   readonly range: TextRange;
   /** Declares the object that the snippet uses, where the file has none. */
   readonly declaration?: { readonly offset: number; readonly text: string };
+  /** The body has its whole indentation already. */
+  readonly isIndented?: true;
 }
 
 type Mapping = Readonly<Record<string, unknown>>;
@@ -25,11 +27,12 @@ const mapping = (value: unknown): Mapping => (typeof value === 'object' && value
 
 /**
  * The snippets that can stand at an offset. A file that isn't a stack yet gets them only when the user types their prefix, and
- * only if it is empty or a Compose file.
+ * only if it is empty or a Compose file. An empty one also gets the whole stack without the prefix.
  */
 export function stackSnippets(text: string, offset: number, isStack: boolean): PlacedSnippet[] {
   const cursor = cursorAt(text, offset);
-  if (!cursor?.isKey || !(isStack ? /^[\w-]*$/ : /^sw[\w-]*$/).test(cursor.typed)) return [];
+  const isWanted = (isStack ? /^[\w-]*$/ : /^sw[\w-]*$/).test(cursor?.typed ?? '');
+  if (!cursor?.isKey || !(isWanted || text.trim() === '')) return [];
   const file = read(`${text.slice(0, cursor.start)}${cursorKey}: []${text.slice(offset)}`);
   if (!file || !(isStack || Object.keys(file).every((key) => composeKey.test(key)))) return [];
   const here = cursor.keys.reduce((outer, key) => mapping(outer[key]), file);
@@ -38,16 +41,21 @@ export function stackSnippets(text: string, offset: number, isStack: boolean): P
   const names: FileNames = (section) => Object.keys(mapping(file[section])).filter((key) => key !== cursorKey);
   const { ports } = mapping(mapping(file.services)[cursor.keys[1] ?? '']);
   const hasIngress = Array.isArray(ports) && ports.some((port) => mapping(port).mode !== 'host');
-  return snippetList(names).flatMap((snippet) => {
-    if (snippet.avoidsIngress && hasIngress) return [];
+  return snippetList(names).flatMap((snippet): PlacedSnippet[] => {
+    if ((snippet.avoidsIngress && hasIngress) || (!isWanted && snippet.under.length > 0)) return [];
     const lines = linesAt(place, snippet);
     const keys = lines?.flatMap((line) => /^(\w+):/.exec(line)?.[1] ?? []);
     if (!lines || keys?.some((key) => key in here)) return [];
     const { prefix, detail, uses } = snippet;
     const placed = { prefix, detail, body: lines.join('\n'), range: { start: cursor.start, end: offset } };
     if (!uses || names(uses.section).length > 0) return [placed];
-    const declaration = declare(text, uses, uses.section in file);
-    return declaration ? [{ ...placed, declaration }] : [];
+    const declaration = declare(text, offset, uses, uses.section in file);
+    if (declaration?.offset !== offset) return declaration ? [{ ...placed, declaration }] : [];
+    // The file ends at the cursor. A second edit there would take the cursor along.
+    const before = text.slice(text.lastIndexOf('\n', cursor.start - 1) + 1, cursor.start);
+    const level = /^( +)[^\s#]/m.exec(text)?.[1] ?? '  ';
+    const body = lines.join(`\n${before}`).replaceAll('\t', level);
+    return [{ ...placed, body: `${body}$0${declaration.text}`, isIndented: true }];
   });
 }
 
@@ -68,11 +76,15 @@ function linesAt(place: readonly string[], { under, lines }: StackSnippet): read
   return missing === '*' || more.length > 0 ? undefined : [`${missing}:`, ...lines.map((line) => `\t${line}`)];
 }
 
-function declare(text: string, { section, name }: NonNullable<StackSnippet['uses']>, hasSection: boolean) {
+/** The declaration goes into its section. A new section goes below the services, in which the cursor is. */
+function declare(text: string, cursor: number, { section, name }: NonNullable<StackSnippet['uses']>, hasSection: boolean) {
   const entry = `\n  ${name}:\n    external: true`;
-  const found = (hasSection ? new RegExp(`^${section}: *$`, 'm') : /^["']?services\b/m).exec(text);
-  if (!found) return undefined;
-  return hasSection
-    ? { offset: found.index + found[0].length, text: entry }
-    : { offset: found.index, text: `${section}:${entry}\n\n` };
+  if (hasSection) {
+    const found = new RegExp(`^${section}: *$`, 'm').exec(text);
+    return found ? { offset: found.index + found[0].length, text: entry } : undefined;
+  }
+  // The rest of the cursor's line, and all lines up to the last indented one before the next section.
+  const [rest] = /^.*(?:(?:\r?\n(?:#.*)?)*\r?\n .*)*(?:\r?\n)?/.exec(text.slice(cursor))!;
+  const offset = cursor + rest.length;
+  return { offset, text: `${rest.endsWith('\n') ? '' : '\n'}\n${section}:${entry}\n` };
 }

@@ -3,6 +3,7 @@ import type { Session } from '../../../cli/terminal/session';
 import { shownPath } from '../../../client/node/disk';
 import type { History } from '../../../unix/line-editor/history';
 import { t } from '../../../views/model/l10n';
+import { suggestedAliases } from '../../aliases/model';
 import type { App } from '../../app';
 import { showError } from '../../ui/errors';
 import { disconnectedText, machineFor } from './machine';
@@ -80,6 +81,7 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
       history,
       place: () => machine.place(),
       aliases,
+      suggestedAliases: suggestedAliases(),
       finished: () => machine.endRun(),
       write: (text) => this.#show(text),
       complete: (text, at, shell) => complete(text, at, shell, machine),
