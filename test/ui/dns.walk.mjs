@@ -64,6 +64,8 @@ export default async function walk(workbench, step) {
     await frame.locator('#name').press('Enter');
     await grows(1);
     assert.match(await frame.locator('#summary').innerText(), /NXDOMAIN/);
+    assert.deepEqual(await frame.locator('#history .said').allInnerTexts(), ['not found', '3 tasks']);
+    assert.equal(await frame.locator('#age').isVisible(), false);
     await frame.locator('#history .entry').nth(1).click();
     assert.match(await frame.locator('#summary').innerText(), /tasks\.web/);
     assert.equal(await frame.locator('#name').inputValue(), 'tasks.web');
@@ -183,11 +185,28 @@ export default async function walk(workbench, step) {
     await workbench.shot('everywhere');
     await frame.getByRole('button', { name: 'Connect web to data' }).click();
     await workbench.dialog('Add web to the network data?', 'Add');
-    await frame.locator('#summary.good', { hasText: 'the virtual address of store' }).waitFor();
+    await frame.locator('#everywhere tr', { has: frame.locator('th.good', { hasText: 'web' }), hasText: 'changed' }).waitFor();
     await workbench.notification('web is on the network data');
     await workbench.clearNotifications();
     await workbench.shot('connected');
     await ask('web', 'the virtual address of web');
+  });
+
+  await step('the form offers a missing network and a fix for dnsrr with a mesh port', async () => {
+    await workbench.runCommand('Swarmscope: Create Service…');
+    await workbench.question('Type a name');
+    await workbench.quickInput.fill('edge nginx');
+    await workbench.question(/The service joins the network .*--name edge/);
+    await workbench.quickInput.fill('edge nginx --network outer --endpoint-mode dnsrr -p 81:80');
+    await workbench.question('DNS round robin doesn’t work with a port in the routing mesh');
+    await workbench.shot('fixes');
+    await workbench.quickRow(/create the network outer.*host mode/).click();
+    await workbench.row('Services', /edge\s*1\/1/);
+    await workbench.rowMenu('Services', /^edge/, 'Ask DNS…');
+    await (await panel()).locator('#summary.good', { hasText: /^edge resolves to [\d.]+ \(edge\.1/ }).waitFor();
+    await ask('web', 'web doesn’t resolve from edge.1');
+    await workbench.rowMenu('Services', /^web/, 'Ask DNS…');
+    await (await panel()).locator('#summary.good', { hasText: 'the virtual address of web' }).waitFor();
   });
 
   await step(
@@ -253,6 +272,7 @@ export default async function walk(workbench, step) {
         );
         await ask('api', 'which leads to 2 tasks');
         await frame.locator('#findings h2', { hasText: 'Expected, from a copy of' }).waitFor();
+        await frame.locator('#age', { hasText: /Answered \d+ s ago/ }).waitFor();
         await workbench.until(async () => (await button.isDisabled()) === (access === 'Read only'), 'the button');
         await workbench.shot('expected');
       }

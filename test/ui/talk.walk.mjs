@@ -65,15 +65,15 @@ export default async function walk(workbench, step) {
   });
 
   await step(
-    'TALK-9: the subnet without its prefix length is refused with the engine’s words, at the field',
+    'TALK-9: the subnet without its prefix length gets the offer of /24, at the field',
     async () => {
       await workbench.runCommand('Swarmscope: Create Network…');
       await workbench.answer('Name of the network', 'collabnet');
       await workbench.pick('Driver that connects the containers', 'overlay');
       await workbench.question('Addresses of the network');
       await workbench.quickInput.fill('10.0.3.0');
-      await workbench.quick.getByText('invalid CIDR address: 10.0.3.0').waitFor();
-      await workbench.shot('subnet-refused');
+      await workbench.quick.getByText('Press Enter to use 10.0.3.0/24').waitFor();
+      await workbench.shot('subnet-offer');
       await workbench.press('Escape');
     },
   );
@@ -103,7 +103,7 @@ export default async function walk(workbench, step) {
     await workbench.question('Type a name and choose an image');
     await workbench.quickInput.fill('wordpressapp nginx');
     await workbench.quickRow('nginx').click();
-    await workbench.quick.getByText('already exists').waitFor();
+    await workbench.quick.getByText('exists already').waitFor();
     await workbench.press('Escape');
   });
 

@@ -37,13 +37,10 @@ export async function createService(workbench, { name, image = 'nginx', networks
   await workbench.press('Enter');
 }
 
-/** Opens the settings behind *More…*. The list is made anew while a name is typed, and may miss a click. */
-export function openMore(workbench) {
-  return workbench.until(async () => {
-    const more = workbench.quickRow('More…');
-    if ((await more.count()) > 0) await more.click({ timeout: 2_000 });
-    return workbench.question('Press Enter to finish', 1_000).then(() => true);
-  }, 'the settings behind More…');
+/** Opens the settings behind *More…*. */
+export async function openMore(workbench) {
+  await workbench.quickRow('More…').click();
+  await workbench.question('Press Enter to finish');
 }
 
 /** Changes settings in the menu that is open, by their titles. */

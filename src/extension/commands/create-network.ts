@@ -1,5 +1,5 @@
 import { overlaps } from '../../network/ipam';
-import { checkGateway, checkNetworkName, checkSubnet } from '../../views/model/checks';
+import { checkGateway, checkNetworkName, checkSubnet, meantSubnet } from '../../views/model/checks';
 import { t } from '../../views/model/l10n';
 import { subnetOf } from '../../views/model/network-rows';
 import type { NetworkForm } from '../../views/model/spec';
@@ -89,6 +89,11 @@ function questions(app: App): WizardQuestion<NetworkForm>[] {
               other,
             )
           : error;
+      },
+      correct(text) {
+        const meant = meantSubnet(text);
+        const why = /\/\d/.test(text) ? t('A subnet starts at its first address.') : t('A subnet needs a prefix length.');
+        return meant === undefined ? undefined : { text: meant, why };
       },
       write: (subnet, form) => ({ ...form, subnet }),
       blame: /subnet|pool|CIDR|IPAM|ipam/i,

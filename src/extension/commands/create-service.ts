@@ -1,6 +1,6 @@
 import type { ServiceSpec } from '../../api';
 import { t } from '../../views/model/l10n';
-import { emptyService, withMode } from '../../views/model/spec';
+import { emptyService, networkRequest, withMode } from '../../views/model/spec';
 import type { App } from '../app';
 import { converge, showConvergence } from '../ui/convergence';
 import { quickInput } from '../wizard/quick-input';
@@ -23,11 +23,12 @@ export async function createService(app: App, input: Input): Promise<Sent | unde
     if (created && input.flag('wait')) await converge(app, [created.ID]);
     return created;
   }
-  const { resolvesImage, ...form } = createQuestions(app);
+  const { resolvesImage, newNetworks, ...form } = createQuestions(app);
   return runWizard<ServiceSpec, Sent | undefined>(quickInput, {
     title: formTitle(app, t('Create Service')),
     ...form,
     async finish(spec) {
+      for (const name of newNetworks(spec)) await client.networks.create(networkRequest({ name }));
       const created = await sendService(app, client, spec, { ...input.sender, resolvesImage: resolvesImage() });
       if (created) showConvergence(app, created.ID, t('Creating {0}', spec.Name || created.ID));
       return created;

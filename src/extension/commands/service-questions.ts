@@ -1,22 +1,22 @@
 import type { NetworkResource, ServiceSpec } from '../../api';
 import { shownText } from '../../formats/credentials';
-import { checkImage, checkServiceName } from '../../views/model/checks';
+import { checkServiceName } from '../../views/model/checks';
 import { t } from '../../views/model/l10n';
 import { isEncrypted, subnetOf } from '../../views/model/network-rows';
 import { commonNetwork } from '../../views/model/new-service';
-import { describe } from '../../views/model/rows';
 import { networkName } from '../../views/model/service-rows';
 import type { Setting, SettingGroup } from '../../views/model/service-settings';
 import { allSettings, applyForm, container, inContainer, mainSettings } from '../../views/model/service-settings';
 import type { Mode } from '../../views/model/spec';
 import { emptyService, isGlobal, replicas, withMode } from '../../views/model/spec';
 import type { App } from '../app';
-import { shownValue } from '../forms/docker-command';
+import { dockerCommand, inTurn, shownValue } from '../forms/docker-command';
 import { listQuestion } from '../forms/list-question';
 import { formPlace } from '../forms/place';
+import type { Choice } from '../forms/service-choices';
+import { checkPortsFree, choiceItems, refusalOf } from '../forms/service-choices';
 import { createCommand } from '../forms/service-command';
 import { serviceLists } from '../forms/service-lists';
-import type { TypedService } from '../forms/typed-service';
 import { typedServices } from '../forms/typed-service';
 import type { MenuQuestion, PickItem, TypeQuestion, WizardQuestion } from '../wizard/wizard';
 
@@ -148,8 +148,11 @@ export function settingsMenu(
     ...allSettings
       .filter(({ key }) => !(key in lists))
       .map((setting): Row => {
-        const { key, group, read } = setting;
-        return { key, group, read: (spec) => shownText(read(spec)), question: settingQuestion(setting) };
+        const { key, group, read, write } = setting;
+        const check: Setting['check'] = (text, spec) =>
+          setting.check(text, spec) ??
+          (key === 'publish' ? checkPortsFree(write(text, spec), app.model.objects.services.values()) : undefined);
+        return { key, group, read: (spec) => shownText(read(spec)), question: settingQuestion({ ...setting, check }) };
       }),
     ...Object.entries(lists).map(
       ([key, list]): Row => ({
@@ -214,48 +217,49 @@ export async function withFields(
   return keys.reduce((made, key) => lists[key].write([form[key]].flat().map(String), made), applyForm(spec, form));
 }
 
-type Choice = TypedService & { readonly wantsMore?: boolean };
-
 /** A name and an image make a service; *More…* leads to everything else. */
 export function createQuestions(app: App) {
   const { services } = app.model.objects;
   const network = commonNetwork(serviceNetworks(app), services.values());
-  const checkName = checkServiceName(services.values().map((service) => service.Spec.Name));
+  const networkHint = (spec: ServiceSpec): string => {
+    const names = networkNames(app, spec);
+    if (names) return t('The service joins the network {0}, where other services find it by its name.', names);
+    return network
+      ? t('The service joins no network, so other services won’t find it by its name.')
+      : t('The swarm has no network yet, so other services won’t find this one by its name.');
+  };
   /** The last accepted answer to the first question. */
   let accepted: (Choice & { readonly text: string }) | undefined;
   /** The typed flags on which the menu of settings has built. */
   let flags: string | undefined;
+  let missing: readonly string[] = [];
+  /** The typed networks that must be created before the service. */
+  const newNetworks = ({ TaskTemplate }: ServiceSpec) =>
+    missing.filter(
+      (name) =>
+        TaskTemplate.Networks?.some(({ Target }) => Target === name) &&
+        !serviceNetworks(app).some(({ Name }) => Name === name),
+    );
   const flagsOf = (spec: ServiceSpec) => JSON.stringify(inContainer({ ...spec, Name: '' }, { Image: '', Args: [] }));
   const first: TypeQuestion<ServiceSpec> = {
     kind: 'type',
     title: '',
-    prompt: network
-      ? t('The service joins the network {0}, where other services find it by its name.', network.Name)
-      : t('The swarm has no network yet, so other services won’t find this one by its name.'),
+    prompt: '',
     placeholder: t('Type a name and choose an image, type web nginx --replicas 3, or paste docker service create …'),
     value: () => accepted?.text ?? '',
     async items(text) {
       const choices = await typedServices(text, formPlace(app), services.values(), network?.Id);
-      const rows = choices.map((choice) => ({
-        label: choice.label,
-        description: describe(t('creates {0}', choice.spec.Name || t('the service')), choice.purpose),
-        value: JSON.stringify(choice),
-        icon: 'add',
-      }));
-      const more = { label: t('More…'), description: t('replicas, networks, ports and all other options') };
-      return [
-        ...rows,
-        { ...more, value: JSON.stringify({ ...choices[0], wantsMore: true }), icon: 'settings', group: ' ' },
-      ];
+      return choiceItems(choices, networkHint);
     },
     check(text, picked) {
       const choice: Choice = JSON.parse(picked);
       accepted = { ...choice, text };
       if (flagsOf(choice.spec) !== flags) flags = undefined;
-      return checkName(choice.spec.Name) ?? checkImage(mainSettings.image.read(choice.spec));
+      return refusalOf(choice, services.values());
     },
     write(_text, picked, before) {
-      const { spec }: Choice = JSON.parse(picked);
+      const { spec, missingNetworks }: Choice = JSON.parse(picked);
+      missing = missingNetworks;
       if (flagsOf(spec) !== flags) return spec;
       // The settings stay when the user goes back for another name or image.
       const { Image, Args } = container(spec);
@@ -280,7 +284,12 @@ export function createQuestions(app: App) {
   return {
     state: emptyService(),
     questions: [first, menu],
-    command: (spec: ServiceSpec) => createCommand(spec, (id) => networkName(app.model, id)),
+    command: (spec: ServiceSpec) =>
+      inTurn([
+        ...newNetworks(spec).map((name) => dockerCommand('network create', [['driver', 'overlay']], name)),
+        createCommand(spec, (id) => networkName(app.model, id)),
+      ]),
+    newNetworks,
     resolvesImage: () => accepted?.resolvesImage !== false,
   };
 }

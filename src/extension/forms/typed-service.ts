@@ -14,6 +14,8 @@ export interface TypedService {
   readonly purpose: string | undefined;
   readonly spec: ServiceSpec;
   readonly resolvesImage: boolean;
+  /** Networks that the text names and the swarm doesn't have. The spec names them too. */
+  readonly missingNetworks: readonly string[];
 }
 
 const command = /^\s*(?:[$#>]\s+)?(?:sudo\s+)?(?:docker\s+)?service\s+create(?:\s|$)/;
@@ -32,7 +34,7 @@ export async function typedServices(
   if (!isCommand && /^\W*(?:sudo\s+)?docker\s+\S/.test(text))
     throw new Error(t('This form takes "docker service create". Run other commands in the Swarm terminal.'));
   const words = splitWords(isCommand ? withoutShell(text.replace(command, '')) : text);
-  const { spec, operands, resolvesImage } = await readFlags(words, isCommand, place);
+  const { spec, operands, resolvesImage, missingNetworks } = await readFlags(words, isCommand, place);
   const [image, ...args] = operands;
   if (isCommand && image === undefined) throw new Error(t('Add the image, such as nginx.'));
   const isNamed = image !== undefined && (isCommand || spec.Name !== '');
@@ -51,13 +53,14 @@ export async function typedServices(
         purpose: choice.purpose,
         spec: choice.args.length > 0 ? inContainer(named, { Args: choice.args }) : named,
         resolvesImage,
+        missingNetworks,
       };
     });
 }
 
 async function readFlags(words: string[], isCommand: boolean, place: FormPlace) {
   if (!words.some((word) => word.startsWith('-')))
-    return { spec: emptyService(), operands: words, resolvesImage: true };
+    return { spec: emptyService(), operands: words, resolvesImage: true, missingNetworks: [] };
   const { readServiceCreate } = await import('../../cli/swarm-shell');
   return readServiceCreate(words, isCommand ? 0 : 2, place).catch((error: Error) => {
     if (isCommand || !/^unknown (shorthand )?flag/.test(error.message)) throw error;

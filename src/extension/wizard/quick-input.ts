@@ -2,18 +2,20 @@ import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
 import { t } from '../../views/model/l10n';
 import { plainText } from '../../views/model/markdown';
+import { plainWords } from '../../views/model/plain-words';
 import type { DockerCommand } from '../forms/docker-command';
 import { notify } from '../ui/notify';
 import { showPickError, showPickPrompt } from '../ui/older-editors';
 import type { Answer, Asking, InputAsking, PickAsking, PickItem, TypeAsking, Typed, WizardUi } from './wizard';
 
-type Item = vscode.QuickPickItem & { readonly value?: string };
+type Item = vscode.QuickPickItem & Partial<Pick<PickItem, 'value' | 'hint' | 'isFix'>>;
 
 /** Asks a wizard's questions in the editor's quick input, which stays open when the focus goes elsewhere. */
 export const quickInput: WizardUi = {
   input(asking: InputAsking): Promise<Answer<string>> {
     const box = vscode.window.createInputBox();
-    const text = () => (asking.password ? box.value : box.value.trim());
+    const correction = () => asking.correct?.(box.value.trim());
+    const text = () => (asking.password ? box.value : (correction()?.text ?? box.value.trim()));
     const command = () => asking.command?.(asking.check(text()) === undefined ? text() : undefined);
     dress(box, asking, asking.command && command);
     if (asking.password) hide(box);
@@ -26,7 +28,13 @@ export const quickInput: WizardUi = {
     box.onDidChangeValue(explain);
     const complain = (): boolean => {
       const error = asking.check(text());
-      box.validationMessage = error ?? (asking.refusal && box.value === asking.value ? asking.refusal : undefined);
+      const problem = error ?? (box.value === asking.value ? asking.refusal : undefined);
+      const meant = correction();
+      const offer = meant && {
+        message: `${meant.why} ${t('Press Enter to use {0}.', meant.text)}`,
+        severity: vscode.InputBoxValidationSeverity.Info,
+      };
+      box.validationMessage = problem ? plainWords(problem) : offer;
       return error === undefined;
     };
     // An empty box is not yet wrong: first it says what it wants.
@@ -61,7 +69,7 @@ export const quickInput: WizardUi = {
     if (asking.many) list.selectedItems = picked;
     // An empty list would take the focus from the first row, and Enter would do nothing.
     else if (picked.length > 0) list.activeItems = picked;
-    if (asking.refusal) showPickError(list, asking.title, asking.refusal);
+    if (asking.refusal) showPickError(list, asking.title, plainWords(asking.refusal));
     else if (asking.command) {
       const explain = () => showPickPrompt(list, asking.title, commandLine(command()));
       explain();
@@ -76,7 +84,7 @@ export const quickInput: WizardUi = {
         const values = list.selectedItems.flatMap(({ value }) => value ?? []);
         if (!asking.many && values.length === 0) return;
         const error = asking.check(values);
-        if (error) showPickError(list, asking.title, error);
+        if (error) showPickError(list, asking.title, plainWords(error));
         else end({ go: 'on', value: values });
       });
       onBack(list, () => end({ go: 'back' }));
@@ -88,10 +96,9 @@ export const quickInput: WizardUi = {
   type(asking: TypeAsking): Promise<Answer<Typed>> {
     const list = vscode.window.createQuickPick<Item>();
     /** The row that Enter takes. The active one may still be that of an earlier text. */
-    const chosen = (rows = list.activeItems) =>
-      (list.items.find(({ label }) => label === rows[0]?.label) ?? list.items[0])?.value;
+    const chosen = (rows = list.activeItems) => list.items.find(({ label }) => label === rows[0]?.label) ?? list.items[0];
     const command = () => {
-      const picked = chosen();
+      const picked = chosen()?.value;
       return picked === undefined ? undefined : asking.command?.({ text: list.value, picked });
     };
     dress(list, asking, asking.command && command);
@@ -99,8 +106,11 @@ export const quickInput: WizardUi = {
     list.value = asking.value;
     let problem: string | undefined;
     const explain = (): void => {
-      if (problem !== undefined) showPickError(list, asking.title, problem);
-      else showPickPrompt(list, asking.title, (list.value && commandLine(command())) || asking.prompt);
+      if (problem !== undefined) showPickError(list, asking.title, plainWords(problem));
+      else {
+        const parts = [plainText(chosen()?.hint ?? asking.prompt), list.value && commandLine(command())];
+        showPickPrompt(list, asking.title, parts.filter(Boolean).join(' — '));
+      }
     };
     const fill = async (): Promise<void> => {
       const text = list.value;
@@ -124,10 +134,10 @@ export const quickInput: WizardUi = {
       list.onDidAccept(async () => {
         const selected = list.selectedItems;
         await filled;
-        const picked = chosen(selected);
-        if (picked === undefined) return;
+        const { value: picked, label, isFix } = chosen(selected) ?? {};
+        if (picked === undefined || (isFix && label !== selected[0]?.label)) return;
         const error = asking.check(list.value, picked);
-        if (error) showPickError(list, asking.title, error);
+        if (error) showPickError(list, asking.title, plainWords(error));
         else end({ go: 'on', value: { text: list.value, picked } });
       });
       onBack(list, () => end({ go: 'back', draft: { text: list.value, picked: '' } }));
@@ -219,6 +229,8 @@ function quickItem(item: PickItem): Item {
   return {
     label: item.label,
     value: item.value,
+    hint: item.hint,
+    isFix: item.isFix,
     ...(item.description && { description: item.description }),
     ...(item.detail && { detail: item.detail }),
     ...(item.icon && { iconPath: new vscode.ThemeIcon(item.icon) }),

@@ -13,6 +13,10 @@ export interface PickItem {
   readonly icon?: string;
   /** Items of one group stand together below its name. */
   readonly group?: string;
+  /** In a list that follows a text: takes the place of the prompt while Enter would take this item. */
+  readonly hint?: string;
+  /** The item differs from the typed text, so Enter takes it only after the list has shown it. */
+  readonly isFix?: boolean;
 }
 
 interface Question<S> {
@@ -32,8 +36,12 @@ interface InputQuestion<S> extends Question<S> {
   readonly value: (state: S) => string;
   /** What is wrong with the text, asked at every key. */
   readonly check: (text: string, state: S) => string | undefined;
+  readonly correct?: Correct;
   readonly write: (text: string, state: S) => S;
 }
+
+/** The text that the user most likely means, which Enter takes in place of the typed one. */
+type Correct = (text: string) => { readonly text: string; readonly why: string } | undefined;
 
 interface PickQuestion<S> extends Question<S> {
   readonly kind: 'pick';
@@ -90,6 +98,7 @@ export interface InputAsking extends Asking, WithCommand<string> {
   readonly placeholder?: string;
   readonly value: string;
   readonly check: (text: string) => string | undefined;
+  readonly correct?: Correct;
 }
 
 export interface PickAsking extends Asking, WithCommand<readonly string[]> {
@@ -195,6 +204,7 @@ async function ask<S>(
       ...(question.placeholder !== undefined && { placeholder: question.placeholder }),
       value: draft ?? question.value(state),
       check: (text) => question.check(text, state),
+      ...(question.correct && { correct: question.correct }),
       ...(question.password && { password: true }),
       command: commandAfter((text: string) => question.write(text, state)),
     });

@@ -1,3 +1,4 @@
+import ipaddr from 'ipaddr.js';
 import type { PortConfig } from '../../api';
 import { parseDuration } from '../../formats/duration';
 import { isImageReference } from '../../formats/reference';
@@ -66,6 +67,16 @@ export const checkSubnet: Check = (text) => {
   if (text === '' || parsePrefix(text)) return undefined;
   return `Invalid subnet ${text} : invalid CIDR address: ${text}`;
 };
+
+/** The subnet that a text most likely means, where it lacks the prefix length or names a host in the subnet. */
+export function meantSubnet(text: string): string | undefined {
+  const [address = '', length] = text.replace(/\/$/, '').split('/');
+  const isFour = ipaddr.IPv4.isValidFourPartDecimal(address);
+  const bits = length ?? (isFour ? '24' : '64');
+  if (!(isFour || ipaddr.IPv6.isValid(address)) || !parsePrefix(`${address}/${bits}`)) return undefined;
+  const first = (isFour ? ipaddr.IPv4 : ipaddr.IPv6).networkAddressFromCIDR(`${address}/${bits}`).toString();
+  return length !== undefined && first === ipaddr.parse(address).toString() ? undefined : `${first}/${bits}`;
+}
 
 /** A gateway must lie in the subnet; empty lets the engine take the first address. */
 export function checkGateway(subnet: string): Check {

@@ -13,6 +13,20 @@ export interface FormPlace {
   readFile: VariableSource['readFile'];
 }
 
+/** Lets a network that doesn't exist stand in the spec by its name, so that the form can offer to create it. */
+class FormApi extends Api {
+  readonly missingNetworks = new Set<string>();
+
+  override get<T>(...request: Parameters<Api['get']>): Promise<T> {
+    return super.get<T>(...request).catch((error: Error) => {
+      const name = /network (\S+) not found$/.exec(error.message)?.[1];
+      if (name === undefined) throw error;
+      this.missingNetworks.add(name);
+      return { Id: name } as T;
+    });
+  }
+}
+
 /**
  * Reads the arguments of `docker service create` for a form, and sends only questions. Flags may also follow the first `leading`
  * operands. The spec has neither image nor arguments yet. Rejects with Docker's text.
@@ -21,7 +35,7 @@ export async function readServiceCreate(
   words: readonly string[],
   leading: number,
   { client, folder, readFile }: FormPlace,
-): Promise<{ spec: ServiceSpec; operands: string[]; resolvesImage: boolean }> {
+): Promise<{ spec: ServiceSpec; operands: string[]; resolvesImage: boolean; missingNetworks: string[] }> {
   const { path, flags } = findCommand(findCommand(dockerCommand, 'service')!, 'create')!;
   const place = {
     env: {},
@@ -38,7 +52,8 @@ export async function readServiceCreate(
     rest = rest.toSpliced(-parsed.operands.length, 1);
     parsed = await parse(rest);
   }
-  const api = new Api(client, undefined, new AbortController().signal);
+  const api = new FormApi(client, undefined, new AbortController().signal);
   const spec = await serviceSpec({ process: place, readFile }, api, parsed.values, []);
-  return { spec, operands: [...first, ...parsed.operands], resolvesImage: !parsed.values.is('no-resolve-image') };
+  const resolvesImage = !parsed.values.is('no-resolve-image');
+  return { spec, operands: [...first, ...parsed.operands], resolvesImage, missingNetworks: [...api.missingNetworks] };
 }

@@ -1,0 +1,85 @@
+import type { Service, ServiceSpec } from '../../api';
+import { checkEndpoint, checkImage, checkNetworkName, checkServiceName } from '../../views/model/checks';
+import { t } from '../../views/model/l10n';
+import { plainWords } from '../../views/model/plain-words';
+import { describe } from '../../views/model/rows';
+import { mainSettings, moreSettings } from '../../views/model/service-settings';
+import type { PickItem } from '../wizard/wizard';
+import type { TypedService } from './typed-service';
+
+/** The value of a row, as JSON. */
+export type Choice = TypedService & { readonly wantsMore?: boolean };
+
+/**
+ * The rows of *Create Service* for a typed text. A mistake with a known fix gets rows that apply the fix. *More…* is always the
+ * second row: the editor reports a click by the row's index, and the list may have been refilled by then.
+ */
+export function choiceItems(choices: readonly TypedService[], networkHint: (spec: ServiceSpec) => string): PickItem[] {
+  const [first, ...others] = choices.flatMap(withFixes).map(({ hint, ...choice }) => ({
+    label: choice.label,
+    description: describe(t('creates {0}', choice.spec.Name || t('the service')), choice.purpose),
+    value: JSON.stringify(choice),
+    hint: hint ?? networkHint(choice.spec),
+    isFix: hint !== undefined,
+    icon: hint === undefined ? 'add' : 'lightbulb',
+  }));
+  if (!first) return [];
+  const more = {
+    label: t('More…'),
+    description: t('replicas, networks, ports and all other options'),
+    value: JSON.stringify({ ...JSON.parse(first.value), wantsMore: true }),
+    hint: first.hint,
+    icon: 'settings',
+  };
+  return [first, more, ...others.map((item) => ({ ...item, group: t('Other choices') }))];
+}
+
+function withFixes(choice: TypedService): (TypedService & { readonly hint?: string })[] {
+  const { label, spec, missingNetworks } = choice;
+  const names = missingNetworks.join(', ');
+  const hints = names ? [t('The swarm has no network {0}. Press Enter to create it with the service.', names)] : [];
+  const fixed = (fix: string | undefined, EndpointSpec = spec.EndpointSpec) => ({
+    ...choice,
+    label: describe(label, names && t('create the network {0}', names), fix),
+    spec: { ...spec, EndpointSpec },
+    hint: hints.join(' ') || undefined,
+  });
+  const { Mode = 'vip', Ports = [] } = spec.EndpointSpec ?? {};
+  const refusal = checkEndpoint(Mode, Ports);
+  if (!refusal) return [fixed(undefined)];
+  hints.push(plainWords(refusal));
+  return [
+    fixed(t('use vip'), { Mode: 'vip', Ports }),
+    fixed(t('publish in host mode'), { Mode, Ports: Ports.map((port) => ({ ...port, PublishMode: 'host' })) }),
+  ];
+}
+
+/** The refusal that a choice would get from the engine, where that is known without asking it. */
+export function refusalOf({ spec, missingNetworks }: TypedService, services: readonly Service[]): string | undefined {
+  const limits = moreSettings.filter(({ key }) => /^(constraints|(reserve|limit)(Memory|Cpu))$/.test(key));
+  return [
+    checkServiceName(services.map(({ Spec }) => Spec.Name))(spec.Name),
+    checkImage(mainSettings.image.read(spec)),
+    ...missingNetworks.map(checkNetworkName([])),
+    checkPortsFree(spec, services),
+    ...limits.map((setting) => setting.check(setting.read(spec), spec)),
+  ].find(Boolean);
+}
+
+/** Two services may share a published port only if both publish it in host mode. */
+export function checkPortsFree({ Name, EndpointSpec }: ServiceSpec, services: readonly Service[]): string | undefined {
+  for (const { PublishedPort, Protocol = 'tcp', PublishMode } of EndpointSpec?.Ports ?? []) {
+    const owner = services.find(
+      ({ Spec, Endpoint }) =>
+        Spec.Name !== Name &&
+        Endpoint.Ports?.some(
+          (port) =>
+            port.PublishedPort === PublishedPort &&
+            (port.Protocol ?? 'tcp') === Protocol &&
+            (port.PublishMode !== 'host' || PublishMode !== 'host'),
+        ),
+    );
+    if (PublishedPort && owner) return `port '${PublishedPort}' is already in use by service '${owner.Spec.Name}'`;
+  }
+  return undefined;
+}

@@ -1,0 +1,61 @@
+import { t } from './l10n';
+
+/** Docker's refusals that forms meet, each with the mistake and its fix in plain words. */
+const rules: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
+  [
+    /ingress mode can't be used with dnsrr/,
+    () => t('DNS round robin doesn’t work with a port in the routing mesh. Use vip, or publish the port in host mode.'),
+  ],
+  [
+    /port '(\d+)' is already in use by service '(.*?)'/,
+    (port, service) => t('{0} already publishes port {1}. Choose another port.', service, port),
+  ],
+  [/duplicate published ports/, () => t('The same port is published twice. Remove one of them.')],
+  [
+    /invalid (?:hostPort|containerPort): (.*)/,
+    (port) => t('"{0}" isn’t a port. Use numbers up to 65535, such as 8080:80.', port),
+  ],
+  [
+    /name must be valid as a DNS name component/,
+    () => t('Use letters, digits, "-" and "_" in the name. Start and end with a letter or digit.'),
+  ],
+  [/name must be 63 characters or fewer/, () => t('Shorten the name to 63 characters.')],
+  [
+    /(?:service|network with name) (\S+) already exists/,
+    (name) => t('{0} exists already. Choose another name.', name),
+  ],
+  [/image reference must be provided/, () => t('Add the image, such as nginx.')],
+  [
+    /(".*") is not a valid repository\/tag/,
+    (image) => t('{0} isn’t a valid image name. Use lowercase letters, as in nginx or team/app:1.2.', image),
+  ],
+  [
+    /invalid CIDR address: (.*)/,
+    (subnet) => t('{0} isn’t a subnet. Enter an address with a prefix length, such as 10.0.3.0/24.', subnet),
+  ],
+  [
+    /no matching subnet for gateway|"--gateway" flag/,
+    () => t('The gateway must be an address in the subnet. Leave it empty for the first one.'),
+  ],
+  [
+    /constraint expected one operator|^(?:key|value) '.*' is invalid/,
+    () => t('Write a constraint as key==value or key!=value, such as node.role==worker.'),
+  ],
+  [/invalid memory value/, () => t('A task needs at least 4 MiB of memory. Add a unit, such as 100m or 1g.')],
+  [/invalid cpu value/, () => t('A task needs at least 0.001 CPUs.')],
+  [/duplicate mount target/, () => t('Two mounts have the same target. Choose another path in the container.')],
+  [
+    /^(?:secret|config) not found: (.*)/,
+    (name) => t('{0} doesn’t exist. Create it first in the view "Secrets, Configs and Volumes".', name),
+  ],
+];
+
+/** A refusal as a form shows it. Programs get Docker's own text. */
+export function plainWords(refusal: string): string {
+  const text = refusal.replace(/^(?:Error response from daemon: )?(?:rpc error: code = \w+ desc = )?/, '');
+  for (const [pattern, words] of rules) {
+    const found = pattern.exec(text);
+    if (found) return words(...found.slice(1));
+  }
+  return text;
+}
