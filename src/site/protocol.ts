@@ -16,6 +16,10 @@ export interface PicturePort {
   postMessage(message: ToPicture): void;
 }
 
+/** The buttons that show a first visitor what the page can do. */
+export const tries = ['list', 'scale', 'drain'] as const;
+export type Try = (typeof tries)[number];
+
 export interface Size {
   readonly columns: number;
   readonly rows: number;
@@ -31,6 +35,7 @@ export type ToWorker =
   /** Runs a command at the prompt, or writes it there without `enter`. */
   | { readonly kind: 'command'; readonly node: string; readonly text: string; readonly enter: boolean }
   | { readonly kind: 'share' }
+  | { readonly kind: 'try'; readonly what: Try }
   | { readonly kind: 'open'; readonly file: Uint8Array }
   | { readonly kind: 'follow'; readonly link: string }
   /** Starts a lesson; without one, ends it. */

@@ -3,6 +3,11 @@ import { t } from '../views/model/l10n';
 /** The texts of the site in the person's language; `{0}` and so on are filled on the page. */
 export function siteStrings(): Record<string, string> {
   return {
+    about: t('A simulated Docker Swarm in this tab: type docker commands and see what they do.'),
+    try: t('Try:'),
+    tryList: t('List the services'),
+    tryScale: t('Add three tasks'),
+    tryDrain: t('Drain a node'),
     terminal: t('Terminal'),
     terminals: t('Terminals of the nodes'),
     topology: t('Topology'),

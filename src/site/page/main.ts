@@ -1,7 +1,7 @@
 /** The page of the site: terminals, pictures and a lesson around the worker in which the swarm lives. */
 import { element, say, speak } from '../../views/webview/dom';
 import type { FromWorker, Picture, PicturePort, ToWorker } from '../protocol';
-import { pictures } from '../protocol';
+import { pictures, tries } from '../protocol';
 import * as kept from './kept';
 import { LessonPane } from './lesson';
 import { Terminals } from './terminals';
@@ -150,6 +150,7 @@ addEventListener('message', ({ data, origin }: MessageEvent<{ readonly leave?: u
   if (origin !== location.origin) return;
   if (data?.leave === 1 || data?.leave === -1) leave(document.activeElement, data.leave);
 });
+for (const what of tries) element(`try-${what}`).addEventListener('click', () => send({ kind: 'try', what }));
 element('share').addEventListener('click', () => send({ kind: 'share' }));
 element('open').addEventListener('click', () => file.click());
 file.addEventListener('change', async () => {

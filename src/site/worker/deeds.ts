@@ -1,5 +1,9 @@
 import { shellQuoted } from '../../unix/programs/printf';
+import type { ClusterState } from '../../views/model/cluster-state';
+import { hostname } from '../../views/model/node-rows';
 import type { RowObject } from '../../views/model/rows';
+import { byName } from '../../views/model/rows';
+import type { Try } from '../protocol';
 
 /** What a button or a drop of the topology means as a command, so that people see how it is typed. */
 export interface Deed {
@@ -45,6 +49,26 @@ export function joinNetwork(service: RowObject, network: RowObject): Deed {
 export function joinNewNetwork(name: string, services: readonly RowObject[]): Deed {
   const joins = services.map((service) => joinNetwork(service, { type: 'network', id: name, name }).text);
   return whole([`docker network create --driver overlay ${shellQuoted(name)}`, ...joins].join(' && '));
+}
+
+/** The command of a button for first visitors. It fits the swarm as it is now, which may be empty or come from a link. */
+export function deedToTry(what: Try, { services, nodes }: ClusterState): Deed {
+  if (what === 'list') return whole('docker service ls');
+  if (what === 'drain') {
+    const active = nodes.values().filter(({ Spec }) => Spec.Availability === 'active');
+    const name = active.map(hostname).sort(byName).at(-1) ?? 'swarm-1';
+    // The user decides about the last node, without which no task runs.
+    return { text: `docker node update --availability drain ${shellQuoted(name)}`, enter: active.length > 1 };
+  }
+  const [largest] = services
+    .values()
+    .flatMap(({ Spec }) => (Spec.Mode?.Replicated ? { name: Spec.Name, count: Spec.Mode.Replicated.Replicas ?? 1 } : []))
+    .sort((a, b) => b.count - a.count);
+  return whole(
+    largest
+      ? `docker service scale -d ${shellQuoted(largest.name)}=${largest.count + 3}`
+      : 'docker service create -d --name web --replicas 3 nginx',
+  );
 }
 
 /** The command for a button; undefined for one that is no command here. */

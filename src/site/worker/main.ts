@@ -13,6 +13,7 @@ import type { FromWorker, ToWorker } from '../protocol';
 import { siteStrings } from '../strings';
 import { openCluster } from './cluster';
 import type { Deed } from './deeds';
+import { deedToTry } from './deeds';
 import { Lessons } from './lessons';
 import { Pictures } from './pictures';
 import { Terminals } from './terminals';
@@ -146,6 +147,9 @@ class Site {
         break;
       case 'command':
         this.#terminals.command(message.node, message.text, message.enter);
+        break;
+      case 'try':
+        this.#type(deedToTry(message.what, this.#shown.model.objects));
         break;
       case 'share':
         await this.#share();

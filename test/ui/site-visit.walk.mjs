@@ -1,0 +1,34 @@
+// A first visit to the site on a laptop: what it is, and its three things to try.
+import assert from 'node:assert/strict';
+import { SiteTab } from './site-tab.mjs';
+
+export const Place = SiteTab;
+export const options = { viewport: { width: 1366, height: 768 } };
+
+export default async function walk(site, step) {
+  const { page } = site;
+  const press = (name) => page.getByRole('button', { name }).click();
+
+  await step('says in one line what it is, and docker service ls fits the terminal', async () => {
+    await site.shows('dns', 'which leads to 5 tasks');
+    const about = await page.getByText('A simulated Docker Swarm in this tab').boundingBox();
+    assert.ok(about.height < 24, `the sentence is ${about.height} pixels high`);
+    await press('List the services');
+    await page.locator('.xterm-rows > div', { hasText: /demo_proxy.*8080->8080\/tcp/ }).waitFor();
+    await site.shot('list');
+  });
+
+  await step('more tasks show in the topology, and the DNS answer follows and marks them', async () => {
+    await press('Add three tasks');
+    await site.shows('topology', '16 tasks');
+    await site.shows('dns', 'Changed since you asked: 5 tasks → 8 tasks');
+    assert.equal(await page.frameLocator('#dns').locator('.target.new').count(), 3);
+    await site.shot('scaled');
+  });
+
+  await step('a drained node loses its task of the global service', async () => {
+    await press('Drain a node');
+    await page.locator('.screen', { hasText: '--availability drain swarm-3' }).waitFor();
+    await site.shows('topology', '15 tasks');
+  });
+}
