@@ -51,14 +51,9 @@ async function record(workbench) {
   await frame(1.2);
   await scale(3);
   await frame(1.2);
-  await panel.locator('#name').fill('web');
-  await frame(0.6);
-  await panel.getByRole('button', { name: 'Ask', exact: true }).click();
+  await workbench.rowAction('Services', /^web/, 'Ask DNS');
   await leadsTo(3);
   await frame(2.5);
-  await panel.locator('#watch-toggle').click();
-  await panel.locator('#watch li').waitFor();
-  await frame(1.2);
   await scale(5);
   await leadsTo(5);
   await frame(4);

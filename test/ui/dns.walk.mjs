@@ -185,7 +185,9 @@ export default async function walk(workbench, step) {
     await workbench.shot('everywhere');
     await frame.getByRole('button', { name: 'Connect web to data' }).click();
     await workbench.dialog('Add web to the network data?', 'Add');
-    await frame.locator('#everywhere tr', { has: frame.locator('th.good', { hasText: 'web' }), hasText: 'changed' }).waitFor();
+    await frame
+      .locator('#everywhere tr', { has: frame.locator('th.good', { hasText: 'web' }), hasText: 'changed' })
+      .waitFor();
     await workbench.notification('web is on the network data');
     await workbench.clearNotifications();
     await workbench.shot('connected');

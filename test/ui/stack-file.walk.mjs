@@ -142,29 +142,32 @@ export default async function walk(workbench, step) {
     await workbench.press('Escape');
   });
 
-  await step('a new section of secrets goes below the services; an empty file offers the whole stack first', async () => {
-    fs.writeFileSync(path.join(workbench.folder, 'secret-stack.yml'), 'services:\n  web:\n    image: nginx\n    ');
-    fs.writeFileSync(path.join(workbench.folder, 'empty-stack.yml'), '');
-    await workbench.openFile('secret-stack.yml');
-    await workbench.goTo(4, 5);
-    await workbench.page.keyboard.type('swarm-use-secret', { delay: 50 });
-    await workbench.until(async () => !(await workbench.suggests('swarm-use-config')), 'the list to narrow');
-    await workbench.suggested('swarm-use-secret');
-    await workbench.press('Tab');
-    await workbench.until(async () => (await workbench.lines()).length > 6, 'the snippet');
-    assert.deepEqual((await workbench.lines()).slice(3, 10), [
-      ...['    secrets:', '      - source: db_password', '        mode: 0400', ''],
-      ...['secrets:', '  db_password:', '    external: true'],
-    ]);
-    await workbench.press('Escape');
-    await workbench.runCommand('File: Save All Files');
-    await workbench.runCommand('View: Close All Editors');
-    await workbench.press('Mod+P');
-    await workbench.quickInput.fill('empty-stack.yml');
-    await workbench.quickRow('empty-stack.yml').click();
-    await workbench.activeTab('empty-stack.yml');
-    await workbench.editor.click();
-    assert.equal((await workbench.suggestions())[0], 'swarm-stack');
-    await workbench.press('Escape');
-  });
+  await step(
+    'a new section of secrets goes below the services; an empty file offers the whole stack first',
+    async () => {
+      fs.writeFileSync(path.join(workbench.folder, 'secret-stack.yml'), 'services:\n  web:\n    image: nginx\n    ');
+      fs.writeFileSync(path.join(workbench.folder, 'empty-stack.yml'), '');
+      await workbench.openFile('secret-stack.yml');
+      await workbench.goTo(4, 5);
+      await workbench.page.keyboard.type('swarm-use-secret', { delay: 50 });
+      await workbench.until(async () => !(await workbench.suggests('swarm-use-config')), 'the list to narrow');
+      await workbench.suggested('swarm-use-secret');
+      await workbench.press('Tab');
+      await workbench.until(async () => (await workbench.lines()).length > 6, 'the snippet');
+      assert.deepEqual((await workbench.lines()).slice(3, 10), [
+        ...['    secrets:', '      - source: db_password', '        mode: 0400', ''],
+        ...['secrets:', '  db_password:', '    external: true'],
+      ]);
+      await workbench.press('Escape');
+      await workbench.runCommand('File: Save All Files');
+      await workbench.runCommand('View: Close All Editors');
+      await workbench.press('Mod+P');
+      await workbench.quickInput.fill('empty-stack.yml');
+      await workbench.quickRow('empty-stack.yml').click();
+      await workbench.activeTab('empty-stack.yml');
+      await workbench.editor.click();
+      assert.equal((await workbench.suggestions())[0], 'swarm-stack');
+      await workbench.press('Escape');
+    },
+  );
 }

@@ -64,19 +64,16 @@ export default async function walk(workbench, step) {
     await workbench.shot('three-nodes');
   });
 
-  await step(
-    'TALK-9: the subnet without its prefix length gets the offer of /24, at the field',
-    async () => {
-      await workbench.runCommand('Swarmscope: Create Network…');
-      await workbench.answer('Name of the network', 'collabnet');
-      await workbench.pick('Driver that connects the containers', 'overlay');
-      await workbench.question('Addresses of the network');
-      await workbench.quickInput.fill('10.0.3.0');
-      await workbench.quick.getByText('Press Enter to use 10.0.3.0/24').waitFor();
-      await workbench.shot('subnet-offer');
-      await workbench.press('Escape');
-    },
-  );
+  await step('TALK-9: the subnet without its prefix length gets the offer of /24, at the field', async () => {
+    await workbench.runCommand('Swarmscope: Create Network…');
+    await workbench.answer('Name of the network', 'collabnet');
+    await workbench.pick('Driver that connects the containers', 'overlay');
+    await workbench.question('Addresses of the network');
+    await workbench.quickInput.fill('10.0.3.0');
+    await workbench.quick.getByText('Press Enter to use 10.0.3.0/24').waitFor();
+    await workbench.shot('subnet-offer');
+    await workbench.press('Escape');
+  });
 
   await step('TALK-9: an encrypted overlay network with a subnet', async () => {
     await createNetwork(workbench, { name: 'collabnet', subnet: '10.0.3.0/24', encrypted: true });

@@ -92,7 +92,9 @@ function questions(app: App): WizardQuestion<NetworkForm>[] {
       },
       correct(text) {
         const meant = meantSubnet(text);
-        const why = /\/\d/.test(text) ? t('A subnet starts at its first address.') : t('A subnet needs a prefix length.');
+        const why = /\/\d/.test(text)
+          ? t('A subnet starts at its first address.')
+          : t('A subnet needs a prefix length.');
         return meant === undefined ? undefined : { text: meant, why };
       },
       write: (subnet, form) => ({ ...form, subnet }),

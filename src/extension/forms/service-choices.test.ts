@@ -34,7 +34,10 @@ it.each(['', 'w', 'web nginx', 'util alpine', 'web nginx --endpoint-mode dnsrr -
 );
 
 it('dnsrr with a mesh port gets two fixes, and the engine takes both', async () => {
-  for (const [index, port] of [[0, 90], [2, 91]] as const) {
+  for (const [index, port] of [
+    [0, 90],
+    [2, 91],
+  ] as const) {
     const { hint, choice } = (await itemsOf(`web${port} nginx --endpoint-mode dnsrr -p ${port}:80`))[index]!;
     expect(hint).toMatch(/^DNS round robin doesn’t work/);
     expect(choice.spec.EndpointSpec?.Mode).toBe(index === 0 ? 'vip' : 'dnsrr');

@@ -96,7 +96,8 @@ export const quickInput: WizardUi = {
   type(asking: TypeAsking): Promise<Answer<Typed>> {
     const list = vscode.window.createQuickPick<Item>();
     /** The row that Enter takes. The active one may still be that of an earlier text. */
-    const chosen = (rows = list.activeItems) => list.items.find(({ label }) => label === rows[0]?.label) ?? list.items[0];
+    const chosen = (rows = list.activeItems) =>
+      list.items.find(({ label }) => label === rows[0]?.label) ?? list.items[0];
     const command = () => {
       const picked = chosen()?.value;
       return picked === undefined ? undefined : asking.command?.({ text: list.value, picked });

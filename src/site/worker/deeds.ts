@@ -62,7 +62,9 @@ export function deedToTry(what: Try, { services, nodes }: ClusterState): Deed {
   }
   const [largest] = services
     .values()
-    .flatMap(({ Spec }) => (Spec.Mode?.Replicated ? { name: Spec.Name, count: Spec.Mode.Replicated.Replicas ?? 1 } : []))
+    .flatMap(({ Spec }) =>
+      Spec.Mode?.Replicated ? { name: Spec.Name, count: Spec.Mode.Replicated.Replicas ?? 1 } : [],
+    )
     .sort((a, b) => b.count - a.count);
   return whole(
     largest

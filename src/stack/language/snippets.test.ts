@@ -79,7 +79,10 @@ it('offers the file’s own networks and secrets as choices', () => {
 it.each([
   [`${web}    ^`, ''],
   [`${web}    ^\n`, ''],
-  [`${web}    ^\n\n# the cache\n  cache:\n    image: redis\n\n# all networks\nnetworks: {}\n`, '\n# all networks\nnetworks: {}\n'],
+  [
+    `${web}    ^\n\n# the cache\n  cache:\n    image: redis\n\n# all networks\nnetworks: {}\n`,
+    '\n# all networks\nnetworks: {}\n',
+  ],
 ])('a new section of secrets goes below the services of %j', (marked, after) => {
   const text = inserted(marked, offered(marked).find(({ prefix }) => prefix === 'swarm-use-secret')!);
   expect(text).toMatch(/^services:.*\n {4}secrets:\n {6}- source: db_password\n/s);

@@ -77,7 +77,12 @@ function linesAt(place: readonly string[], { under, lines }: StackSnippet): read
 }
 
 /** The declaration goes into its section. A new section goes below the services, in which the cursor is. */
-function declare(text: string, cursor: number, { section, name }: NonNullable<StackSnippet['uses']>, hasSection: boolean) {
+function declare(
+  text: string,
+  cursor: number,
+  { section, name }: NonNullable<StackSnippet['uses']>,
+  hasSection: boolean,
+) {
   const entry = `\n  ${name}:\n    external: true`;
   if (hasSection) {
     const found = new RegExp(`^${section}: *$`, 'm').exec(text);

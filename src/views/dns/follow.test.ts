@@ -19,7 +19,10 @@ const onRow = async (row: { service?: string; container?: string }) => {
 it('a service’s row is answered from a task that shares a network with it', async () => {
   await panel.ask('web', { from: 'lonely' });
   expect(await onRow({ service: 'web' })).toMatchObject({ asker: expect.stringMatching(/^client/), result: '3 tasks' });
-  expect(await onRow({ service: 'shop_db' })).toMatchObject({ asker: expect.stringMatching(/^shop_db/), result: '1 task' });
+  expect(await onRow({ service: 'shop_db' })).toMatchObject({
+    asker: expect.stringMatching(/^shop_db/),
+    result: '1 task',
+  });
 });
 
 it('a task’s row asks from that task for its service', async () => {

@@ -39,37 +39,53 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
     const same = replacementOf(answer.asker, options.directory.askers);
     return service ? askerNear(service, options.directory, same?.id) : same;
   };
-  return follow(question, how, askerIn, async (watch, options, asker) => {
-    const service = serviceIn(options);
-    if (!asker && answer.asker !== '') return goneText(answer.asker, options);
-    if (!asker && !service) return t('The service is gone.');
-    const before = seen;
-    seen = JSON.stringify([watch.finding, watch.lines[0]?.text]);
-    const isSame = before
-      ? before === seen
-      : asker?.id === question.from && JSON.stringify(watch.finding, parts) === JSON.stringify(answer.finding, parts);
-    if (asker && isSame) return undefined;
-    const { replies: _, ...now } = asker
-      ? await askDns({ ...question, from: asker.id }, asker, caches, options)
-      : { ...unasked(question, service!, options.directory), replies: [] };
-    answer = { ...now, service: answer.service, first };
-    return undefined;
-  }, () => answer);
+  return follow(
+    question,
+    how,
+    askerIn,
+    async (watch, options, asker) => {
+      const service = serviceIn(options);
+      if (!asker && answer.asker !== '') return goneText(answer.asker, options);
+      if (!asker && !service) return t('The service is gone.');
+      const before = seen;
+      seen = JSON.stringify([watch.finding, watch.lines[0]?.text]);
+      const isSame = before
+        ? before === seen
+        : asker?.id === question.from && JSON.stringify(watch.finding, parts) === JSON.stringify(answer.finding, parts);
+      if (asker && isSame) return undefined;
+      const { replies: _, ...now } = asker
+        ? await askDns({ ...question, from: asker.id }, asker, caches, options)
+        : { ...unasked(question, service!, options.directory), replies: [] };
+      answer = { ...now, service: answer.service, first };
+      return undefined;
+    },
+    () => answer,
+  );
 }
 
 /** Asks again after each change, since any row may be affected. */
 export function followTable(table: Everywhere, container: string, how: FollowOptions<Everywhere>): Follower {
   const { question, by } = table;
-  const summary = ({ answer, finding }: NodeAnswer) => [answer, finding?.isGood, ...endsOf(finding).map(({ address }) => address)].join();
+  const summary = ({ answer, finding }: NodeAnswer) =>
+    [answer, finding?.isGood, ...endsOf(finding).map(({ address }) => address)].join();
   const first = new Map(table.answers.map((row) => [row.node, row.isChanged ? '' : summary(row)]));
   const askerIn = ({ directory }: AskOptions) =>
     replacementOf(container, directory.askers) ?? (by === 'service' ? directory.askers[0] : undefined);
-  return follow(question, how, askerIn, async (_, options, asker) => {
-    if (by === 'node' && !asker) return goneText(container, options);
-    const now = await (by === 'node' ? askEveryNode(question, asker!, options) : askEveryService(question, options));
-    table = { ...now, answers: now.answers.map((row) => ({ ...row, isChanged: first.get(row.node) !== summary(row) })) };
-    return undefined;
-  }, () => table);
+  return follow(
+    question,
+    how,
+    askerIn,
+    async (_, options, asker) => {
+      if (by === 'node' && !asker) return goneText(container, options);
+      const now = await (by === 'node' ? askEveryNode(question, asker!, options) : askEveryService(question, options));
+      table = {
+        ...now,
+        answers: now.answers.map((row) => ({ ...row, isChanged: first.get(row.node) !== summary(row) })),
+      };
+      return undefined;
+    },
+    () => table,
+  );
 }
 
 function goneText(container: string, { directory }: AskOptions): string {

@@ -242,13 +242,20 @@ export class DnsHost {
     const question = plainQuestion(asker?.id ?? '', name);
     await this.#fill(question);
     if (asker) await this.#ask(question, options, async () => ({ service: service.ID }));
-    else await this.#add({ ...unasked(question, service, directory), service: service.ID, expectedOn: this.#place.real?.name });
+    else
+      await this.#add({
+        ...unasked(question, service, directory),
+        service: service.ID,
+        expectedOn: this.#place.real?.name,
+      });
   }
 
   /** Asks from a container: a task for the name of its service, another container for its own. */
   async #askFrom(container: string, options: AskOptions): Promise<void> {
     // A row names its task by the container, and a real swarm's tasks ask by their own IDs.
-    const task = options.directory.state.tasks.values().find(({ Status }) => Status.ContainerStatus?.ContainerID === container);
+    const task = options.directory.state.tasks
+      .values()
+      .find(({ Status }) => Status.ContainerStatus?.ContainerID === container);
     const asker = this.#asker(task?.ServiceID ? task.ID : container);
     const question = plainQuestion(asker.id, options.directory.serviceOf(asker)?.Spec.Name ?? asker.name);
     await this.#fill(question);

@@ -20,10 +20,7 @@ const rules: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
     () => t('Use letters, digits, "-" and "_" in the name. Start and end with a letter or digit.'),
   ],
   [/name must be 63 characters or fewer/, () => t('Shorten the name to 63 characters.')],
-  [
-    /(?:service|network with name) (\S+) already exists/,
-    (name) => t('{0} exists already. Choose another name.', name),
-  ],
+  [/(?:service|network with name) (\S+) already exists/, (name) => t('{0} exists already. Choose another name.', name)],
   [/image reference must be provided/, () => t('Add the image, such as nginx.')],
   [
     /(".*") is not a valid repository\/tag/,

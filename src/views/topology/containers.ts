@@ -71,6 +71,8 @@ export class Containers {
       name: (Names[0] ?? Id.slice(0, 12)).replace(/^\//, ''),
       mode: 'container',
       image: shortImage(Image),
+      stack: '',
+      sickness: '',
       livery: 0,
       running: 1,
       desired: 1,

@@ -1,5 +1,6 @@
 import type { ContainerSummary, Node, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
+import { inWords } from '../../formats/message';
 import { formatCpus, formatSize } from '../../formats/size';
 import { capitalized } from '../../formats/words';
 import { moment } from '../model/age';
@@ -49,6 +50,12 @@ export function detailsOf(model: ClusterModel, keys: Keys, key: number): Details
     [t('Internal'), network.Internal && t('yes')],
     [t('Ingress'), network.Ingress && t('yes')],
   ]);
+}
+
+/** The reason why a service is sick, as its row gives it; else empty. */
+export function sicknessOf(model: ClusterModel, service: string): string {
+  const finding = model.health.of(service);
+  return finding ? inWords(finding.reason, t) : '';
 }
 
 function taskLines(model: ClusterModel, keys: Keys, task: Task): Line[] {
@@ -116,6 +123,7 @@ function serviceLines(model: ClusterModel, keys: Keys, service: Service): Line[]
   const vips = new Map((Endpoint.VirtualIPs ?? []).map(({ NetworkID, Addr }) => [NetworkID, Addr]));
   const targets = (Spec.TaskTemplate.Networks ?? []).map(({ Target = '' }) => Target);
   return [
+    [t('Problem'), sicknessOf(model, service.ID)],
     [t('Mode'), modeOf(service)],
     [t('Replicas'), replicasOf(service)],
     [t('Image'), Spec.TaskTemplate.ContainerSpec?.Image?.replace(/@.*$/, '')],

@@ -13,6 +13,8 @@ export function pageStrings(): Record<string, string> {
     findHint: t('Find: web, web.2, swarm-1, 10.0.1.3, failed…'),
     found: t('{0} found', '{0}'),
     only: t('Show only the results'),
+    sickOne: t('1 sick service'),
+    sickMany: t('{0} sick services', '{0}'),
     troubleOne: t('1 task needs a look'),
     troubleMany: t('{0} tasks need a look', '{0}'),
     size: t('Size'),

@@ -26,7 +26,11 @@ function box(className: string, ...parts: (Node | string)[]): HTMLElement {
 }
 
 /** An answer with marks on the parts that have changed since the user asked. */
-export function answerView({ finding, first, result }: Answer & { readonly result: string }, title: string, fixer: Fixer): HTMLElement[] {
+export function answerView(
+  { finding, first, result }: Answer & { readonly result: string },
+  title: string,
+  fixer: Fixer,
+): HTMLElement[] {
   if (!finding) return [];
   const ends = endsOf(finding);
   const [added, removed] = first ? [missingIn(first.ends, ends), missingIn(ends, first.ends)] : [[], []];

@@ -120,7 +120,17 @@ function showResult(): void {
   const examples = question || askers.length === 0 ? undefined : examplesOf(names);
   const live = watch && (watch.finding ?? watch.lines[0]?.text);
   showAge();
-  if (!isNew('result', [answer, everywhere && [everywhere.question, everywhere.by, everywhere.answers], live, examples, real, readOnly])) return;
+  if (
+    !isNew('result', [
+      answer,
+      everywhere && [everywhere.question, everywhere.by, everywhere.answers],
+      live,
+      examples,
+      real,
+      readOnly,
+    ])
+  )
+    return;
 
   const again = watch ? 'watch' : !everywhere ? 'ask' : everywhere.by === 'node' ? 'everyNode' : 'everyService';
   const fixer: Fixer = {
@@ -142,15 +152,14 @@ function showResult(): void {
   element('start').hidden = question !== undefined;
   element('start').replaceChildren(
     make('p', 'quiet', say(examples ? 'nothingYet' : 'startFirst')),
-    ...(examples ?? []).map((example) =>
-      button(example, () => send({ kind: 'askNear', name: example })),
-    ),
+    ...(examples ?? []).map((example) => button(example, () => send({ kind: 'askNear', name: example }))),
   );
 }
 
 /** Shows the age of an answer that doesn't follow the swarm. */
 function showAge(): void {
-  const front = typeof shown === 'number' ? state?.history[shown] : shown === 'everywhere' ? state?.everywhere : undefined;
+  const front =
+    typeof shown === 'number' ? state?.history[shown] : shown === 'everywhere' ? state?.everywhere : undefined;
   const isOld = front !== undefined && Boolean(state?.real || state?.halted);
   element('age').hidden = !isOld;
   element('result').classList.toggle('halted', isOld && !state?.real);

@@ -1,5 +1,4 @@
 import { byName } from '../../model/rows';
-import { codesOf } from './codes';
 import { Crowd } from './crowd';
 import type { NetworkLook, NodeLook, ServiceLook, TaskLook } from './look';
 import { isAlone } from './look';
@@ -23,7 +22,6 @@ export class Cast {
   readonly #byService = new Map<number, Crowd>();
   /** Place of each service in the order of names. */
   #ranks: Map<number, number> | undefined;
-  readonly #codes = new Map<number, ReadonlyMap<string, string>>();
   /** Names of services that were removed. */
   readonly #former = new Map<number, string>();
   #sortedNodes: readonly NodeLook[] | undefined;
@@ -53,7 +51,6 @@ export class Cast {
     if (things.services.length > 0) this.#sortedServices = undefined;
     if (!renamed) return;
     this.#sortedServices = undefined;
-    this.#codes.clear();
     this.#ranks = undefined;
     for (const crowd of this.#byNode.values()) crowd.unsort();
   }
@@ -102,17 +99,8 @@ export class Cast {
     return this.#sortedServices;
   }
 
-  /** A service in so many letters, where there is room for no more. */
-  codeOf(key: number, length: 2 | 3): string {
-    let codes = this.#codes.get(length);
-    if (!codes) {
-      codes = codesOf(
-        this.sortedServices().map(({ name }) => name),
-        length,
-      );
-      this.#codes.set(length, codes);
-    }
-    return codes.get(this.serviceName(key)) ?? '';
+  isSick(service: number): boolean {
+    return Boolean(this.services.get(service)?.sickness);
   }
 
   /** Ingress first, then overlays by name, then what a node has for itself. */

@@ -1,4 +1,5 @@
 import type { NetworkResource, Node, Service, Task } from '../../../api';
+import { stackLabel } from '../../../stack/convert/namespace';
 import type { Change, ClusterState } from '../../model/cluster-state';
 import { isEncrypted, subnetOf } from '../../model/network-rows';
 import { hostname, shortImage } from '../../model/node-rows';
@@ -22,6 +23,9 @@ export class Feed {
   readonly #objects: ClusterState;
   readonly #keys: Keys;
   readonly #liveries: Liveries;
+  readonly #sicknessOf: (service: string) => string;
+  /** The sick services that the page knows, with their reasons. */
+  readonly #toldSick = new Map<string, string>();
   #slots = new Slots();
   readonly #dirty: Readonly<Record<Kind, Set<string>>> = {
     nodes: new Set(),
@@ -37,7 +41,13 @@ export class Feed {
   #backlog: readonly Task[] = [];
   #at = 0;
 
-  constructor(objects: ClusterState, keys: Keys, liveries: Liveries) {
+  constructor(
+    objects: ClusterState,
+    keys: Keys,
+    liveries: Liveries,
+    sicknessOf: (service: string) => string = () => '',
+  ) {
+    this.#sicknessOf = sicknessOf;
     this.#objects = objects;
     this.#keys = keys;
     this.#liveries = liveries;
@@ -51,6 +61,7 @@ export class Feed {
     for (const service of services.values()) this.#dirty.services.add(service.ID);
     for (const network of networks.values()) this.#dirty.networks.add(network.Id);
     this.#told.clear();
+    this.#toldSick.clear();
     this.#slots = new Slots();
     this.#backlog = tasks.values();
     this.#at = 0;
@@ -64,6 +75,8 @@ export class Feed {
         if (this.#told.get(id) !== this.#objects[kind].get(id)) this.#dirty[kind].add(id);
       }
     }
+    for (const id of change.services)
+      if ((this.#toldSick.get(id) ?? '') !== this.#sicknessOf(id)) this.#dirty.services.add(id);
     for (const id of change.tasks) this.#dirty.tasks.add(id);
   }
 
@@ -180,12 +193,18 @@ export class Feed {
     const vips = new Map((Endpoint.VirtualIPs ?? []).map((vip) => [vip.NetworkID, vip.Addr ?? '']));
     const targets = (Spec.TaskTemplate.Networks ?? Spec.Networks ?? []).map(({ Target = '' }) => Target);
     const update = UpdateStatus?.State;
+    const stack = Spec.Labels?.[stackLabel] ?? '';
+    const sickness = this.#sicknessOf(service.ID);
+    if (sickness) this.#toldSick.set(service.ID, sickness);
+    else this.#toldSick.delete(service.ID);
     return {
       key,
       name: Spec.Name,
       mode: modeOf(service),
       image: shortImage(Spec.TaskTemplate.ContainerSpec?.Image ?? ''),
-      livery: this.#liveries.of(Spec.Name),
+      stack,
+      sickness,
+      livery: this.#liveries.of(stack || Spec.Name),
       running: ServiceStatus?.RunningTasks ?? 0,
       desired: ServiceStatus?.DesiredTasks ?? Spec.Mode?.Replicated?.Replicas ?? 0,
       update: update && !/completed$/.test(update) ? update.replaceAll('_', ' ') : '',

@@ -88,11 +88,9 @@ describe.each(['dark', 'light'] as const)('the %s palette', (kind) => {
     expect(Math.min(...distances)).toBeGreaterThan(0.12);
   });
 
-  it('has no green, yellow, orange or red, which stand for health', () => {
-    for (const [red, green, blue] of colours) {
-      expect(blue).toBeGreaterThan(green);
-      expect(blue).toBeGreaterThan(0.75 * red);
-    }
+  it('has no colour near the red and yellow of trouble', () => {
+    for (const trouble of kind === 'dark' ? ['#f14c4c', '#cca700'] : ['#e51400', '#bf8803'])
+      for (const colour of colours) expect(distance(colour, light(trouble))).toBeGreaterThan(0.14);
   });
 
   it('stands out from the background', () => {

@@ -1,8 +1,8 @@
-/** Colours are given to services by name and remembered, so that a service looks the same tomorrow. */
+/** Colours are given to stacks, and to services without one, by name. They are remembered, so that a stack looks the same tomorrow. */
 import { hashText } from '../../../sim/hash';
 
 /** Colours that are told apart; a livery is a main colour with a second one for services beyond them. */
-export const hues = 5;
+export const hues = 8;
 /** Liveries that look different. */
 export const liveryCount = hues * hues;
 const mostRemembered = 2_000;

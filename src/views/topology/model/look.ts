@@ -31,7 +31,11 @@ export interface ServiceLook {
   readonly name: string;
   readonly mode: string;
   readonly image: string;
-  /** Number of its colours; the same as long as the workspace remembers. */
+  /** The name of its stack; empty without one. */
+  readonly stack: string;
+  /** The reason why it is sick, in a few words; else empty. */
+  readonly sickness: string;
+  /** Number of its colours, which a stack's services share; the same as long as the workspace remembers. */
   readonly livery: number;
   readonly running: number;
   readonly desired: number;

@@ -24,8 +24,9 @@ export function finder(cast: Cast, { text, trouble }: Query): Finder | undefined
   if (words.length === 0 && !trouble) return undefined;
   const tests = words.map((word) => test(cast, word));
   return {
-    task: (task) => (!trouble || isTrouble(task)) && tests.every(({ task: fits }) => fits(task)),
-    thing: (key) => words.length > 0 && tests.every(({ things }) => things.has(key)),
+    task: (task) =>
+      (!trouble || isTrouble(task) || cast.isSick(task.service)) && tests.every(({ task: fits }) => fits(task)),
+    thing: (key) => (trouble ? cast.isSick(key) : words.length > 0) && tests.every(({ things }) => things.has(key)),
   };
 }
 
@@ -37,7 +38,7 @@ function test(cast: Cast, word: string) {
   }
   for (const network of cast.networks.values()) if (has(network.name, network.subnet)) things.add(network.key);
   for (const service of cast.services.values()) {
-    const named = has(service.name, service.image, service.mode, service.update);
+    const named = has(service.name, service.image, service.mode, service.update, service.sickness);
     const found = service.networks.some(
       ({ network, vip }) => vip === word || has(cast.networks.get(network)?.name ?? ''),
     );

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { finder } from '../model/query';
-import { makeCast, options, task } from '../testing/testbed';
+import { makeCast, options, stackedCast, task } from '../testing/testbed';
 import { arrange } from './arrange';
 import type { Rect } from './arrangement';
 import { chipAt, overlaps } from './arrangement';
@@ -53,31 +53,43 @@ describe('places of things', () => {
     }
   });
 
-  it('many tasks are drawn smaller, then counted by service, then as heat', () => {
+  it('many tasks are drawn smaller, then grouped, then counted by service, then as heat', () => {
     const format = (nodes: number, tasks: number) =>
       arrange(makeCast(nodes, 20, tasks), options(1_280, 760)).format.name;
     expect([format(3, 12), format(6, 60), format(20, 300), format(100, 3_000), format(1_000, 20_000)]).toEqual([
       'sheets',
       'cards',
-      'numbers',
+      'groups',
       'cells',
       'heat',
     ]);
   });
 
-  it('small tasks fill the room, so that they have names', () => {
-    const size = options(1_050, 730);
-    const made = arrange(makeCast(30, 10, 300), size);
-    expect(made.format.name).toBe('tiles');
-    expect(made.lanes.at(-1)!.blocks[0]!.chip.width).toBeGreaterThan(45);
-    expect(made.height).toBeGreaterThan(600);
-    expect(made.height).toBeLessThanOrEqual(730);
-    // One task fewer on a node changes nothing.
-    expect(arrange(makeCast(30, 10, 299), { ...size, before: made }).lanes).toHaveLength(made.lanes.length);
+  it('groups stay inside their lanes, and none covers another', () => {
+    for (const [width, height] of [
+      [1_000, 600],
+      [500, 600],
+      [1_000, 380],
+    ] as const) {
+      const made = arrange(stackedCast(), options(width, height));
+      expect(made.format.name).toBe('groups');
+      for (const lane of made.lanes)
+        for (const block of lane.blocks) {
+          expect(inside(block, lane)).toBe(true);
+          expect(lane.blocks.filter((other) => overlaps(block, other))).toEqual([block]);
+        }
+    }
   });
 
-  it('a thousand tasks keep the colours of their services also in half a window', () => {
-    expect(arrange(makeCast(20, 7, 960), options(920, 372)).format.name).toBe('dots');
+  it('a sick service keeps its place on its network where others have no room', () => {
+    const cast = stackedCast();
+    const [rail] = arrange(cast, options(600, 600)).rails;
+    expect(rail!.more).toBeGreaterThan(50);
+    expect(rail!.pills[0]!.text).toBe('stack7_web');
+  });
+
+  it('a thousand tasks keep the names of their services also in half a window', () => {
+    expect(arrange(makeCast(20, 7, 960), options(920, 372)).format.name).toBe('groups');
   });
 
   it('the size stays where it is while a service goes to and fro at the edge of another', () => {

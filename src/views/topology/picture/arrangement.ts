@@ -45,6 +45,15 @@ export interface Block extends Rect {
   readonly chip: Format['chip'];
   /** The service that the block belongs to, in front of it. */
   readonly pill?: Pill;
+  /** In a group of a node's tasks: how many of them are in trouble. */
+  readonly trouble?: number;
+}
+
+/** The name of a stack and its colour bar, around the groups of its services in a lane. */
+export interface Band extends Rect {
+  readonly stack: string;
+  /** Key of one of its services. */
+  readonly service: number;
 }
 
 /** A node, a network, or the tasks that wait for a node. */
@@ -53,6 +62,7 @@ export interface Lane extends Rect {
   /** Key of the node or network; 0 for services on no network. */
   readonly key: number;
   readonly blocks: readonly Block[];
+  readonly bands?: readonly Band[];
 }
 
 /** Where everything is. Chips have no rectangles of their own before somebody looks at them. */

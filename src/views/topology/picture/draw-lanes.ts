@@ -1,6 +1,7 @@
 import { capitalized } from '../../../formats/words';
 import type { NodeLook } from '../model/look';
 import type { Lane, Rect } from './arrangement';
+import { drawGroups } from './draw-groups';
 import { livery } from './draw-tasks';
 import { drawPill } from './draw-top';
 import type { Emphasis } from './emphasis';
@@ -23,6 +24,7 @@ export function drawLane(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis)
     drawNode(scene, pen, lane, node);
     if (name === 'cells') drawCells(scene, pen, lane, emphasis);
   }
+  if (lane.bands) drawGroups(scene, pen, lane, emphasis);
 }
 
 function ground({ theme, selected, hovered }: Scene, pen: Pen, { key, ...rect }: Lane, off = false): void {
@@ -74,6 +76,8 @@ function drawNode(scene: Scene, pen: Pen, lane: Lane, node: NodeLook): void {
       bold: true,
       cut: 'middle',
     });
+    if (trouble && (node.name.length + trouble.word.length) * letter + inset + 20 <= room)
+      pen.text(trouble.word, x + width - 21, middle, room, { color: colour, size: 11, bold: true, align: 'right' });
     if (trouble) pen.shape(trouble.bad ? 'failed' : 'shutdown', x + width - 12, middle, 10, colour);
     else if (counts) pen.text(counted, x + width - 9, middle, 30, { color: theme.quiet, size: 11, align: 'right' });
     return;
@@ -96,7 +100,10 @@ function drawCells(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void
   const { chip, head, pad } = arrangement.format;
   const services = [...cast.onNode(lane.key).services].sort(
     ([a, one], [b, other]) =>
-      Number(b === scene.selected) - Number(a === scene.selected) || other.count - one.count || a - b,
+      Number(b === scene.selected) - Number(a === scene.selected) ||
+      Number(cast.isSick(b)) - Number(cast.isSick(a)) ||
+      other.count - one.count ||
+      a - b,
   );
   const most = services[0]?.[1].count ?? 1;
   const width = lane.width - 2 * pad;
@@ -118,12 +125,13 @@ function drawCells(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void
     pen.box(x, y, length, chip.height, { fill: isContrast(theme) ? undefined : mix(main, theme.lane, 0.3), radius: 2 });
     pen.box(x, y, 4, chip.height, { fill: main });
     if (second !== main) pen.box(x, y + chip.height / 2, 4, chip.height / 2, { fill: second });
-    const end = trouble > 0 ? 36 : 24;
+    const hasSign = trouble > 0 || cast.isSick(key);
+    const end = hasSign ? 36 : 24;
     pen.text(cast.serviceName(key), x + 8, y + chip.height / 2, width - 10 - end, {
       color: theme.text,
       size: 10.5,
     });
-    if (trouble > 0) pen.shape('warning', x + width - 27, y + chip.height / 2, 9, theme.bad);
+    if (hasSign) pen.shape('warning', x + width - 27, y + chip.height / 2, 9, theme.bad);
     pen.text(String(count), x + width - 3, y + chip.height / 2, 24, { color: theme.text, size: 10.5, align: 'right' });
   }
   pen.fade(1);
@@ -226,7 +234,10 @@ function drawNetwork(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): vo
     const tasks = cast.ofService(service).size;
     if (count === 0 && tasks > 0 && !cast.isContainer(service)) {
       const text = tasks === 1 ? say('task') : say('tasks', tasks);
-      pen.text(text, pill.x + pill.width + 14, pill.y + 12, 200, { color: theme.quiet, size: 11 });
+      const sickness = cast.services.get(service)?.sickness;
+      const start = pill.x + pill.width + 14;
+      const look = { color: sickness ? theme.bad : theme.quiet, size: 11 };
+      pen.text(sickness || text, start, pill.y + 12, x + width - start - 12, look);
     }
   }
   pen.fade(1);

@@ -8,9 +8,6 @@ import type { Scene } from './scene';
 import type { Theme } from './theme';
 import { isContrast, mix, serviceColour } from './theme';
 
-/** A tile of this width has room for a name, in pixels. */
-const named = 40;
-
 /** The form for a task's state; each form stands for states that a person would call the same. */
 function stateShape(task: TaskLook): ShapeName {
   if (standingOf(task) === 'going') return 'stopping';
@@ -59,7 +56,7 @@ export function livery(scene: Pick<Scene, 'cast' | 'theme'>, service: number): r
 export function drawTask(scene: Scene, pen: Pen, task: TaskLook, block: Block, rect: Rect): void {
   const [main, second] = livery(scene, task.service);
   if (block.look === 'dots') drawDot(scene, pen, task, rect, main);
-  else if (block.look === 'marks' || block.look === 'tiles') drawMark(scene, pen, task, rect, main, second);
+  else if (block.look === 'marks') drawMark(scene, pen, task, rect, main, second);
   else drawChip(scene, pen, task, block, rect, main, second);
   if (task.key === scene.selected || task.key === scene.hovered) {
     const { theme } = scene;
@@ -83,7 +80,7 @@ function drawDot({ theme }: Scene, pen: Pen, task: TaskLook, { x, y, width, heig
 }
 
 function drawMark(
-  { theme, cast }: Scene,
+  { theme }: Scene,
   pen: Pen,
   task: TaskLook,
   { x, y, width, height }: Rect,
@@ -91,19 +88,9 @@ function drawMark(
   second: string,
 ): void {
   const standing = standingOf(task);
-  if (standing === 'well' && width > 20) {
-    // A tile has room for a few letters of the service, and its colour beside them.
-    pen.box(x, y, width, height, { fill: isContrast(theme) ? theme.background : mix(main, theme.lane, 0.3) });
-    pen.box(x, y, 4, height, { fill: main });
-    if (second !== main) pen.box(x, y + height / 2, 4, height / 2, { fill: second });
-    const letters = { color: theme.text, size: 10, align: 'center', cut: 'middle' } as const;
-    const name = width < named ? cast.codeOf(task.service, 3) : cast.serviceName(task.service).split('_').at(-1)!;
-    pen.text(name, x + width / 2 + 2, y + height / 2, width < named ? width : width - 8, letters);
-  } else if (standing === 'well') {
+  if (standing === 'well') {
     pen.box(x, y, width, height, { fill: main });
     if (second !== main) pen.box(x, y + height - 3, width, 3, { fill: second });
-    const letters = { color: theme.background, size: 8.5, bold: true, align: 'center' } as const;
-    pen.text(cast.codeOf(task.service, 2), x + width / 2, y + height / 2, width + 2, letters);
   } else {
     pen.box(x + 0.5, y + 0.5, width - 1, height - 1, { fill: theme.background, stroke: main, radius: 2 });
     pen.shape(stateShape(task), x + width / 2, y + height / 2, height - 4, stateColour(task, theme));
@@ -111,9 +98,8 @@ function drawMark(
   if (task.failures > 0 && standing !== 'failed') pen.shape('corner', x + width - 3, y + 3, 12, theme.bad);
 }
 
-/** Two letters for a task without a number: its node, `2` for swarm-2, where the service stands beside it, else its service. */
-function mark(cast: Cast, { service, node }: TaskLook, { network }: Block): string {
-  if (network === undefined) return cast.codeOf(service, 2);
+/** Two letters for a task without a number: its node, `2` for swarm-2. */
+function nodeMark(cast: Cast, { node }: TaskLook): string {
   const name = cast.nodes.get(node)?.name ?? '?';
   return (/\d+$/.exec(name)?.[0] ?? name).slice(-2);
 }
@@ -130,9 +116,11 @@ function drawChip(
   const { theme, cast } = scene;
   const over = standingOf(task) !== 'well';
   const contrast = isContrast(theme);
+  const isSick = cast.isSick(task.service);
   pen.box(x + 0.5, y + 0.5, width - 1, height - 1, {
     fill: contrast ? theme.background : mix(main, theme.lane, over ? 0.07 : 0.2),
-    stroke: contrast ? theme.border : mix(main, theme.lane, 0.5),
+    stroke: isSick ? theme.bad : contrast ? theme.border : mix(main, theme.lane, 0.5),
+    line: isSick ? 2 : 1,
     dash: over,
     radius: 4,
   });
@@ -141,8 +129,7 @@ function drawChip(
   const colour = stateColour(task, theme);
   const name = cast.taskName(task);
   if (block.look === 'numbers') {
-    const short = task.slot > 0 ? String(task.slot) : mark(cast, task, block);
-    const label = width < 2 * named ? short : name;
+    const label = task.slot > 0 ? String(task.slot) : nodeMark(cast, task);
     pen.text(label, x + 10, y + height / 2, width - 24, { color: theme.text, size: 11, cut: 'middle' });
     pen.shape(stateShape(task), x + width - 9, y + height / 2, 9, colour);
     if (task.failures > 0) pen.shape('warning', x + width - 3, y + 4, 9, theme.bad);

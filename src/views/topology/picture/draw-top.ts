@@ -100,19 +100,18 @@ export function drawPill(scene: Scene, pen: Pen, pill: Pill, port: boolean, alph
   pen.fade(alpha);
   const [main, second] = livery(scene, service);
   const marked = service === selected;
+  const isSick = scene.cast.isSick(service);
+  const border = isSick ? theme.bad : isContrast(theme) ? theme.text : mix(main, theme.background, 0.6);
   pen.box(x + 0.5, y + 0.5, width - 1, height - 1, {
-    fill: isContrast(theme) ? theme.background : mix(main, theme.background, 0.16),
-    stroke: marked
-      ? theme.focus
-      : hovered === service || isContrast(theme)
-        ? theme.text
-        : mix(main, theme.background, 0.6),
-    line: marked ? 2 : 1,
+    fill: isContrast(theme) ? theme.background : mix(isSick ? theme.bad : main, theme.background, isSick ? 0.24 : 0.16),
+    stroke: marked ? theme.focus : hovered === service ? theme.text : border,
+    line: marked || isSick ? 2 : 1,
     radius: port ? 4 : height / 2,
   });
   const middle = y + height / 2;
-  pen.box(x + 8, middle - 4, 8, 8, { fill: main, radius: port ? 0 : 4 });
-  if (second !== main) pen.box(x + 8, middle, 8, 4, { fill: second, radius: 2 });
+  if (isSick) pen.shape('warning', x + 12, middle, 11, theme.bad);
+  else pen.box(x + 8, middle - 4, 8, 8, { fill: main, radius: port ? 0 : 4 });
+  if (second !== main && !isSick) pen.box(x + 8, middle, 8, 4, { fill: second, radius: 2 });
   const room = width - 28;
   pen.text(text, x + 20, middle, room, { color: theme.text, bold: port });
   if (detail) pen.text(detail, x + width - 10, middle, room, { color: theme.quiet, size: 10.5, align: 'right' });

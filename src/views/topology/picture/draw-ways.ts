@@ -19,7 +19,7 @@ export function drawLinks(scene: Scene, pen: Pen, seen: Rect): void {
   const task = cast.tasks.get(selected);
   const service = task?.service ?? (cast.services.has(selected) ? selected : 0);
   if (service === 0) return;
-  const pills = spotsOf(cast, arrangement, service, only).filter(({ kind }) => kind === 'service' || kind === 'port');
+  const pills = spotsOf(cast, arrangement, service, only).filter(({ on }) => on !== undefined);
   const chosen = pills.find(({ on }) => on === selectedOn) ?? pills.find(({ kind }) => kind === 'service');
   const from = task ? pills.filter(({ kind }) => kind === 'service') : chosen ? [chosen] : [];
   const tasks = task ? [task] : [...cast.ofService(service)];

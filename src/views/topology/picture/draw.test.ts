@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Cast } from '../model/cast';
 import { alone } from '../model/look';
-import { makeCast, node, options, service, task } from '../testing/testbed';
+import { makeCast, node, options, service, stackedCast, task } from '../testing/testbed';
 import { arrange } from './arrange';
 import { draw } from './draw';
 import { Motion } from './motion';
@@ -64,9 +64,20 @@ describe('the picture as a file', () => {
     const area = { x: 0, y: 0, width: arrangement.width, height: arrangement.height };
     draw({ cast, arrangement, theme, say, motion: new Motion<never>(), ...none }, pen, area);
     const found = texts(pen.finish(area.width, area.height, 'Topology', theme.font));
-    expect(arrangement.format.name).toBe('marks');
+    expect(arrangement.format.name).toBe('groups');
     for (let n = 1; n <= 30; n++) expect(found).toContain(`swarm-${n}`);
-    expect(found.filter((text) => text === 'db')).not.toEqual([]);
+    expect(found.filter((text) => text === 'db ×10')).not.toEqual([]);
+  });
+
+  it('names each group of tasks below its stack, and draws only sick services in red', () => {
+    const cast = stackedCast();
+    const file = svg(cast);
+    const found = texts(file);
+    expect(found.filter((text) => text === 'db ×2')).toHaveLength(8);
+    expect(found.filter((text) => text === 'stack0')).toHaveLength(5);
+    // Its group on a node, and its place on the network.
+    expect(file.split(`stroke="${theme.bad}"`)).toHaveLength(3);
+    expect(svg(makeCast(5, 60, 120))).not.toContain(theme.bad);
   });
 
   it('has every node, service, port and task in it, with states as text', () => {

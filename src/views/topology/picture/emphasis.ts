@@ -7,6 +7,8 @@ export interface Emphasis {
   task(task: TaskLook): number;
   service(key: number): number;
   network(key: number): number;
+  /** A service's tasks on a node. */
+  group(service: number, node: number): number;
   readonly only?: Finder;
 }
 
@@ -18,6 +20,15 @@ const all = (): number => 1;
  * looked for.
  */
 export function emphasisOf(scene: Scene): Emphasis {
+  const parts = partsOf(scene);
+  const group = (service: number, node: number): number => {
+    for (const task of scene.cast.onNode(node)) if (task.service === service && parts.task(task) === 1) return 1;
+    return back;
+  };
+  return { ...parts, group: parts.task === all ? all : group };
+}
+
+function partsOf(scene: Scene): Omit<Emphasis, 'group'> {
   const { cast, selected, path, only } = scene;
   const keep = only && { only };
   if (path) {

@@ -2,7 +2,7 @@ import type { Cast } from '../model/cast';
 import type { ServiceLook } from '../model/look';
 import type { ArrangeOptions, Block, Laid, Lane, Pill } from './arrangement';
 import type { Format } from './formats';
-import { formats, laneGap, margin } from './formats';
+import { formatNamed, laneGap, margin } from './formats';
 import { blockIn } from './node-lanes';
 import { isWanted, pillWidth } from './top';
 
@@ -26,8 +26,9 @@ export function networkLanes(cast: Cast, format: Format, options: ArrangeOptions
     key === 0
       ? !service.networks.some(({ network }) => cast.networks.has(network))
       : service.networks.some(({ network }) => network === key);
+  const sorted = cast.sortedServices().toSorted((a, b) => Number(!a.sickness) - Number(!b.sickness));
   for (const { key, swarm } of [...cast.sortedNetworks(), { key: 0, swarm: false }]) {
-    const services = cast.sortedServices().filter((service) => isOn(service, key));
+    const services = sorted.filter((service) => isOn(service, key));
     if (!swarm && services.length === 0) continue;
     const { only } = options;
     const wanted =
@@ -52,11 +53,7 @@ export function networkLanes(cast: Cast, format: Format, options: ArrangeOptions
       const rest = { x: margin + pad + column, y: at, width: room };
       // With services standing for their tasks, a row is a number of small marks no more: only the count is left.
       const count = isCoarse(format) ? 0 : cast.ofService(service.key).size;
-      const look = isCoarse(format)
-        ? formats.find(({ name }) => name === 'marks')!
-        : hasNames(format)
-          ? { ...format, chip }
-          : format;
+      const look = isCoarse(format) ? formatNamed('marks') : hasNames(format) ? { ...format, chip } : format;
       const block = blockIn(rest, { ...look, head: 0, pad: 0 }, count, { service: service.key, network: key });
       // A single row that is lower than the pill stands in its middle.
       const lower = Math.max(0, (pillHeight - block.height) / 2);
@@ -90,5 +87,5 @@ function nameWidth(cast: Cast, { measure }: ArrangeOptions): number {
 }
 
 function isCoarse({ name }: Format): boolean {
-  return name === 'cells' || name === 'dots' || name === 'heat';
+  return name === 'heat';
 }

@@ -1,11 +1,9 @@
 import type { Cast } from '../model/cast';
 import type { NodeLook } from '../model/look';
-import type { Arrangement, ArrangeOptions, Block, Laid, Lane } from './arrangement';
+import type { ArrangeOptions, Block, Laid, Lane } from './arrangement';
 import type { Format } from './formats';
-import { formats, laneGap, margin, mostCells } from './formats';
-
-/** No small chip becomes wider, in pixels. */
-const widest = 110;
+import { formatNamed, laneGap, margin, mostCells } from './formats';
+import { groupsOf } from './groups';
 
 /** Each node as a lane; tasks that wait for a node stand above them all. */
 export function nodeLanes(cast: Cast, format: Format, options: ArrangeOptions, top: number): Laid {
@@ -14,7 +12,7 @@ export function nodeLanes(cast: Cast, format: Format, options: ArrangeOptions, t
   let y = top;
   const waiting = options.waiting ? countOn(cast, 0, format, options) : 0;
   if (waiting > 0) {
-    const lane = waitingLane(format, waiting, width, y);
+    const lane = waitingLane(cast, format, waiting, y, options);
     lanes.push(lane);
     y += lane.height + laneGap;
   }
@@ -25,25 +23,40 @@ export function nodeLanes(cast: Cast, format: Format, options: ArrangeOptions, t
   const above = y;
   const room = options.height - margin - y;
   if (format.name === 'heat') return heat(nodes, lanes, width, y, room);
+  const { head, pad } = format;
   const counts = nodes.map(({ key }) => countOn(cast, key, format, options));
-  const lowest = bestColumns(counts, format, width, options.before?.columns);
-  const { columns, wide } = widened(counts, format, width, room, lowest.columns, options.before);
+  const contentOf = (index: number, rect: { x: number; y: number; width: number }) => {
+    const { key } = nodes[index]!;
+    if (format.name === 'groups')
+      return groupsOf(cast, key, rect.x + pad, rect.y + head, rect.width - 2 * pad, options);
+    const block = blockIn(rect, format, counts[index]!, { node: key });
+    return { blocks: [block], height: Math.max(block.height, format.chip.height) };
+  };
+  /** The height of each row of lanes, which its fullest lane decides. */
+  const heightsOf = (columns: number): number[] => {
+    const heights: number[] = [];
+    const rect = { x: 0, y: 0, width: laneWidth(width, columns) };
+    for (let index = 0; index < nodes.length; index++) {
+      const row = Math.floor(index / columns);
+      heights[row] = Math.max(heights[row] ?? 0, head + contentOf(index, rect).height + pad);
+    }
+    return heights;
+  };
+  const most = Math.max(1, Math.min(nodes.length, Math.floor((width + laneGap) / (format.lane + laneGap))));
+  const { columns, total, heights } = bestColumns(most, heightsOf, options.before?.columns);
   const lane = laneWidth(width, columns);
-  const heights = heightsOf(counts, wide, columns, lane);
   // Lanes that stand side by side go down to the end of the picture.
   const only = heights.length === 1 ? Math.max(heights[0]!, room) : 0;
   for (let row = 0; row < heights.length; row++) {
     const height = only || heights[row]!;
     for (let column = 0; column < columns && row * columns + column < nodes.length; column++) {
       const index = row * columns + column;
-      const { key } = nodes[index]!;
-      const x = margin + column * (lane + laneGap);
-      const rect = { x, y, width: lane, height };
-      lanes.push({ kind: 'node', key, ...rect, blocks: [blockIn(rect, wide, counts[index]!, { node: key })] });
+      const rect = { x: margin + column * (lane + laneGap), y, width: lane, height };
+      lanes.push({ kind: 'node', key: nodes[index]!.key, ...contentOf(index, rect), ...rect });
     }
     y += height + laneGap;
   }
-  return { lanes, columns, needed: above + lowest.total - laneGap, bottom: y - laneGap };
+  return { lanes, columns, needed: above + total - laneGap, bottom: y - laneGap };
 }
 
 /** What a lane has to have room for: tasks, or services where those stand for their tasks. */
@@ -87,63 +100,18 @@ export function blockIn(
   };
 }
 
-const mostColumns = (counts: readonly number[], format: Format, width: number): number =>
-  Math.max(1, Math.min(counts.length, Math.floor((width + laneGap) / (format.lane + laneGap))));
-
 const laneWidth = (width: number, columns: number): number => (width - (columns - 1) * laneGap) / columns;
 
 /** How many lanes side by side make the lowest picture; as many as before where that is nearly as good. */
-function bestColumns(counts: readonly number[], format: Format, width: number, before: number | undefined) {
-  let best: { columns: number; total: number; cost: number } | undefined;
-  for (let columns = mostColumns(counts, format, width); columns >= 1; columns--) {
-    const total = totalOf(heightsOf(counts, format, columns, laneWidth(width, columns)));
+function bestColumns(most: number, heightsOf: (columns: number) => number[], before: number | undefined) {
+  let best: { columns: number; heights: number[]; total: number; cost: number } | undefined;
+  for (let columns = most; columns >= 1; columns--) {
+    const heights = heightsOf(columns);
+    const total = heights.reduce((sum, height) => sum + height + laneGap, 0);
     const cost = total * (columns === before ? 0.9 : 1);
-    if (!best || cost < best.cost) best = { columns, total, cost };
+    if (!best || cost < best.cost) best = { columns, heights, total, cost };
   }
   return best!;
-}
-
-/** The height of each row of lanes, which its fullest lane decides. */
-function heightsOf(counts: readonly number[], format: Format, columns: number, lane: number): number[] {
-  const heights: number[] = [];
-  for (let first = 0; first < counts.length; first += columns) {
-    let fullest = 0;
-    for (let index = first; index < first + columns; index++) fullest = Math.max(fullest, counts[index] ?? 0);
-    const { height } = blockIn({ x: 0, y: 0, width: lane }, format, fullest, {});
-    heights.push(format.head + Math.max(height, format.chip.height) + format.pad);
-  }
-  return heights;
-}
-
-const totalOf = (heights: readonly number[]): number => heights.reduce((sum, height) => sum + height + laneGap, 0);
-
-/** How many lanes stand side by side, and their format. Small chips become so wide that they fill the room: then they have names. */
-function widened(
-  counts: readonly number[],
-  format: Format,
-  width: number,
-  room: number,
-  lowest: number,
-  before: Arrangement | undefined,
-): { readonly columns: number; readonly wide: Format } {
-  let best = { columns: lowest, wide: format };
-  if (format.name !== 'numbers' && format.name !== 'tiles') return best;
-  const same = before?.format.name === format.name ? before : undefined;
-  const had = same?.lanes.at(-1)?.blocks[0]?.chip.width;
-  const { gap } = format.chip;
-  for (let columns = mostColumns(counts, format, width); columns >= 1; columns--) {
-    const inner = laneWidth(width, columns) - 2 * format.pad;
-    for (let side = 1; ; side++) {
-      const chip = Math.min(widest, Math.floor((inner - (side - 1) * gap) / side));
-      if (chip <= best.wide.chip.width) break;
-      const wide = { ...format, chip: { ...format.chip, width: chip } };
-      const height = totalOf(heightsOf(counts, wide, columns, laneWidth(width, columns))) - laneGap;
-      // All stays where it is until there is room to spare, as it does for formats.
-      const stays = had === undefined || (columns === same?.columns && chip === had);
-      if (height <= room * (stays ? 1 : 0.9)) best = { columns, wide };
-    }
-  }
-  return best;
 }
 
 /** Nodes as small fields, as large as the room allows. */
@@ -163,14 +131,12 @@ function heat(nodes: readonly NodeLook[], lanes: Lane[], width: number, y: numbe
   return { lanes, columns, needed: bottom, bottom };
 }
 
-/** Tasks that no node was found for, at most three rows of them; where many wait they are marks. */
-function waitingLane(format: Format, waiting: number, width: number, y: number): Lane {
-  const marks = formats.find(({ name }) => name === 'marks')!;
-  const small = format.chip.width < 100 || waiting > 60 ? marks : formats[1]!;
-  const rect = { x: margin, y, width, height: 0 };
-  const block = blockIn(rect, { ...small, head: 28, pad: 10 }, waiting, { node: 0 });
-  const rows = Math.min(3, Math.ceil(waiting / block.columns));
-  const height = rows * (small.chip.height + small.chip.gap);
-  const shown = { ...block, height, count: Math.min(waiting, rows * block.columns) };
-  return { kind: 'waiting', key: 0, ...rect, height: 28 + height + 6, blocks: [shown] };
+/** Tasks that no node was found for: at most three rows of cards, or else groups. */
+function waitingLane(cast: Cast, format: Format, waiting: number, y: number, options: ArrangeOptions): Lane {
+  const rect = { kind: 'waiting', key: 0, x: margin, y, width: options.width - 2 * margin } as const;
+  const block = blockIn(rect, { ...formatNamed('cards'), head: 28, pad: 10 }, waiting, { node: 0 });
+  if (format.chip.height > 20 && waiting <= 3 * block.columns)
+    return { ...rect, height: 28 + block.height + 10, blocks: [block] };
+  const { height, ...groups } = groupsOf(cast, 0, margin + 10, y + 28, rect.width - 20, options, true);
+  return { ...rect, ...groups, height: 28 + height + 6 };
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { makeCast, options } from '../testing/testbed';
+import { makeCast, options, stackedCast } from '../testing/testbed';
 import { arrange } from './arrange';
+import { contains } from './arrangement';
 import type { Direction, Spot } from './places';
 import { nextSpot, spotAt, spotsOf } from './places';
 
@@ -51,4 +52,14 @@ describe('arrow keys on nodes side by side', () => {
     expect(nextSpot(cast, picture, task, 'up')?.key).toBe(two.key);
     expect(cast.tasks.get(nextSpot(cast, picture, task, 'right')!.key)?.node).toBe(three.key);
   });
+});
+
+it('a group stands for its service, and is the place of its tasks', () => {
+  const cast = stackedCast();
+  const picture = arrange(cast, options(1_000, 600));
+  for (const task of cast.tasks.values()) {
+    const { x, y, kind } = spotsOf(cast, picture, task.key)[0]!;
+    expect([kind, spotAt(cast, picture, x + 2, y + 2)?.key]).toEqual(['task', task.service]);
+    expect(picture.lanes.find((lane) => contains(lane, x, y))?.key).toBe(task.node);
+  }
 });

@@ -8,7 +8,7 @@ import { chipAt, contains, overlaps } from './arrangement';
 export interface Spot extends Rect {
   readonly key: number;
   readonly kind: 'port' | 'service' | 'network' | 'node' | 'task';
-  /** Of services: the network on whose rail it is; -1 for published ports. */
+  /** Of services: the network on whose rail it is; -1 for published ports; none for its group on a node. */
   readonly on?: number;
 }
 
@@ -21,7 +21,7 @@ export function tasksIn(cast: Cast, block: Block, only?: Finder): readonly TaskL
 
 /** Whether tasks stand in a block one by one. */
 export function hasChips({ look }: Block): boolean {
-  return look !== 'cells' && look !== 'heat';
+  return look !== 'groups' && look !== 'cells' && look !== 'heat';
 }
 
 /** What is under a point. */
@@ -42,8 +42,7 @@ export function spotAt(cast: Cast, arrangement: Arrangement, x: number, y: numbe
   const lane = arrangement.lanes.find((one) => contains(one, x, y));
   if (!lane) return undefined;
   for (const block of lane.blocks) {
-    const service = block.pill && pill([block.pill], 'service', lane.key);
-    if (service) return service;
+    if (block.pill && contains(block.pill, x, y)) return pillSpot(block.pill, lane);
     if (!hasChips(block) || !contains(block, x, y)) continue;
     const { chip, columns } = block;
     const column = Math.floor((x - block.x) / (chip.width + chip.gap));
@@ -55,6 +54,10 @@ export function spotAt(cast: Cast, arrangement: Arrangement, x: number, y: numbe
   return laneSpot(lane);
 }
 
+function pillSpot(pill: Pill, { kind, key }: Lane): Spot {
+  return { ...rectOf(pill), key: pill.service, kind: 'service', ...(kind === 'network' && { on: key }) };
+}
+
 function laneSpot(lane: Lane): Spot | undefined {
   if (lane.key === 0) return undefined;
   return { ...rectOf(lane), key: lane.key, kind: lane.kind === 'node' ? 'node' : 'network' };
@@ -63,11 +66,14 @@ function laneSpot(lane: Lane): Spot | undefined {
 /** All places of a thing, first the one that shows it best. */
 export function spotsOf(cast: Cast, arrangement: Arrangement, key: number, only?: Finder): Spot[] {
   const spots: Spot[] = [];
+  const groups: Spot[] = [];
   const task = cast.tasks.get(key);
   for (const lane of arrangement.lanes) {
     if (lane.key === key && key !== 0) spots.push(laneSpot(lane)!);
     for (const block of lane.blocks) {
-      if (block.pill?.service === key) spots.push({ ...rectOf(block.pill), key, kind: 'service', on: lane.key });
+      if (block.pill?.service === key) (block.look === 'groups' ? groups : spots).push(pillSpot(block.pill, lane));
+      if (block.look === 'groups' && block.service === task?.service && block.node === task?.node)
+        spots.push({ ...rectOf(block), key, kind: 'task' });
       const mine = task && (block.service === undefined ? block.node === task.node : block.service === task.service);
       if (!mine || !hasChips(block)) continue;
       const index = tasksIn(cast, block, only).indexOf(task);
@@ -81,7 +87,7 @@ export function spotsOf(cast: Cast, arrangement: Arrangement, key: number, only?
   }
   for (const port of arrangement.ports)
     if (port.service === key) spots.push({ ...rectOf(port), key, kind: 'port', on: -1 });
-  return spots;
+  return [...spots, ...groups];
 }
 
 export type Direction = 'left' | 'right' | 'up' | 'down';
@@ -151,7 +157,7 @@ function nearby(cast: Cast, arrangement: Arrangement, from: Spot | undefined, on
     if (spot) spots.push(spot);
     if (!around || !overlaps(lane, around)) continue;
     for (const block of lane.blocks) {
-      if (block.pill) spots.push({ ...rectOf(block.pill), key: block.pill.service, kind: 'service', on: lane.key });
+      if (block.pill) spots.push(pillSpot(block.pill, lane));
       if (!hasChips(block)) continue;
       for (const [index, task] of tasksIn(cast, block, only).slice(0, block.count).entries()) {
         const rect = chipAt(block, index);

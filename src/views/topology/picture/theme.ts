@@ -19,12 +19,12 @@ export interface Theme {
 }
 
 /**
- * Colours of services. Chosen by a search so that any two are told apart by people with any kind of colour blindness, and
- * stand out from the background (tested with the liveries). All are blue or violet: green, yellow and red mean health.
+ * Colours of stacks, chosen by a search so that people with any kind of colour blindness tell them apart. None is near the
+ * red and yellow of trouble.
  */
 export const palettes: Readonly<Record<'dark' | 'light', readonly string[]>> = {
-  dark: ['#6699aa', '#cc55ff', '#bbeeff', '#8855aa', '#ccaaff'],
-  light: ['#0000bb', '#9966aa', '#77bbff', '#440066', '#6644ff'],
+  dark: ['#2588ff', '#06d286', '#d7a4fe', '#a6731f', '#88ffff', '#e128c3', '#d0f94d', '#626b7b'],
+  light: ['#1d23d3', '#2a7e96', '#c34df5', '#76681f', '#2fc1ff', '#7e0c8b', '#64af00', '#13392f'],
 };
 
 export function serviceColour(theme: Theme, hue: number): string {

@@ -30,7 +30,11 @@ export function arrangeTop(cast: Cast, format: Format, options: ArrangeOptions) 
     const step = format.chip.height > 30 ? 36 : 30;
     const most = unfolded ? Number.POSITIVE_INFINITY : Math.max(1, Math.floor((height * 0.32) / step));
     const all = railsOf(cast, services);
-    for (const { network, on } of all.slice(0, all.length > most ? most : undefined)) {
+    // Where not all fit, networks with sick services stay. Their own networks show them better than ingress.
+    const rank = ({ network, on }: (typeof all)[number]) =>
+      !on.some(({ service }) => service.sickness) ? 2 : Number(cast.networks.get(network)?.ingress ?? false);
+    const kept = new Set(all.toSorted((a, b) => rank(a) - rank(b)).slice(0, most));
+    for (const { network, on } of all.filter((rail) => kept.has(rail))) {
       const pills = row(on, margin + name, y + (step - pillHeight) / 2, width - 2 * margin - name, options);
       const line = margin + name - 8;
       const whole = step + furtherRows(pills.pills);
@@ -70,7 +74,7 @@ function railsOf(cast: Cast, services: readonly ServiceLook[]): { network: numbe
   return none ? [...rails, { network: 0, on: none }] : rails;
 }
 
-/** Pills one after another, as many as there is room for; where not all have room, first those that are asked for. */
+/** Pills one after another, as many as there is room for; where not all have room, first those that are asked for, then sick ones. */
 function row(
   items: readonly Named[],
   x: number,
@@ -80,10 +84,15 @@ function row(
 ): { readonly pills: readonly Pill[]; readonly more: number } {
   const { first } = options;
   const laid = pillsOf(items, x, y, width, options);
-  if (laid.more === 0 || !first || !items.some(({ service }) => first(service.key))) return laid;
-  const asked = items.filter(({ service }) => first(service.key));
-  const rest = items.filter(({ service }) => !first(service.key));
-  return pillsOf([...asked, ...rest], x, y, width, options);
+  if (laid.more === 0) return laid;
+  const rank = ({ service }: Named) => (first?.(service.key) ? 0 : service.sickness ? 1 : 2);
+  return pillsOf(
+    items.toSorted((a, b) => rank(a) - rank(b)),
+    x,
+    y,
+    width,
+    options,
+  );
 }
 
 function pillsOf(items: readonly Named[], x: number, y: number, width: number, { measure, unfolded }: ArrangeOptions) {

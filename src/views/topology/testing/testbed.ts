@@ -25,6 +25,8 @@ export function service(index: number, more: Partial<ServiceLook> = {}): Service
     name: ['web', 'api', 'db'][index] ?? `service-${index}`,
     mode: 'replicated',
     image: 'nginx:latest',
+    stack: '',
+    sickness: '',
     livery: index,
     running: 1,
     desired: 1,
@@ -80,6 +82,19 @@ export function makeCast(nodes: number, services: number, tasks: number): Cast {
     ),
     [],
   );
+  return cast;
+}
+
+/** 120 tasks on 5 nodes: 8 stacks of 7 or 8 services, whose two tasks share a node. `stack7_web` is sick. */
+export function stackedCast(): Cast {
+  const cast = makeCast(5, 60, 120);
+  const names = ['web', 'db', 'api', 'cache', 'queue', 'worker', 'search', 'scheduler'];
+  const services = Array.from({ length: 60 }, (_, index) => {
+    const stack = `stack${index % 8}`;
+    const name = `${stack}_${names[Math.floor(index / 8)]}`;
+    return service(index, { name, stack, livery: index % 8, sickness: index === 7 ? 'crashes' : '' });
+  });
+  cast.takeThings({ nodes: [], networks: [], services, gone: [] });
   return cast;
 }
 

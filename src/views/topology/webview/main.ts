@@ -153,9 +153,10 @@ function writeNow(): void {
   for (const list of [cast.nodes, cast.services, cast.networks])
     for (const key of list.keys()) if (fits?.thing(key) && !cast.isContainer(key)) matches++;
   found.textContent = fits ? say('found', matches) : '';
-  trouble.hidden = troubled === 0 && trouble.getAttribute('aria-pressed') !== 'true';
-  trouble.textContent = troubled === 1 ? say('troubleOne') : say('troubleMany', troubled);
   const count = (size: number, one: string, many: string) => (size === 1 ? say(one) : say(many, size));
+  const sick = cast.sortedServices().filter(({ sickness }) => sickness).length;
+  trouble.hidden = troubled + sick === 0 && trouble.getAttribute('aria-pressed') !== 'true';
+  trouble.textContent = sick > 0 ? count(sick, 'sickOne', 'sickMany') : count(troubled, 'troubleOne', 'troubleMany');
   const { containers } = cast;
   element('counts').textContent = [
     count(cast.nodes.size, 'nodeCount', 'nodeCounts'),

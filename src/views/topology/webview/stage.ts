@@ -5,7 +5,7 @@ import type { Finder } from '../model/query';
 import { arrange } from '../picture/arrange';
 import type { Arrangement, Rect } from '../picture/arrangement';
 import { draw } from '../picture/draw';
-import { formats } from '../picture/formats';
+import { formatsOf } from '../picture/formats';
 import { Motion } from '../picture/motion';
 import type { Spot } from '../picture/places';
 import { spotAt, spotsOf } from '../picture/places';
@@ -139,6 +139,7 @@ export class Stage {
 
   /** Makes tasks larger or smaller by one format; `0` fits everything again. */
   resize(by: -1 | 0 | 1): void {
+    const formats = formatsOf(this.showing.view);
     const now = formats.indexOf(this.arrangement.format);
     this.showing.format = by === 0 ? undefined : Math.max(0, Math.min(formats.length - 1, now - by));
     this.refresh();

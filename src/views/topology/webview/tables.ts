@@ -131,7 +131,11 @@ export class Tables {
     services.show(
       meantServices.slice(0, 1_000).map((service) => [
         { text: service.name, key: service.key },
-        { text: `${service.running}/${service.desired}${service.update && ` · ${service.update}`}` },
+        {
+          text: [`${service.running}/${service.desired}`, service.sickness || service.update]
+            .filter(Boolean)
+            .join(' · '),
+        },
         { text: service.image },
         {
           text: service.networks

@@ -57,9 +57,14 @@ export function describe(cast: Cast, key: number): { readonly name: string; read
     const ports = service.ports.map(({ published, target }) => `${published}:${target}`);
     return {
       name: service.name,
-      facts: [`${service.running}/${service.desired}`, service.mode, service.image, ...ports, service.update].filter(
-        Boolean,
-      ),
+      facts: [
+        `${service.running}/${service.desired}`,
+        service.sickness,
+        service.mode,
+        service.image,
+        ...ports,
+        service.update,
+      ].filter(Boolean),
     };
   }
   const network = cast.networks.get(key);

@@ -1,0 +1,55 @@
+import type { Lane } from './arrangement';
+import { livery } from './draw-tasks';
+import type { Emphasis } from './emphasis';
+import { groupFont, groupInset } from './groups';
+import type { Pen } from './pen';
+import type { Scene } from './scene';
+import { isContrast, mix } from './theme';
+
+/** The stacks of a lane, and in each its services with their counts. Sick services are red, and have a sign. */
+export function drawGroups(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void {
+  const { cast, theme, selected, hovered } = scene;
+  const bar = (service: number, x: number, y: number, height: number) => {
+    const [main, second] = livery(scene, service);
+    pen.box(x, y, 3, height, { fill: main });
+    if (second !== main) pen.box(x, y + height / 2, 3, height / 2, { fill: second });
+  };
+  for (const { stack, service, x, y, width, height } of lane.bands ?? []) {
+    bar(service, x, y, height);
+    pen.text(stack, x + groupInset.bar, y + 8.5, width - groupInset.bar, {
+      color: theme.text,
+      size: groupFont,
+      bold: true,
+    });
+  }
+  const chosen = cast.tasks.get(selected);
+  for (const { pill, trouble = 0, node } of lane.blocks) {
+    if (!pill) continue;
+    const { service, text, x, y, width, height } = pill;
+    const isSick = cast.isSick(service);
+    const alarm = isSick ? theme.bad : trouble > 0 ? theme.warn : undefined;
+    const isChosen = service === selected || (chosen?.service === service && chosen.node === node);
+    pen.fade(emphasis.group(service, lane.key));
+    pen.box(x + 0.5, y + 0.5, width - 1, height - 1, {
+      fill: isContrast(theme) ? theme.background : mix(alarm ?? livery(scene, service)[0], theme.lane, 0.24),
+      stroke: isChosen
+        ? theme.focus
+        : service === hovered
+          ? theme.text
+          : (alarm ?? (isContrast(theme) ? theme.border : undefined)),
+      line: isChosen || isSick ? 1.5 : 1,
+      radius: 3,
+    });
+    let start = x + 5;
+    if (lane.kind === 'waiting' || !cast.services.get(service)?.stack) {
+      bar(service, x, y, height);
+      start += 3;
+    }
+    if (alarm) {
+      pen.shape('warning', start + 4, y + height / 2, 10, alarm);
+      start += groupInset.sign;
+    }
+    pen.text(text, start, y + height / 2, x + width - start, { color: theme.text, size: groupFont, cut: 'middle' });
+  }
+  pen.fade(1);
+}

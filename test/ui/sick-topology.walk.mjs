@@ -1,0 +1,54 @@
+// The topology of a large, sick swarm on a laptop: where the database runs, and what is sick.
+import assert from 'node:assert/strict';
+import { sickServices, simulateSickSwarm } from './sick-swarm.mjs';
+
+export const options = { viewport: { width: 1366, height: 768 } };
+export const follows = 'dns';
+
+export default async function walk(workbench, step) {
+  const page = () => workbench.webview('#counts');
+  const sick = Object.keys(sickServices);
+
+  await step('counts the sick services, and its table has just those', async () => {
+    await workbench.openContainer('Swarmscope');
+    await workbench.row('Nodes', 'swarm-1');
+    await simulateSickSwarm(workbench);
+    await workbench.runCommand('Swarmscope: Show Topology');
+    const frame = await page();
+    const button = frame.getByRole('button', { name: `${sick.length} sick services` });
+    await button.waitFor();
+    await workbench.shot('nodes');
+    await frame.locator('[data-view=networks]').click();
+    await workbench.shot('networks');
+    await button.click();
+    await frame.locator('[data-view=table]').click();
+    const names = frame.locator('#tables table').nth(1).locator('tbody th');
+    await workbench.until(async () => (await names.count()) === sick.length, 'the sick services');
+    assert.deepEqual(await names.allInnerTexts(), sick);
+    await button.click();
+    await frame.locator('[data-view=nodes]').click();
+    await workbench.themeOfShots('light');
+    await workbench.shot('light');
+  });
+
+  await step('a click on the database’s group chooses its service', async () => {
+    const frame = await page();
+    await frame.locator('#find').fill('shop_db.1');
+    await frame.locator('#find').press('Enter');
+    await frame.locator('#details-facts dd', { hasText: 'swarm-2' }).first().waitFor();
+    await workbench.shot('database');
+    const { x, y } = await frame.locator('.here').boundingBox();
+    await workbench.page.mouse.click(x + 8, y + 8);
+    await frame.locator('#details-kind', { hasText: 'Service' }).waitFor();
+    assert.equal(await frame.locator('#details-title').innerText(), 'shop_db');
+  });
+
+  await step('Ask DNS answers for it from a task of its stack', async () => {
+    await (await page()).locator('#details-actions button', { hasText: 'More…' }).click();
+    await workbench.menuItem('Ask DNS…');
+    const panel = await workbench.webview('#name');
+    await panel.locator('#summary.good', { hasText: 'the virtual address of shop_db' }).waitFor();
+    assert.match(await panel.locator('#from option:checked').textContent(), /^shop_/);
+    await workbench.shot('asked');
+  });
+}
