@@ -3,10 +3,13 @@ description: Says what a Docker swarm would make of your stack files, and writes
 branding: { icon: check-circle, color: blue }
 inputs:
   files:
-    description: Stack files, one or a pattern such as deploy/*.yml on each line
+    description: Stack files, one or a pattern such as deploy/**/*.yml on each line
     required: true
   cluster:
     description: A description of the cluster that they are for
+    default: ""
+  variables:
+    description: A file with variables for the stack files
     default: ""
   sarif:
     description: The file to write for code scanning
@@ -41,13 +44,33 @@ runs:
         NODE_BIN: ${{ steps.install.outputs.bin }}
         FILES: ${{ inputs.files }}
         CLUSTER: ${{ inputs.cluster }}
+        VARIABLES: ${{ inputs.variables }}
         SARIF: ${{ inputs.sarif }}
       run: |
         PATH="${NODE_BIN:+$NODE_BIN:}$PATH"
-        IFS=$'\n' # a name may have spaces in it, and a pattern stands for all files that fit
+        IFS=$'\n' # a name may have spaces in it
+        files=()
+        while IFS=$' \t' read -r pattern; do
+          if [ -z "$pattern" ]; then continue; fi
+          if [ -f "$pattern" ]; then files+=("$pattern"); continue; fi
+          if [[ $pattern == *'**'* ]] && ! shopt -s globstar; then
+            echo "::error::$pattern needs bash 4 or newer. Give a pattern for each folder instead."
+            exit 2
+          fi
+          count=${#files[@]}
+          # As in the paths of a workflow, **.yml also looks into folders.
+          for file in $(sed -E 's,(^|/)\*\*([^/]),\1**/*\2,g' <<<"$pattern"); do
+            if [ -f "$file" ]; then files+=("$file"); fi
+          done
+          if [ ${#files[@]} = "$count" ]; then
+            echo "::error::No file matches $pattern"
+            files+=("$pattern") # the check ends with 2, and still reports the other files
+          fi
+        done <<<"${FILES//$'\r'/}"
         options=()
         if [ -n "$CLUSTER" ]; then options+=(--cluster "$CLUSTER"); fi
+        if [ -n "$VARIABLES" ]; then options+=(--variables "$VARIABLES"); fi
         status=0
-        swarmscope check "${options[@]}" --format sarif -- $FILES >"$SARIF" || status=$?
-        swarmscope check "${options[@]}" -- $FILES || true
+        swarmscope check "${options[@]}" --format sarif -- "${files[@]}" >"$SARIF" || status=$?
+        swarmscope check "${options[@]}" -- "${files[@]}" || true
         exit $status

@@ -12,7 +12,7 @@ import { lookupIn } from '../stack/compose/template';
 import { readArguments } from './arguments';
 import { formats } from './check-formats';
 import { clusterOf, clusterOptions } from './real-swarm';
-import { environment } from './stack-files';
+import { variablesOf, variablesOptions } from './stack-files';
 import { complain, fileTrouble, isUsageError, UsageError } from './usage';
 
 const usage = `Usage: swarmscope check [OPTIONS] STACK.yml...
@@ -29,6 +29,7 @@ Options:
       --format FORMAT   text, json or sarif (default text)
       --ignore CODE     Leave out the messages with this code, as the comment '# swarmscope-ignore CODE' does for its file
       --stack NAME      Name of the stack
+      --variables FILE  Variables for the stack files
 
 Each STACK.yml is a separate stack, and - is the standard input. An override file is checked with the base file beside it.
 'swarmscope snapshot' writes the description of a cluster; or write it by hand, with the sections nodes, services,
@@ -40,6 +41,7 @@ The exit status is 1 if a file has an error, and 2 if a file can't be read.
 const options = {
   'compose-file': { type: 'string', short: 'c', multiple: true },
   ...clusterOptions,
+  variables: variablesOptions.variables,
   engine: { type: 'string' },
   format: { type: 'string' },
   ignore: { type: 'string', multiple: true },
@@ -67,7 +69,9 @@ export async function check(args: readonly string[]): Promise<number> {
   if (positionals.length + parts.length === 0)
     throw new UsageError("give at least one stack file: 'swarmscope check STACK.yml'");
   let cluster: ClusterView | undefined;
+  let env: Record<string, string>;
   try {
+    env = variablesOf(values);
     cluster = await clusterOf(values);
   } catch (error) {
     if (isUsageError(error)) throw error;
@@ -78,7 +82,7 @@ export async function check(args: readonly string[]): Promise<number> {
   const names = [...new Set(groups.flat())];
   const input = names.includes('-') ? textOf(await buffer(process.stdin)) : '';
   const texts = new Map(names.map((file) => [file, file === '-' ? input : readText(file)]));
-  const read = await Promise.all(groups.map((files) => readStackFiles(files, texts, values.stack)));
+  const read = await Promise.all(groups.map((files) => readStackFiles(files, texts, values.stack, env)));
   const stacks = read.filter((stack) => stack !== null);
   const contents = new Map(
     (await Promise.all(stacks.map(({ stack }) => readContents(stack, (file) => fs.promises.readFile(file))))).flatMap(
@@ -109,13 +113,13 @@ async function readStackFiles(
   names: readonly string[],
   texts: ReadonlyMap<string, string | null>,
   name: string | undefined,
+  env: Record<string, string>,
 ): Promise<StackToCheck | null> {
   const files = names.map((file) => ({ name: file, text: texts.get(file)! }));
   if (names.some((file) => texts.get(file) === null)) return null;
   const first = names[0]!;
   const folder = path.dirname(path.resolve(first));
   const beside = path.join(folder, '.env');
-  const env = environment();
   const variables = fs.existsSync(beside) ? readText(beside) : null;
   const load = (all: readonly StackFile[]) => loadStack({ files: all, folder, env, keepUnset: true });
   const stack = load(files);

@@ -9,7 +9,7 @@ import { shownRefusal, withFileValues } from '../stack/plan/credentials';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { readArguments } from './arguments';
 import { clusterOf, clusterOptions, withSwarm } from './real-swarm';
-import { stackFiles } from './stack-files';
+import { stackFiles, variablesOf, variablesOptions } from './stack-files';
 import { complain, isUsageError, UsageError } from './usage';
 
 const usage = `Usage: swarmscope diff [OPTIONS] STACK.yml...
@@ -20,7 +20,7 @@ Options:
       --context NAME    Docker context of a manager (default: the one that docker uses)
       --host ADDRESS    Address of a manager: unix://, tcp://, https:// or ssh://
       --cluster FILE    Snapshot or description of the swarm, instead of the running one
-      --env-file FILE   Variables for the stack files
+      --variables FILE  Variables for the stack files (formerly --env-file)
       --show-values     Show values that may be credentials
       --stack NAME      Name of the stack (default: the name of the file)
 
@@ -30,7 +30,7 @@ differs, 1 if something does, and 2 if the files or the swarm can't be read.
 
 const options = {
   ...clusterOptions,
-  'env-file': { type: 'string' },
+  ...variablesOptions,
   'show-values': { type: 'boolean' },
   stack: { type: 'string' },
   help: { type: 'boolean', short: 'h' },
@@ -45,7 +45,7 @@ export async function diff(args: readonly string[]): Promise<number> {
   }
   if (positionals.length === 0) throw new UsageError("give at least one stack file: 'swarmscope diff STACK.yml'");
   try {
-    const loaded = await readStack(positionals, stackFiles.from(values['env-file']));
+    const loaded = await readStack(positionals, stackFiles.from(variablesOf(values)));
     const { refusal } = beforeDeploy(loaded);
     if (refusal !== undefined) throw new Error(values['show-values'] ? refusal : shownRefusal(refusal));
     const cluster = (await clusterOf(values)) ?? (await withSwarm({}, readCluster));

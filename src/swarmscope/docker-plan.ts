@@ -23,7 +23,7 @@ const flags: readonly Flag[] = [
   { name: 'compose-file', short: 'c', value: 'strings', text: 'Path to a Compose file, or "-" to read from stdin' },
   { name: 'detach', short: 'd', text: 'Accepted as by docker stack deploy; no effect', isIgnored: true },
   { name: 'detailed-exitcode', text: 'End with 2 if the deployment would change something' },
-  { name: 'env-file', value: 'string', text: 'File with variables for the Compose files' },
+  { name: 'env-file', value: 'string', text: 'Former name of --variables' },
   { name: 'format', value: 'string', text: 'Format of the output ("text"|"json"|"markdown") (default "text")' },
   { name: 'prune', text: 'Prune services that are no longer referenced' },
   { name: 'quiet', short: 'q', text: 'Accepted as by docker stack deploy; no effect', isIgnored: true },
@@ -33,6 +33,7 @@ const flags: readonly Flag[] = [
     text: 'When the deployment asks for digests ("always"|"changed"|"never") (default "always")',
   },
   { name: 'show-values', text: 'Show values that may be credentials' },
+  { name: 'variables', value: 'string', text: 'File with variables for the Compose files' },
   { name: 'with-registry-auth', text: 'Plan a deployment that sends your registry login to the nodes' },
 ];
 
@@ -152,7 +153,7 @@ async function complete(words: readonly string[], place: SwarmPlace): Promise<nu
     return 0;
   };
   const [noFiles, files] = [4, 0];
-  if (/^(-c|--compose-file|--env-file)$/.test(before)) return answer([], files);
+  if (/^(-c|--compose-file|--env-file|--variables)$/.test(before)) return answer([], files);
   if (before === '--format') return answer(['json', 'markdown', 'text'], noFiles);
   if (before === '--resolve-image') return answer(['always', 'changed', 'never'], noFiles);
   if (last.startsWith('-'))

@@ -51,7 +51,8 @@ export async function plugin(args: readonly string[]): Promise<number> {
     }
     makeFolder(folder);
     const program = await fs.realpath(process.argv[1]!);
-    const line = [process.execPath, program, 'docker-plan'].map(singleQuoted).join(' ');
+    // Without `--`, Node takes options such as --env-file from the plugin's arguments.
+    const line = [process.execPath, '--', program, 'docker-plan'].map(singleQuoted).join(' ');
     await fs.writeFile(file, `#!/bin/sh\n${mark}\nexec ${line} "$@"\n`, { mode: 0o755 });
     await fs.chmod(file, 0o755);
     process.stdout.write(`Installed ${file}\nTry: docker plan -c stack.yml mystack\n`);

@@ -8,7 +8,7 @@ import { readCluster } from '../stack/checks/cluster/read-cluster';
 import { parseDotEnv } from '../stack/compose/dotenv';
 import { lookupIn } from '../stack/compose/template';
 import type { StackFiles } from '../stack/deploy/read';
-import { fileTrouble } from './usage';
+import { complain, fileTrouble } from './usage';
 
 /** The environment of this process. */
 export const environment = (): Record<string, string> =>
@@ -17,12 +17,29 @@ export const environment = (): Record<string, string> =>
 /** The standard input, which can be read once. */
 let input: Promise<Uint8Array> | undefined;
 
-/** Stack files of this machine's disk, with the environment of this process. */
+/** Options of all commands that read stack files. `--env-file` is the former name. */
+export const variablesOptions = {
+  variables: { type: 'string' },
+  'env-file': { type: 'string' },
+} as const;
+
+/** The variables for stack files: the environment, and the file of `--variables` for the rest. Throws when the file can't be read. */
+export function variablesOf(
+  options: {
+    readonly [Name in keyof typeof variablesOptions]?: string;
+  },
+): Record<string, string> {
+  if (options['env-file'] !== undefined)
+    complain('use --variables instead of --env-file: Node reads that option too, and obeys NODE_OPTIONS in the file');
+  const file = options.variables ?? options['env-file'];
+  return file === undefined ? environment() : { ...readEnvFile(file), ...environment() };
+}
+
+/** Stack files of this machine's disk. */
 export const stackFiles = {
-  /** Where stack files come from. A file of variables gives those that the environment does not have. Throws when it cannot be read. */
-  from: (envFile?: string): StackFiles => ({
+  from: (env: StackFiles['env']): StackFiles => ({
     folder: process.cwd(),
-    env: envFile === undefined ? environment() : { ...readEnvFile(envFile), ...environment() },
+    env,
     read: (path) => fs.readFile(path),
     stdin: () => (input ??= buffer(process.stdin)),
   }),

@@ -14,7 +14,7 @@ import type { RunOptions } from '../stack/scenario/run-scenario';
 import { runTest } from '../stack/scenario/run-scenario';
 import { readArguments } from './arguments';
 import { clusterOf, clusterOptions } from './real-swarm';
-import { environment, readImagesFile } from './stack-files';
+import { readImagesFile, variablesOf, variablesOptions } from './stack-files';
 import { tryLesson } from './try-lesson';
 import { complain, fileTrouble, isUsageError, UsageError } from './usage';
 
@@ -32,6 +32,7 @@ Options:
                         lessons use their own
       --context NAME    Run them on copies of the swarm of a Docker context; it is only read
       --host ADDRESS    Address of that swarm, instead of a context
+      --variables FILE  Variables for the stack files
       --images FILE     Descriptions of images, as for 'swarmscope serve'
 
 The exit status is 1 if a test fails, and 2 if a file can't be read.
@@ -39,6 +40,7 @@ The exit status is 1 if a test fails, and 2 if a file can't be read.
 
 const options = {
   ...clusterOptions,
+  variables: variablesOptions.variables,
   reporter: { type: 'string' },
   output: { type: 'string' },
   only: { type: 'string' },
@@ -67,7 +69,9 @@ export async function test(args: readonly string[]): Promise<number> {
   useShellLibrary();
   let swarm: ClusterView | undefined;
   let images: string | undefined;
+  let env: Record<string, string>;
   try {
+    env = variablesOf(values);
     images = values.images === undefined ? undefined : readImagesFile(values.images);
     swarm = await clusterOf(values);
   } catch (error) {
@@ -76,7 +80,7 @@ export async function test(args: readonly string[]): Promise<number> {
     return 2;
   }
   const results: ScenarioResult[] = [];
-  for (const file of positionals) results.push(await runFile(file, only, { swarm, images }));
+  for (const file of positionals) results.push(await runFile(file, only, env, { swarm, images }));
   if (output === undefined) process.stdout.write(reporter(results));
   else {
     fs.writeFileSync(output, reporter(results));
@@ -89,6 +93,7 @@ export async function test(args: readonly string[]): Promise<number> {
 async function runFile(
   file: string,
   only: string,
+  env: Record<string, string>,
   given: Pick<RunOptions, 'swarm' | 'images'>,
 ): Promise<ScenarioResult> {
   let text: string;
@@ -109,7 +114,7 @@ async function runFile(
   }
   const files = {
     folder: path.dirname(path.resolve(file)),
-    env: environment(),
+    env,
     read: (name: string): Promise<Uint8Array> => fs.promises.readFile(name),
   };
   const results: ScenarioResult['tests'][number][] = [];

@@ -16,7 +16,7 @@ import { mountedFiles } from '../stack/trial/mounted-files';
 import type { Files } from '../unix/files';
 import { oneOf, readProfile } from './arguments';
 import { clusterOf, clusterOptions } from './real-swarm';
-import { readImagesFile, stackFiles } from './stack-files';
+import { readImagesFile, stackFiles, variablesOf, variablesOptions } from './stack-files';
 import { complain, isUsageError, UsageError } from './usage';
 
 /** Options of all commands that try a stack on a simulated cluster. */
@@ -25,7 +25,7 @@ export const trialOptions = {
   stack: { type: 'string' },
   profile: { type: 'string' },
   format: { type: 'string' },
-  'env-file': { type: 'string' },
+  ...variablesOptions,
   images: { type: 'string' },
   assume: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
@@ -37,7 +37,7 @@ export const trialUsage = `\
                             cluster on which the stack can work)
       --context NAME        Docker context of the swarm that the stack is for; it is only read
       --host ADDRESS        Address of that swarm, instead of a context
-      --env-file FILE       Variables for the stack files
+      --variables FILE      Variables for the stack files (formerly --env-file)
       --images FILE         Descriptions of images, as for 'swarmscope serve'
       --assume              Go on with examples where a required variable or a file is missing
       --stack NAME          Name of the stack (default: the one that the files mention, or the
@@ -77,7 +77,7 @@ interface Outcome {
 }
 
 /** How to go on where something is missing that only the user knows. */
-const missingHelp = `Give variables with --env-file FILE. To go on with examples, add --assume.`;
+const missingHelp = `Give variables with --variables FILE. To go on with examples, add --assume.`;
 
 /** The name that the files expect, or one from the path. */
 async function nameOf(file: string, { loaded, read }: CompleteStack): Promise<string> {
@@ -107,9 +107,9 @@ export async function tryStack(
   useShellLibrary();
   let isIncomplete = false;
   try {
+    const from = stackFiles.from(variablesOf(values));
     const cluster = await clusterOf(values);
-    const read = (fillsAll: boolean) =>
-      completeStack(files, stackFiles.from(values['env-file']), { fillsGaps: !cluster, fillsAll });
+    const read = (fillsAll: boolean) => completeStack(files, from, { fillsGaps: !cluster, fillsAll });
     const complete = await read(values.assume ?? false);
     const garbled = complete.loaded.sources.find(({ document }) => isUtf16(document.text));
     if (garbled) throw new Error(`${garbled.name}: ${markless}`);
@@ -120,7 +120,7 @@ export async function tryStack(
       cluster,
       images: values.images === undefined ? undefined : readImagesFile(values.images),
       ...complete,
-      written: () => readStack(files, { ...stackFiles.from(values['env-file']), documents }, { keepUnset: true }),
+      written: () => readStack(files, { ...from, documents }, { keepUnset: true }),
       withExamples: () => read(true),
       // A running swarm is imitated by its own version.
       profile: given ?? (cluster?.engine === undefined ? defaultProfile : profileFor(cluster.engine)),
