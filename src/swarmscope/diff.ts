@@ -6,6 +6,7 @@ import { compareStack } from '../stack/compare/compare-stack';
 import { diffText } from '../stack/compare/diff-text';
 import { guessStackName } from '../stack/language';
 import { shownRefusal, withFileValues } from '../stack/plan/credentials';
+import { variablesBehind } from '../stack/plan/unset-variables';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { readArguments } from './arguments';
 import { clusterOf, clusterOptions, withSwarm } from './real-swarm';
@@ -45,9 +46,13 @@ export async function diff(args: readonly string[]): Promise<number> {
   }
   if (positionals.length === 0) throw new UsageError("give at least one stack file: 'swarmscope diff STACK.yml'");
   try {
-    const loaded = await readStack(positionals, stackFiles.from(variablesOf(values)));
+    const env = variablesOf(values);
+    const loaded = await readStack(positionals, stackFiles.from(env));
     const { refusal } = beforeDeploy(loaded);
-    if (refusal !== undefined) throw new Error(values['show-values'] ? refusal : shownRefusal(refusal));
+    if (refusal !== undefined) {
+      const cause = await variablesBehind(refusal, loaded, env);
+      throw new Error((values['show-values'] ? refusal : shownRefusal(refusal)) + (cause ? `\n${english(cause)}` : ''));
+    }
     const cluster = (await clusterOf(values)) ?? (await withSwarm({}, readCluster));
     const name = values.stack ?? guessStackName(path.resolve(positionals[0]!));
     const text = diffText(compareStack(cluster, loaded.config, name, values['show-values']), loaded);

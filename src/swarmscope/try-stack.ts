@@ -51,6 +51,7 @@ type TrialValues = { readonly [Name in Exclude<keyof typeof trialOptions, 'help'
 interface StackTrial {
   readonly name: string;
   readonly loaded: LoadedStack;
+  readonly env: CompleteStack['env'];
   readonly read: (path: string) => Promise<Uint8Array>;
   /** One on which the stack can work when there is none. */
   readonly cluster?: ClusterView;

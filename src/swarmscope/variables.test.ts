@@ -49,3 +49,69 @@ it('--env-file still works, and names --variables once', async () => {
   expect(await plan(['--env-file', variables, stack])).toBe(0);
   expect(output.match(/use --variables instead/g)).toHaveLength(1);
 });
+
+const running = write(
+  'running.json',
+  JSON.stringify({
+    nodes: [{ hostname: 'a', role: 'manager' }],
+    services: [
+      {
+        ID: 'db',
+        Spec: {
+          Name: 'shop_db',
+          Labels: { 'com.docker.stack.namespace': 'shop' },
+          TaskTemplate: { ContainerSpec: { Image: 'nginx:1', Env: ['DB_PASSWORD=hunter22', 'URL=db://a', 'NONE='] } },
+        },
+      },
+    ],
+  }),
+);
+async function planOf(service: string, ...more: string[]): Promise<string> {
+  await plan(['--cluster', running, '--stack', 'shop', write('db.yml', `services: {db: {${service}}}`), ...more]);
+  return output;
+}
+
+it.each([
+  ['{DB_PASSWORD: "${SHOP_PW}"}', 'SHOP_PW', 'DB_PASSWORD'],
+  ['["DB_PASSWORD=${SHOP_PW:-}"]', 'SHOP_PW', 'DB_PASSWORD'],
+  ['[DB_PASSWORD]', 'DB_PASSWORD', 'DB_PASSWORD'],
+  ['{URL: "db://$SHOP_HOST"}', 'SHOP_HOST', 'URL'],
+])('a plan warns below its verdict that %s empties a value', async (environment, variable, name) => {
+  const lines = (await planOf(`image: "nginx:1", environment: ${environment}`)).split('\n');
+  expect(lines[1]).toContain(
+    `${variable} isn’t set, so it empties a value that is set now: shop_db environment.${name}.`,
+  );
+  expect(output).not.toContain('hunter22');
+});
+
+it.each(['{NONE: "$SHOP_X", NEW: "$SHOP_Y"}', '{DB_PASSWORD: "${SHOP_PW:-other}"}', '{DB_PASSWORD: ""}'])(
+  'a plan has no such warning for %s',
+  async (environment) => {
+    expect(await planOf(`image: "nginx:1", environment: ${environment}`)).toMatch(/would work(?![\s\S]*empties)/);
+  },
+);
+
+it('a plan has no such warning when a later file sets the value', async () => {
+  const later = write('later.yml', 'services: {db: {environment: {URL: other}}}');
+  expect(await planOf('image: "nginx:1", environment: {URL: $SHOP_URL}', later)).toMatch(
+    /would work(?![\s\S]*empties)/,
+  );
+});
+
+it.each([
+  'image: "nginx:${SHOP_X}"',
+  'image: "nginx:${SHOP_X:?}"',
+  'image: nginx, deploy: {replicas: "${SHOP_X}"}',
+  'image: nginx, deploy: {placement: {constraints: ["node.hostname == ${SHOP_X}"]}}',
+])('the refusal of %s names its variable, and no other', async (service) => {
+  expect(await planOf(`${service}, labels: {a: $SHOP_Y}`)).toMatch(
+    /refused[\s\S]*The variable SHOP_X isn’t set. docker stack deploy doesn’t read .env/,
+  );
+});
+
+it.each(['image: Nginx', 'image: nginx, hostname: "a$SHOP_X", deploy: {placement: {constraints: [nonsense]}}'])(
+  'the refusal of %s blames no variable',
+  async (service) => {
+    expect(await planOf(`${service}, labels: {a: $SHOP_Y}`)).toMatch(/refused(?![\s\S]*n’t set)/);
+  },
+);

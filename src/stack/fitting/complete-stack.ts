@@ -33,6 +33,8 @@ export function missingText({ variables, files }: MissingInputs): string {
 
 export interface CompleteStack {
   readonly loaded: LoadedStack;
+  /** The variables that it was read with, examples included. */
+  readonly env: StackFiles['env'];
   readonly read: StackHost['read'];
   readonly missing: MissingInputs;
   /** Variables that nothing sets, and files that are not there, whether examples took their place or not. */
@@ -49,6 +51,8 @@ export interface Completion {
   readonly fillsGaps: boolean;
   /** Also variables that must have a value, and all files that are not there. */
   readonly fillsAll?: boolean;
+  /** Whether the `.env` file beside the first file fills gaps before examples do. */
+  readonly readsDotEnv?: boolean;
 }
 
 /**
@@ -58,7 +62,7 @@ export interface Completion {
 export async function completeStack(
   names: readonly string[],
   disk: StackFiles,
-  { fillsGaps, fillsAll = false }: Completion,
+  { fillsGaps, fillsAll = false, readsDotEnv = fillsGaps }: Completion,
 ): Promise<CompleteStack> {
   const from: StackFiles = { ...disk, documents: new Map() };
   const assumed: string[] = [];
@@ -66,7 +70,7 @@ export async function completeStack(
   const folder = names[0] === '-' ? from.folder : folderOf(absolute(from.folder, names[0] ?? '-'));
   const files = first.sources.map(({ raw }) => raw);
   let env = from.env;
-  if (fillsGaps && openVariables(files, lookupIn(env)).length > 0) {
+  if (readsDotEnv && openVariables(files, lookupIn(env)).length > 0) {
     const beside = absolute(folder, '.env');
     const text = await from.read(beside).then(textOf, () => undefined);
     const own = text === undefined ? undefined : variablesOf(text, env);
@@ -116,6 +120,7 @@ export async function completeStack(
     assumed.push(text === '' ? `touch ${path}` : `printf '${text.replaceAll('\n', '\\n')}\\n' > ${path}`);
   return {
     loaded,
+    env,
     read,
     assumed,
     gaps: { variables: open, files: [...absent] },

@@ -1,6 +1,6 @@
 import type { Plan } from './plan';
 import { alike, changeText, fieldText, notChecked, outageText, planText, verdictText } from './text';
-import { outagesOf } from './verdict';
+import { outagesOf, warningTexts } from './verdict';
 
 /** GitHub refuses a comment of more than 65,536 characters. This leaves room for a few lines around the plan. */
 const mostCharacters = 62_000;
@@ -28,7 +28,8 @@ export function planMarkdown(plan: Plan): string {
 
 function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
   const { stack, refusal, services = [], objects, pending, lostNames } = plan;
-  const { flaws = [], failures = [], warnings = [], assumed = [] } = plan;
+  const { flaws = [], failures = [], assumed = [] } = plan;
+  const warnings = warningTexts(plan);
   const cut = (text: string) => (values || text.length <= 400 ? text : `${text.slice(0, 400)}…`);
   const code = (text: string) => span(cut(text));
   const prose = (text: string) => escaped(cut(text));
@@ -62,6 +63,7 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
     `### ${code(stack)}: ${verdictText(plan)}`,
     '',
     ...(refusal === undefined ? [] : [fenced(cut(refusal)), '']),
+    ...list('Warning: emptied values', warnings.emptied.map(prose), first),
     ...list(
       '',
       failures.map(({ message, evidence, fix }) =>
@@ -78,7 +80,7 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
     ...list(
       'Warnings',
       [
-        ...warnings.map(({ message }) => prose(message)),
+        ...warnings.others.map(prose),
         ...flaws.map(
           ({ file, line, severity, message }) => `${code(`${file}:${line}`)} ${severity}: ${prose(message)}`,
         ),

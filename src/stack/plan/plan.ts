@@ -43,6 +43,8 @@ import { findingsOf, hopeless, waitFor } from './outcome';
 import type { RegistryAnswers } from './registry';
 import type { ServicePlan } from './services';
 import { servicePlans } from './services';
+import { emptiedValues, variablesBehind } from './unset-variables';
+import { emptiedCode } from './verdict';
 import { warningsOf } from './warnings';
 
 /** What `docker stack deploy` would do to a cluster. All of it is data; times are milliseconds from the deployment on. */
@@ -113,6 +115,8 @@ export interface PlannedRollout extends Rollout {
 export interface PlanOptions {
   readonly stack: string;
   readonly loaded: LoadedStack;
+  /** The variables that `loaded` was read with. With them, the plan names the unset ones that do harm. */
+  readonly env?: Readonly<Record<string, string>>;
   /** The cluster as it is; one on which the stack can work when absent. */
   readonly cluster?: ClusterView;
   /** The same cluster as `client.lab.state()` gives it, where it is simulated: then the copy is exact. */
@@ -150,7 +154,28 @@ const otherContents = btoa('other contents');
 const mostNeighbours = 10;
 
 /** Tries a deployment on a copy of the cluster. The cluster itself is not asked, and nothing in it changes. */
-export const planStack = async (options: PlanOptions): Promise<Plan> => (await planWithNeighbours(options)).plan;
+export async function planStack(options: PlanOptions): Promise<Plan> {
+  const { plan } = await planWithNeighbours(options);
+  const { stack, loaded, cluster, env } = options;
+  if (!env) return plan;
+  const words = wordsFor(options);
+  const emptied = (cluster ? emptiedValues(cluster, loaded, stack, env) : []).map((message) => ({
+    code: emptiedCode,
+    message: words(message),
+  }));
+  const refusalOf = async (other: LoadedStack) => (await tryOnce({ ...options, loaded: other }, [])).refusal;
+  const cause = plan.refusal && (await variablesBehind(plan.refusal, loaded, env, refusalOf));
+  return {
+    ...plan,
+    ...(cause && { refusal: `${plan.refusal?.trimEnd()}\n${words(cause)}` }),
+    ...(emptied.length > 0 && { warnings: [...emptied, ...(plan.warnings ?? [])] }),
+  };
+}
+
+const wordsFor =
+  ({ translations }: PlanOptions) =>
+  (message: Message) =>
+    inWords(message, (text, ...values) => english({ text: translations?.[text] ?? text, values }));
 
 /** The services of other stacks that a stack asks for on external networks. Only a trial shows them. */
 export async function neighboursOf(options: PlanOptions): Promise<readonly Neighbour[]> {
@@ -254,8 +279,7 @@ async function tryOnce(options: PlanOptions, neighbours: readonly Neighbour[]): 
     const unseen = [...unknown, ...missingImages(loaded.config, images)].filter(
       (image) => options.registry?.get(taggedImage(image))?.kind !== 'found',
     );
-    const words = (message: Message) =>
-      inWords(message, (text, ...values) => english({ text: options.translations?.[text] ?? text, values }));
+    const words = wordsFor(options);
     const specs = trial.all('service').map(({ Spec }) => Spec);
     const objects = changesBetween(old, await objectsOf(trial.client));
     const done = new Set(objects.flatMap(({ kind, name }) => (kind === 'service' ? [name] : [])));

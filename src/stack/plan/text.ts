@@ -7,7 +7,7 @@ import type { ObjectChange } from './changes';
 import type { Plan, PlannedRollout } from './plan';
 import type { ServicePlan } from './services';
 import type { Outage } from './verdict';
-import { hasChanges, isSound, outagesOf } from './verdict';
+import { hasChanges, isSound, outagesOf, warningTexts } from './verdict';
 
 const marks: Readonly<Record<ObjectChange['change'], string>> = { create: '+', update: '~', remove: '-' };
 
@@ -38,7 +38,8 @@ const section = (title: string, lines: readonly string[]): string[] =>
 /** A plan as text: the verdict, the outages and the assumptions; then warnings, changes, and the course of each service. */
 export function planText(plan: Plan): string {
   const { stack, refusal, rollouts, pending, lostNames, settledAt } = plan;
-  const { flaws = [], failures = [], warnings = [], assumed = [] } = plan;
+  const { flaws = [], failures = [], assumed = [] } = plan;
+  const warnings = warningTexts(plan);
   const flawLines = (isAtWork: boolean) =>
     flaws
       .filter(({ code }) => (isSound(plan) && atWork.has(code)) === isAtWork)
@@ -49,6 +50,7 @@ export function planText(plan: Plan): string {
   return [
     `Plan for stack ${stack}: ${verdictText(plan)}`,
     ...(refusal === undefined ? [] : indented(refusal)),
+    ...warnings.emptied.map((text) => `  Warning: ${text}`),
     ...failures.flatMap(({ message, evidence, fix }) => [
       `  ${message}`,
       ...[...evidence, `fix: ${fix}`].map((line) => `    ${line}`),
@@ -63,10 +65,7 @@ export function planText(plan: Plan): string {
       ...notChecked(plan),
       ...section('Assumed, as after these commands:', assumed).slice(0, -1),
     ]),
-    ...section(
-      'Warnings:',
-      warnings.map(({ message }) => message),
-    ),
+    ...section('Warnings:', warnings.others),
     ...section('These would run, and not work:', flawLines(true)),
     ...section('Wrong in the files:', flawLines(false)),
     ...(plan.withExamples ? exampleLines(plan.withExamples) : ['Changes:', ...changeLines(plan)]),

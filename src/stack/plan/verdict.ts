@@ -8,6 +8,16 @@ export const isSound = ({ refusal, settledAt }: Plan): boolean => refusal === un
 export const hasChanges = ({ objects, services = [] }: Plan): boolean =>
   objects.length > 0 || services.some(({ change }) => change !== 'none' && change !== 'leave');
 
+/** The code of the warning that an unset variable empties a value. */
+export const emptiedCode = 'emptied-value';
+
+/** A plan's warnings as texts. Those about emptied values belong right below the verdict. */
+export function warningTexts({ warnings = [] }: Plan): { emptied: string[]; others: string[] } {
+  const texts = (isEmptied: boolean) =>
+    warnings.filter(({ code }) => (code === emptiedCode) === isEmptied).map(({ message }) => message);
+  return { emptied: texts(true), others: texts(false) };
+}
+
 /** A service that runs now, and has no running task at some time. */
 export interface Outage {
   readonly service: string;

@@ -3,7 +3,7 @@ import { writtenValue } from '../../../stack/compare/written';
 import type { ObjectChange } from '../../../stack/plan/changes';
 import type { Plan, PlannedRollout } from '../../../stack/plan/plan';
 import { alike, planText } from '../../../stack/plan/text';
-import { hasChanges, isSound, outagesOf } from '../../../stack/plan/verdict';
+import { hasChanges, isSound, outagesOf, warningTexts } from '../../../stack/plan/verdict';
 import { assumedImageAdvice } from '../../../views/model/assumed-images';
 import { t } from '../../../views/model/l10n';
 import { htmlText } from './html';
@@ -15,17 +15,22 @@ export interface PageOptions {
   readonly file: string;
   /** The cluster that it was tried against. */
   readonly cluster: string;
+  /** Names the source of the variables, if the file uses some. */
+  readonly variables?: string;
   readonly nonce: string;
   /** Whether a deployment would go to that cluster: it goes to the one on show. */
   readonly deploys?: boolean;
   /** The address of a command for this stack. */
-  readonly link: (command: 'deployStack' | 'planStack' | 'choosePlanCluster' | 'openStackFile') => string;
+  readonly link: (
+    command: 'deployStack' | 'planStack' | 'choosePlanCluster' | 'chooseVariables' | 'openStackFile',
+  ) => string;
 }
 
 /** What a deployment would do, as a page without scripts. All texts of files and clusters are escaped. */
-export function planPage(plan: Plan, { file, cluster, nonce, link, deploys = true }: PageOptions): string {
+export function planPage(plan: Plan, { file, cluster, nonce, link, variables, deploys = true }: PageOptions): string {
   const { stack, refusal, rollouts, pending, lostNames, doubts } = plan;
-  const { assumedImages = [], failures = [], warnings = [], flaws = [] } = plan;
+  const { assumedImages = [], failures = [], flaws = [] } = plan;
+  const warnings = warningTexts(plan);
   const outages = outagesOf(plan).map(({ service, milliseconds }) =>
     milliseconds === undefined
       ? t('{0} stays down.', service)
@@ -44,7 +49,8 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, deploys = tru
     `<h1>${htmlText(t('Plan of {0}', stack))}</h1>`,
     `<p class="quiet">${htmlText(t('Tested with {0} on a copy of {1}. The cluster itself stays as it is.', file, cluster))}</p>`,
     `<p class="verdict ${verdictOf(plan).mood}">${htmlText(verdictOf(plan).text)}</p>`,
-    `<nav>${deploys ? button(link('deployStack'), t('Deploy'), isSound(plan) ? 'primary' : '') : ''}${button(link('planStack'), t('Plan Again'))}${button(link('choosePlanCluster'), t('Another Cluster…'))}${button(link('openStackFile'), t('Open {0}', file), isSound(plan) ? '' : 'primary')}</nav>`,
+    ...warnings.emptied.map((text) => `<p class="bad">${htmlText(text)}</p>`),
+    `<nav>${deploys ? button(link('deployStack'), t('Deploy'), isSound(plan) ? 'primary' : '') : ''}${button(link('planStack'), t('Plan Again'))}${variables ? button(link('chooseVariables'), variables) : ''}${button(link('choosePlanCluster'), t('Another Cluster…'))}${button(link('openStackFile'), t('Open {0}', file), isSound(plan) ? '' : 'primary')}</nav>`,
     refusal === undefined ? '' : `<pre class="bad">${htmlText(refusal.trim())}</pre>`,
     ...failures.map(
       ({ message, evidence, fix }) =>
@@ -59,9 +65,9 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, deploys = tru
     ),
     section(
       t('Warnings'),
-      warnings.length + flaws.length,
+      warnings.others.length + flaws.length,
       list([
-        ...warnings.map(({ message }) => htmlText(message)),
+        ...warnings.others.map(htmlText),
         ...flaws.map(({ line, message }) => `<code>${htmlText(`${file}:${line}`)}</code> ${htmlText(message)}`),
       ]),
     ),
@@ -100,6 +106,8 @@ function verdictOf(plan: Plan): { mood: string; text: string } {
     if (failures.length > 0 || length === 0) return { mood: 'bad', text: t('The deployment would fail.') };
     return { mood: 'bad', text: length === 1 ? t('1 task would not run.') : t('{0} tasks would not run.', length) };
   }
+  if (warningTexts(plan).emptied.length > 0)
+    return { mood: 'bad', text: t('The deployment would empty values that are set now.') };
   if (!hasChanges(plan)) return { mood: 'good', text: t('Nothing would change.') };
   if (rollouts.length === 0) return { mood: 'good', text: t('No task would be replaced.') };
   return { mood: 'good', text: t('All services would be ready after {0}.', durationText(settledAt)) };
