@@ -28,8 +28,10 @@ export interface App {
   startOver(): Promise<void>;
   /** Opens a simulation that ended by itself; `undo`: as it was before its last change. */
   openAgain(undo: boolean): Promise<void>;
-  /** Name of the real cluster on show; undefined while it is the simulation. */
+  /** The context or host of the real swarm on show; undefined while it is the simulation. */
   readonly real: string | undefined;
+  /** The context or the whole address that `real` stands for. */
+  readonly realLabel: string | undefined;
   /** Name of the real swarm that the simulation on show is a copy of, if it is one. */
   readonly copyOf: string | undefined;
   /** Name of the file whose cluster is on show, if one is. */

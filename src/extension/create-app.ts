@@ -81,6 +81,9 @@ export function createApp(context: vscode.ExtensionContext): App {
     get real() {
       return shown.real;
     },
+    get realLabel() {
+      return shown.realLabel;
+    },
     get copyOf() {
       const { real, file } = shown;
       return copiedFrom.name({ context, model, real, file });

@@ -8,7 +8,6 @@ import { registerDns } from './dns';
 import { registerDoctor } from './doctor';
 import { registerExamples } from './examples';
 import { openFirstLook } from './examples/first-look';
-import { registerExplorerMenus } from './explorer-menus';
 import { registerFaults } from './faults';
 import { registerHttp } from './http';
 import { registerLessons } from './lessons';
@@ -36,7 +35,8 @@ export function activate(context: vscode.ExtensionContext): SwarmscopeApi {
   const shared = createApp(context);
   app = shared;
 
-  const rows = registerTrees(shared);
+  const documents = registerStackFiles(shared);
+  const rows = registerTrees(shared, documents);
   registerCommands(shared);
   registerStatusBar(shared);
   registerDns(context, shared);
@@ -46,7 +46,6 @@ export function activate(context: vscode.ExtensionContext): SwarmscopeApi {
   registerFaults(shared);
   registerNetworkDb(shared);
   registerHttp(shared);
-  const documents = registerStackFiles(shared);
   registerSnippets(context, documents);
   registerStacks(shared, documents);
   registerExamples(shared, documents);
@@ -55,7 +54,6 @@ export function activate(context: vscode.ExtensionContext): SwarmscopeApi {
   registerTimeline(shared);
   registerSharing(shared);
   registerAliases(context);
-  registerExplorerMenus(context);
   terminals = registerTerminals(shared);
 
   void openFirstLook();

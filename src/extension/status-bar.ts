@@ -5,10 +5,35 @@ import { code } from '../views/model/markdown';
 import { markText, speedText, statusText, untilNextMinute } from '../views/model/status';
 import type { App } from './app';
 
-/** One item: the cluster, and how its time goes; a click opens the time actions. */
+/** A passing state that the item shows at its end, such as an update. The item's list offers `command`. */
+export interface StatusPart {
+  readonly icon: string;
+  readonly text: string;
+  readonly command: vscode.Command;
+}
+
+const parts = new Map<string, StatusPart>();
+let redraw = (): void => {};
+
+/** Adds a part to the item, replaces it, or removes it. */
+export function setStatusPart(key: string, part: StatusPart | undefined): void {
+  if (JSON.stringify(part) === JSON.stringify(parts.get(key))) return;
+  if (part) parts.set(key, part);
+  else parts.delete(key);
+  redraw();
+}
+
+/** The entries that the parts add to the item's list. */
+export const statusActions = () =>
+  [...parts.values()].map(({ icon, command: { title, command, arguments: given = [] } }) => ({
+    label: `$(${icon}) ${title}`,
+    run: async () => vscode.commands.executeCommand(command, ...given),
+  }));
+
+/** Our only item: it names the swarm, with its time or its access. A click lists the actions for these. */
 export function registerStatusBar(app: App): void {
   const item = vscode.window.createStatusBarItem('swarmscope.status', vscode.StatusBarAlignment.Left, 10);
-  item.name = t('Swarmscope: cluster and time');
+  item.name = 'Swarmscope';
   let next: ReturnType<typeof setTimeout> | undefined;
   const show = (): void => {
     clearTimeout(next);
@@ -16,13 +41,18 @@ export function registerStatusBar(app: App): void {
     const { real, file } = app;
     item.command = real === undefined ? 'swarmscope.timeActions' : 'swarmscope.realActions';
     const { guest } = app.session;
-    item.text = file === undefined ? statusText(model, real, guest, app.copyOf) : `$(file) ${markText(app)}`;
+    const access = app.readOnly ? `$(lock) ${t('READ ONLY')}` : `$(unlock) ${t('CHANGES ALLOWED')}`;
+    item.text = [
+      file === undefined ? statusText(model, real, guest, app.copyOf) : `$(file) ${markText(app)}`,
+      ...(real === undefined ? [] : [access]),
+      ...[...parts.values()].map(({ icon, text }) => `$(${icon}) ${text}`),
+    ].join(' ');
     const lines = [
       real === undefined
         ? t('**Swarmscope** simulates this swarm.')
         : app.readOnly
-          ? t('{0} is a real cluster.', code(real))
-          : t('This is a **real** cluster: {0}. Your changes affect it.', code(real)),
+          ? t('Swarmscope only reads {0}. Click to allow changes.', code(app.realLabel ?? real))
+          : t('Swarmscope may change {0}. Click to make the connection read only.', code(app.realLabel ?? real)),
     ];
     const past = model.clock?.present;
     if (guest) lines.push(t('Another window has this swarm: change it there, or close that window.'));
@@ -48,33 +78,11 @@ export function registerStatusBar(app: App): void {
           ? undefined
           : new vscode.ThemeColor('statusBarItem.warningBackground');
     // Any YAML file or script loads the extension. The item waits until the user opens a swarm.
-    if (model.state !== 'stopped') item.show();
+    if (model.state !== 'stopped' || parts.size > 0) item.show();
     const delay = real === undefined ? untilNextMinute(model) : undefined;
     if (delay !== undefined) next = setTimeout(show, delay);
   };
+  redraw = show;
   show();
-  registerAccess(app);
   app.context.subscriptions.push(item, { dispose: app.model.onDidChange(show) }, { dispose: () => clearTimeout(next) });
-}
-
-/** Shows whether the connection to a real swarm is read only; a click switches that. */
-function registerAccess(app: App): void {
-  const item = vscode.window.createStatusBarItem('swarmscope.access', vscode.StatusBarAlignment.Left, 9.5);
-  item.name = t('Swarmscope: access to the real swarm');
-  const show = (): void => {
-    const { real, readOnly } = app;
-    if (real === undefined) {
-      item.hide();
-      return;
-    }
-    item.text = readOnly ? `$(lock) ${t('READ ONLY')}` : `$(unlock) ${t('CHANGES ALLOWED')}`;
-    item.tooltip = readOnly
-      ? t('Swarmscope only reads {0}. Click to allow changes.', real)
-      : t('Swarmscope may change {0}. Click to make the connection read only.', real);
-    item.command = readOnly ? 'swarmscope.allowChanges' : 'swarmscope.makeReadOnly';
-    item.backgroundColor = readOnly ? undefined : new vscode.ThemeColor('statusBarItem.warningBackground');
-    item.accessibilityInformation = { label: item.tooltip, role: 'button' };
-    item.show();
-  };
-  app.context.subscriptions.push(item, { dispose: app.model.onDidChange(({ clock }) => clock && show()) });
 }

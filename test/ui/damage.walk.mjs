@@ -118,7 +118,7 @@ export default async function walk(workbench, step) {
     await second.screenshot({ path: path.join(workbench.shotsDir, 'second-window.png') });
 
     // Taken over, the swarm goes on at its speed; when the window that has it is killed, the first one gets it back.
-    await workbench.runCommand('Swarmscope: Cluster Time…');
+    await workbench.runCommand('Swarmscope: Swarm Time…');
     await workbench.pick('Time of the cluster', /Speed…/);
     await workbench.pick('Speed of the cluster’s time', '10×');
     const status = (page, text) =>

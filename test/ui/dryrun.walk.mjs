@@ -90,7 +90,7 @@ export default async function walk(workbench, step) {
     await step('shows what differs from the file', async () => {
       await workbench.openContainer('Swarmscope');
       await connect(workbench, socket);
-      await workbench.row('Services', 'shop_web');
+      await workbench.row('Services', /^web/);
       await workbench.openFile('shop-stack.yml');
       await workbench.runCommand('Swarmscope: What Differs from the File');
       await workbench.page.locator('.monaco-diff-editor .line-delete').first().waitFor();
@@ -101,7 +101,7 @@ export default async function walk(workbench, step) {
       await workbench.notification('This is a simulated copy');
       // The mark was drawn before that message, and not only with the next minute.
       assert.equal(await workbench.page.locator('.statusbar-item', { hasText: 'COPY OF' }).count(), 1);
-      await workbench.row('Services', /shop_web.*4\/4/);
+      await workbench.row('Services', /^web.*4\/4/);
       await workbench.themeOfShots('light');
       await workbench.shot('copy-light');
     });

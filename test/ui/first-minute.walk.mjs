@@ -28,7 +28,9 @@ export default async function walk(workbench, step) {
     // On a busy machine the message may be gone before the picture is there.
     await Promise.all([picture(), running()]);
     await workbench.shot('started');
-    assert.equal((await workbench.rowTexts('Services')).filter((row) => /^demo_/.test(row)).length, 5);
+    const [stack, ...services] = await workbench.rowTexts('Services');
+    assert.match(stack, /^demo \d/);
+    assert.equal(services.length, 5);
   });
 
   await step('scale, drain and update are one click each, and can be undone', async () => {
@@ -36,12 +38,12 @@ export default async function walk(workbench, step) {
     await workbench.press('Control+1');
     await workbench.lens('Scale go-demo');
     await workbench.notificationButton('has 8 replicas', 'Undo');
-    await workbench.row('Services', /demo_go-demo\s*5\/5/);
+    await workbench.row('Services', /^go-demo\s*5\/5/);
     await workbench.lens('Drain swarm-3');
     await workbench.row('Nodes', /swarm-3.*drain/i);
     await workbench.shot('drained');
     await workbench.lens('Update go-demo');
-    await workbench.row('Services', /demo_go-demo.*vfarcic\/go-demo:1\.1/);
+    await workbench.row('Services', /^go-demo.*vfarcic\/go-demo:1\.1/);
     await workbench.shot('updated');
   });
 

@@ -88,7 +88,7 @@ export default async function walk(workbench, step) {
     await workbench.quickRow(/Step by/).click();
     await workbench.answer('Duration, such as', '20s');
     await rowLike(workbench, 'Services', /^web 5\/5/);
-    await workbench.runCommand('Swarmscope: Cluster Time…', /Speed/);
+    await workbench.runCommand('Swarmscope: Swarm Time…', /Speed/);
     await workbench.question('Speed of the cluster’s time');
     await workbench.shot('speeds');
     await workbench.quickRow(/^2×/).click();

@@ -166,11 +166,12 @@ export default async function walk(workbench, step) {
           'no lens that changes something',
         );
         await (await workbench.statusItem('READ ONLY')).click();
+        await workbench.quickRow(/Allow changes/).click();
         await workbench.dialog('Allow changes to', 'Allow Changes');
         const settings = path.join(workbench.dataDir, 'home/.docker/config.json');
         fs.mkdirSync(path.dirname(settings), { recursive: true });
         fs.writeFileSync(settings, JSON.stringify({ auths: { 'https://index.docker.io/v1/': { auth: btoa('a:b') } } }));
-        await workbench.lens('Deploy (real: unix');
+        await workbench.lens('Deploy (real swarm)');
         await workbench.answer('Name of the stack', 'far');
         await workbench.dialog('Deploy the stack far?', 'Deploy');
         await workbench.dialog('Send your login for docker.io', 'Send Login');
@@ -181,11 +182,13 @@ export default async function walk(workbench, step) {
 
     await step('a script’s lens names the real swarm and asks, and read only holds in its terminal', async () => {
       await (await workbench.statusItem('CHANGES ALLOWED')).click();
+      await workbench.quickRow(/Read only/).click();
+      await workbench.statusItem('READ ONLY');
       await open('clean.sh', 'docker service rm far_web\n');
-      await workbench.lens('Run on the real swarm unix');
+      await workbench.lens('Run on the real swarm…');
       await workbench.dialog('docker service rm far_web', 'Run');
       await workbench.terminalShows('Error response from daemon: The connection to');
-      await workbench.row('Services', 'far_web');
+      await workbench.row('Services', /^web/);
       await workbench.shot('refused');
       await run('Disconnect and Return to the Simulation');
       await workbench.terminalShows('This terminal belongs to');

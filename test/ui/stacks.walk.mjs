@@ -61,11 +61,10 @@ export default async function walk(workbench, step) {
     await page.locator('a.primary').click();
   });
 
-  await step('deploys it, and shows it among the stacks', async () => {
+  await step('deploys it, and shows it with its services', async () => {
     await workbench.notification('The stack shop is deployed');
-    await workbench.row('Stacks', /shop.*4\/4/);
-    await workbench.expand('Stacks', 'shop');
-    await workbench.row('Stacks', /web.*3\/3/);
+    await workbench.row('Services', /shop.*4\/4/);
+    await workbench.row('Services', /^web.*3\/3/);
     // The page of the plan is in front, so its file is the one that is compared.
     await workbench.runCommand('Swarmscope: What Differs from the File');
     await workbench.notification('The stack shop runs as shop-stack.yml says');
@@ -119,7 +118,7 @@ export default async function walk(workbench, step) {
   });
 
   await step('removes it', async () => {
-    await workbench.rowMenu('Stacks', 'shop', 'Remove Stack');
+    await workbench.rowMenu('Services', 'shop', 'Remove Stack');
     await workbench.dialog('Remove the stack shop?', 'Remove');
     await workbench.notification('The stack shop is removed');
     await workbench.until(async () => (await workbench.rows('Services').count()) === 0, 'the services to go');
@@ -137,7 +136,7 @@ export default async function walk(workbench, step) {
     await form.locator('input').fill('1.4');
     await workbench.press('Enter');
     await workbench.notification('The stack own is deployed');
-    await workbench.row('Services', /own_shop\s*1\/1.*shop:1\.4/);
+    await workbench.row('Services', /^shop\s*1\/1.*shop:1\.4/);
     await workbench.shot('own');
   });
 }

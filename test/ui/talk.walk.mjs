@@ -236,7 +236,9 @@ export default async function walk(workbench, step) {
     await workbench.shot('update-running');
     await workbench.until(
       async () =>
-        (await workbench.rowTexts('Services')).some((text) => /^go-demo 5\/5 · vfarcic\/go-demo:1\.1/.test(text)),
+        (await workbench.rowTexts('Services')).some((text) =>
+          /^go-demo 5\/5 · (?!updating).*vfarcic\/go-demo:1\.1/.test(text),
+        ),
       'the new image on five tasks',
       120_000,
     );

@@ -91,6 +91,7 @@ export default async function walk(workbench, step) {
     await step('another node is chosen in the list behind the status bar item', async () => {
       await workbench.clearNotifications();
       await (await workbench.statusItem('swarm-1')).click();
+      await workbench.quickRow(/Programs on this machine can use swarm-1/).click();
       await workbench.question('The docker command in new terminals uses swarm-1');
       await workbench.shot('terminal-actions');
       await workbench.quickRow(/Choose another node/).click();
@@ -152,7 +153,7 @@ export default async function walk(workbench, step) {
       await workbench.terminalType('echo "jobs $(jobs -p | wc -l), services $(docker service ls -q | wc -l)"');
       await workbench.terminalShows('jobs 1, services 1');
       await workbench.shot('real');
-      assert.ok(!(await workbench.commands('Swarmscope: ')).includes('Swarmscope: Pause Time'));
+      assert.ok(!(await workbench.commands('Swarmscope: pause')).some((title) => title.includes('Swarm Time')));
     });
 
     await step('when it goes away that is told; Reconnect finds it again', async () => {

@@ -16,7 +16,7 @@ export default async function walk(workbench, step) {
     await makeNetwork(workbench, 'backend');
     await makeWeb(workbench, 'backend');
     await workbench.clearNotifications();
-    await workbench.runCommand('Swarmscope: Show Timeline');
+    await workbench.runCommand('Swarmscope: Swarm Time…', /^\s*Timeline/);
     const page = await panel();
     const created = page.locator('tr', { hasText: 'Create service web' });
     await created.waitFor();

@@ -186,7 +186,7 @@ export default async function walk(workbench, step) {
     await frame.locator('#trace-what').fill('web');
     await frame.locator('#trace-what').press('Enter');
     await shows('#details-actions', 'NOERROR');
-    await workbench.runCommand('Swarmscope: Show Timeline');
+    await workbench.runCommand('Swarmscope: Swarm Time…', /^\s*Timeline/);
     const timeline = await workbench.webview('#axis');
     const when = timeline.locator('tr', { hasText: 'Create network' }).last().locator('button').first();
     await when.click();

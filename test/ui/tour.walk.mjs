@@ -148,12 +148,12 @@ export default async function walk(workbench, step) {
   });
 
   await step('an update can be rolled back', async () => {
-    await workbench.rowAction('Services', /^other/, 'Update Image');
+    await workbench.rowMenu('Services', /^other/, 'Update Image (Rolling Update)…');
     await workbench.answer('Image of the tasks', 'nginx:1.27');
-    await rowLike(workbench, 'Services', /^other 1\/1 · nginx:1\.27/);
+    await rowLike(workbench, 'Services', /^other 1\/1 · .*nginx:1\.27/);
     assert.ok((await workbench.menuOf('Services', /^other/)).includes('Roll Back Service'));
     await workbench.rowMenu('Services', /^other/, 'Roll Back Service');
-    await rowLike(workbench, 'Services', /^other 1\/1 · nginx:latest/);
+    await rowLike(workbench, 'Services', /^other 1\/1 · .*nginx:latest/);
     await workbench.shot('rolled-back');
   });
 

@@ -371,6 +371,23 @@ export class Workbench {
     return { text: await contents.innerText(), markdown: (await contents.locator('strong, code, table').count()) > 0 };
   }
 
+  /** Clicks a link of the hover that `tooltip` has opened. */
+  async hoverLink(text) {
+    await this.page.locator('.monaco-hover:visible a', { hasText: exactly(text) }).click();
+  }
+
+  /** The labels of the rows that are fully in sight without scrolling. */
+  async visibleLabels(view) {
+    return this.tree(view).evaluate((list) => {
+      const { top, bottom } = list.getBoundingClientRect();
+      return [...list.querySelectorAll('.monaco-list-rows .monaco-list-row')]
+        .map((row) => ({ box: row.getBoundingClientRect(), label: row.querySelector('.label-name').textContent }))
+        .filter(({ box }) => box.top >= top - 1 && box.bottom <= bottom + 1)
+        .sort((a, b) => a.box.top - b.box.top)
+        .map(({ label }) => label);
+    });
+  }
+
   /** The text that an empty view shows in place of its rows. */
   async welcome(view) {
     const pane = this.page.locator('.pane', {
@@ -431,10 +448,10 @@ export class Workbench {
     }, `the quick input of ${key}`);
   }
 
-  /** Runs a command by its full title, e.g. `Swarmscope: New Cluster`, and takes `row` from the list that it opens. */
+  /** Runs a command by its title, without the search words in brackets at its end, and takes `row` from the list that it opens. */
   async runCommand(title, row) {
     await this.#inQuickInput('F1', `>${title}`, async (options) => {
-      await this.quickRow(title).click(options);
+      await this.quickRow(new RegExp(`^${loosely(title)}(\\s\\(.*\\))?$`)).click(options);
       if (row) await this.quickRow(row).click(options);
     });
   }
@@ -448,6 +465,16 @@ export class Workbench {
     });
     await this.press('Escape');
     return titles.map((title) => title.replace(/\s+/g, ' ').trim());
+  }
+
+  /** The number of commands that the palette offers for a text, also those below its edge. */
+  async commandCount(text) {
+    const count = await this.#inQuickInput('F1', `>${text}`, async (options) => {
+      await this.quickRow(pattern(text.trim())).waitFor(options);
+      return this.quick.locator('.monaco-list-row').first().getAttribute('aria-setsize');
+    });
+    await this.press('Escape');
+    return Number(count);
   }
 
   /** Waits for an input box or pick with this text in its title, prompt or placeholder. */
@@ -530,7 +557,7 @@ export class Workbench {
   async dialog(text, button) {
     const box = this.page.locator('.monaco-dialog-box', { hasText: pattern(text) });
     await box.waitFor();
-    await box.locator('.monaco-button', { hasText: exactly(button) }).click();
+    await box.locator('.monaco-button', { hasText: button instanceof RegExp ? button : exactly(button) }).click();
   }
 
   // --- Editors
@@ -665,6 +692,19 @@ export class Workbench {
     const item = this.page.locator('.statusbar .statusbar-item', { hasText: pattern(text) }).first();
     await item.waitFor();
     return item;
+  }
+
+  /** The texts of the entries that Swarmscope has in the status bar. */
+  async ownStatusItems() {
+    return this.page.locator('.statusbar .statusbar-item[id^="swarmscope."]:visible').allInnerTexts();
+  }
+
+  /** Waits until the output in the panel shows a text; gives all that it shows. */
+  async outputShows(text) {
+    return this.until(async () => {
+      const shown = (await this.page.locator('.part.panel .view-line').allInnerTexts()).join('\n');
+      return pattern(text).test(shown) && shown;
+    }, `${text} in the output`);
   }
 
   // --- Accessibility

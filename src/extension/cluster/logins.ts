@@ -23,7 +23,7 @@ export interface Sender {
  * simulation gets none. Undefined when the user cancels.
  */
 export async function loginsFor(
-  { real, context }: App,
+  { real, realLabel = real, context }: App,
   client: EngineClient,
   images: readonly string[],
   { isProgram, withRegistryAuth }: Sender,
@@ -35,7 +35,7 @@ export async function loginsFor(
   const read = userLogins();
   const headers = new Map<string, string>();
   for (const [server, image] of new Map(images.filter(hasRegistry).map((one) => [serverOf(one), one]))) {
-    const key = JSON.stringify([real, swarm, server]);
+    const key = JSON.stringify([realLabel, swarm, server]);
     let sends = withRegistryAuth ?? choices()[key] ?? (isProgram ? false : undefined);
     if (sends === false) continue;
     const without = t('Continue Without It');

@@ -7,6 +7,7 @@ import type { OpenCluster, Session } from '../../views/session';
 import type { Travel } from '../../views/timeline/travel';
 import { tellEnded } from '../ui/ended';
 import { showError } from '../ui/errors';
+import { ConnectionNames } from './connection-name';
 import type { RealPlace } from './real';
 import { openReal } from './real';
 
@@ -22,6 +23,7 @@ interface Faces {
 /** Which cluster all faces show: the simulation, one from a file, or a real one. */
 export class OnShow {
   readonly #faces: Faces;
+  readonly #names = new ConnectionNames();
   #started: Promise<void> | undefined;
   #real: string | undefined;
   #place: RealPlace | undefined;
@@ -35,6 +37,11 @@ export class OnShow {
   /** Name of the real cluster on show, if it is one. */
   get real(): string | undefined {
     return this.#real;
+  }
+
+  /** The context or the whole address that `real` stands for. */
+  get realLabel(): string | undefined {
+    return this.#real && this.#place?.label;
   }
 
   /** Name of the file whose cluster is on show, if one is. */
@@ -119,9 +126,10 @@ export class OnShow {
       await cluster.close();
       throw error;
     }
+    const name = await this.#names.of(place, cluster.transportFor());
     this.#access = access;
     this.#place = place;
-    await this.#put(cluster, { real: place.label });
+    await this.#put(cluster, { real: name });
   }
 
   /** Lends a second connection to the real cluster, with the access that the first one has now. */

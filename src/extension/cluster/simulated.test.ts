@@ -81,7 +81,7 @@ describe('the model on a simulated cluster', () => {
     });
     await expect
       .poll(() => texts(new ServiceRows(model)))
-      .toEqual(['web: 3/3 · nginx:latest · *:80->80/tcp · VIP 10.0.3.2']);
+      .toEqual(['web: 3/3 · *:80->80/tcp · VIP 10.0.3.2 · nginx:latest']);
     const service = await client.services.inspect(ID);
     await client.services.update(ID, service.Version.Index, scaled(service.Spec, 5));
     await until(() => texts(new ServiceRows(model)).some((text) => text.startsWith('web: 5/5')));

@@ -8,8 +8,8 @@ import { readMenuRow } from '../../views/model/menu-row';
 import { hostname } from '../../views/model/node-rows';
 import { selectedRows, TreeElement } from '../../views/model/row-tree';
 import type { ObjectType, RowObject } from '../../views/model/rows';
-import { byName } from '../../views/model/rows';
-import { modeOf, replicasOf } from '../../views/model/service-rows';
+import { byName, describe } from '../../views/model/rows';
+import { reasonOf, replicasOf, serviceIcon, sickFirst } from '../../views/model/service-rows';
 import { isHistory } from '../../views/model/task-group';
 import { nodeName, sortTasks, taskName } from '../../views/model/task-rows';
 import type { App } from '../app';
@@ -102,9 +102,9 @@ export async function sureToRemove(app: App, input: Input, question: string, det
   return input.form !== undefined || confirm(question, t('Remove'), `${where} ${detail}`.trim());
 }
 
-/** The title of a form, with the real cluster that it changes. */
+/** The title of a form, with a mark if it changes a real swarm. */
 export const formTitle = ({ real }: App, title: string): string =>
-  real === undefined ? title : `${t('REAL: {0}', real)} · ${title}`;
+  real === undefined ? title : `${t('REAL')} · ${title}`;
 
 export const namesOf = (objects: readonly { readonly name: string }[]): string =>
   objects.map(({ name }) => name).join(', ');
@@ -195,8 +195,9 @@ async function find(app: App, type: ObjectType, wanted: string): Promise<RowObje
 
 type Candidate = vscode.QuickPickItem & { readonly object: RowObject };
 
-function candidates({ model }: App, type: ObjectType): Candidate[] {
-  const { nodes, services, networks, tasks } = model.objects;
+/** The entries of a picker. Sick services and their tasks come first. */
+export function candidates({ model }: App, type: ObjectType): Candidate[] {
+  const { nodes, services, networks } = model.objects;
   const make = (object: RowObject, description: string, detail?: string): Candidate => ({
     label: object.name,
     description,
@@ -205,12 +206,13 @@ function candidates({ model }: App, type: ObjectType): Candidate[] {
   });
   switch (type) {
     case 'service':
-      return services
-        .values()
-        .map((service) =>
-          make({ type, id: service.ID, name: service.Spec.Name }, `${replicasOf(service)} · ${modeOf(service)}`),
-        )
-        .sort((a, b) => byName(a.label, b.label));
+      return sickFirst(model).map((service) => ({
+        ...make(
+          { type, id: service.ID, name: service.Spec.Name },
+          describe(replicasOf(model, service), reasonOf(model, service)),
+        ),
+        iconPath: new vscode.ThemeIcon(serviceIcon(model, service).name),
+      }));
     case 'node':
       return nodes
         .values()
@@ -227,7 +229,8 @@ function candidates({ model }: App, type: ObjectType): Candidate[] {
         .map((network) => make({ type, id: network.Id, name: network.Name }, `${network.Driver} · ${network.Scope}`))
         .sort((a, b) => byName(a.label, b.label));
     case 'task':
-      return sortTasks(model, tasks.values())
+      return sickFirst(model)
+        .flatMap(({ ID }) => sortTasks(model, model.objects.tasksOfService(ID)))
         .sort((a, b) => Number(isHistory(a)) - Number(isHistory(b)))
         .map((task) =>
           make(

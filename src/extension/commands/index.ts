@@ -17,8 +17,10 @@ import { createNetwork } from './create-network';
 import { createService } from './create-service';
 import { dataCommands } from './data';
 import { lookCommands } from './look';
+import { moreActions } from './more-actions';
 import { addNode, editNodeLabels, power, removeNode, setAvailability, setRole, startNodes } from './nodes';
 import { realCommands } from './real';
+import { applyRemedy } from './remedies';
 import { timeCommands } from './time';
 import { twinCommands } from './twin';
 
@@ -51,6 +53,8 @@ export function registerCommands(app: App): void {
     { id: 'startNodes', run: startNodes },
     { id: 'editNodeLabels', run: editNodeLabels },
     { id: 'showEvents', run: async () => events.show() },
+    { id: 'moreActions', run: moreActions, opens: false },
+    applyRemedy,
     ...dataCommands,
     ...realCommands,
     ...twinCommands,

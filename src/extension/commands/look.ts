@@ -6,8 +6,9 @@ import type { ExplanationDocuments } from '../documents/explanation';
 import type { InspectDocuments } from '../documents/inspect';
 import { inspectUri } from '../documents/inspect';
 import type { LogChannels } from '../documents/logs';
+import { notify } from '../ui/notify';
 import type { Command, Input } from './command';
-import { target } from './command';
+import { candidates, target } from './command';
 
 const types: readonly ObjectType[] = ['service', 'node', 'network', 'task', 'container', 'secret', 'config', 'volume'];
 
@@ -35,6 +36,25 @@ export async function anyTarget(app: App, input: Input, kinds: readonly ObjectTy
   return picked && target(app, picked.type, input);
 }
 
+/** A swarm with more tasks offers only its services in the list of logs. The rows of tasks still have their logs. */
+const mostListedTasks = 5_000;
+
+/** Asks for a service or a task, in one list. */
+async function pickLog(app: App): Promise<RowObject | undefined> {
+  const services = candidates(app, 'service');
+  if (services.length === 0) {
+    void notify('information', t('There are no services yet.'));
+    return undefined;
+  }
+  const tasks = app.model.objects.tasks.size > mostListedTasks ? [] : candidates(app, 'task');
+  const heading = (label: string) => ({ label, kind: vscode.QuickPickItemKind.Separator, object: undefined });
+  const picked = await vscode.window.showQuickPick(
+    [heading(t('Services')), ...services, heading(t('Tasks')), ...tasks],
+    { placeHolder: t('Choose a service or a task'), matchOnDescription: true },
+  );
+  return picked?.object;
+}
+
 /** Commands that show something and change nothing. */
 export function lookCommands(inspect: InspectDocuments, why: ExplanationDocuments, logs: LogChannels): Command[] {
   return [
@@ -51,7 +71,7 @@ export function lookCommands(inspect: InspectDocuments, why: ExplanationDocument
     {
       id: 'showLogs',
       async run(app, input) {
-        const object = await anyTarget(app, input, ['service', 'task']);
+        const object = await (input.row || input.form ? anyTarget(app, input, ['service', 'task']) : pickLog(app));
         if (!object) return undefined;
         await logs.show(object.type as 'service' | 'task', object.id, object.name);
         return { [object.type]: object.id };
@@ -84,11 +104,6 @@ export function lookCommands(inspect: InspectDocuments, why: ExplanationDocument
         await vscode.env.clipboard.writeText(object.name);
         return object.name;
       },
-    },
-    {
-      id: 'refresh',
-      // Of an earlier moment there may be no more than its lists.
-      run: ({ session, model }) => (session.glance ? model.glance() : model.refresh()),
     },
     {
       id: 'showLog',

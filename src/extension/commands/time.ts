@@ -8,6 +8,7 @@ import { speeds, speedText } from '../../views/model/status';
 import { setPace, stepTime } from '../../views/timeline/pace';
 import type { App } from '../app';
 import { hasMachine } from '../cluster/reach';
+import { statusActions } from '../status-bar';
 import { showError } from '../ui/errors';
 import { notify } from '../ui/notify';
 import { quickInput } from '../wizard/quick-input';
@@ -66,6 +67,7 @@ async function timeActions(app: App): Promise<void> {
   const separator = { label: '', kind: vscode.QuickPickItemKind.Separator, run: async () => undefined };
   const stands = clock.present ? !app.travel.playing : clock.paused;
   const actions: (vscode.QuickPickItem & { run: () => Promise<unknown> })[] = [
+    ...statusActions(),
     ...(app.session.guest
       ? [{ label: `$(lock) ${t('Take over from the other window')}`, run: run('takeOver') }, separator]
       : []),
@@ -87,6 +89,8 @@ async function timeActions(app: App): Promise<void> {
     { label: `$(debug-step-over) ${t('Step by…')}`, run: () => askStep(app) },
     { label: `$(dashboard) ${t('Speed…')}`, description: speedText(speedOf(app)), run: () => askSpeed(app) },
     { label: `$(history) ${t('Timeline')}`, run: run('showTimeline') },
+    { label: `$(history) ${t('History of a service, node or task…')}`, run: run('showHistory') },
+    ...(app.readOnly ? [] : [{ label: `$(trash) ${t('Delete old timelines…')}`, run: run('removeHistories') }]),
     separator,
     ...(hasMachine
       ? [

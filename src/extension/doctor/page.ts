@@ -7,33 +7,43 @@ import { oneLine } from '../../formats/one-line';
 import type { Report } from '../../stack/doctor/report';
 import { headlineOf, tablesOf } from '../../stack/doctor/sections';
 import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import { remedyButtons, remedyCommand } from '../commands/remedies';
 import type { Button, PageReport } from './protocol';
 
-/** A link runs one of the editor's commands, or copies a text. */
-export type Link = { readonly command: string; readonly argument: object } | { readonly copy: string };
+/** A link runs one of the editor's commands. */
+export interface Link {
+  readonly command: string;
+  readonly argument: object;
+}
 
 export const words = (message: Message): string => oneLine(inWords(message, t));
 
 /** A report as the page shows it. The links stay on this side, so the page can only choose among them. */
-export function pageOf(report: Report, swarm: Observation): { page: PageReport; links: ReadonlyMap<string, Link> } {
+export function pageOf(
+  app: App,
+  report: Report,
+  swarm: Observation,
+): { page: PageReport; links: ReadonlyMap<string, Link> } {
   const links = new Map<string, Link>();
   const button = (label: string, link: Link): Button => {
     const id = `link-${links.size}`;
     links.set(id, link);
     return { id, label };
   };
-  const linksOf = ({ subject, services = [], task, command }: Finding): Button[] => {
+  const linksOf = (finding: Finding): Button[] => {
+    const { subject, services = [] } = finding;
     const affected = [...new Set(services)]
       .filter((id) => id !== subject.id)
       .flatMap((id) => byID(swarm.services, id) ?? []);
     const rows = [subject, ...affected.slice(0, 4).map(aboutService)].filter(({ kind }) => kind !== 'swarm');
     return [
+      ...remedyButtons(app, finding, byID(swarm.services, subject.id)).map(({ label, argument }) =>
+        button(label, { command: remedyCommand, argument }),
+      ),
       ...rows.map(({ kind, id, name }) =>
         button(t('Show {0}', name), { command: 'swarmscope.revealRow', argument: { type: kind, id } }),
       ),
-      // A crash loop soon drops the task from its history, so the link names the service.
-      ...(task ? [button(t('Show Logs'), { command: 'swarmscope.showLogs', argument: { service: subject.id } })] : []),
-      ...(command ? [button(t('Copy Command'), { copy: oneLine(command) })] : []),
     ];
   };
   const badges = { error: t('Error'), warning: t('Warning'), note: t('Note') };

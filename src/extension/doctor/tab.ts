@@ -15,6 +15,7 @@ import { pageHtml } from '../../views/page-html';
 import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
 import { timers } from '../cluster/simulation';
+import { remedyCommand } from '../commands/remedies';
 import { trials } from '../thread/trials';
 import { showError } from '../ui/errors';
 import type { Tab } from '../ui/one-tab';
@@ -100,12 +101,10 @@ export class DoctorTab implements Tab {
           results && this.#work(async (signal) => ({ ...results, probe: (await this.#probe(signal)) ?? results.probe }))
         );
       case 'copy':
-        return results && this.#copy(reportMarkdown(this.#report!));
+        return results && vscode.commands.executeCommand(remedyCommand, { copy: reportMarkdown(this.#report!) });
     }
     const link = typeof id === 'string' ? this.#shown?.links.get(id) : undefined;
-    return (
-      link && ('copy' in link ? this.#copy(link.copy) : vscode.commands.executeCommand(link.command, link.argument))
-    );
+    return link && vscode.commands.executeCommand(link.command, link.argument);
   }
 
   async #whatIf(signal: AbortSignal): Promise<WhatIf> {
@@ -173,12 +172,7 @@ export class DoctorTab implements Tab {
 
   #keep(results: Results | undefined): void {
     this.#results = results;
-    this.#shown = results && pageOf(this.#report!, results.swarm);
-  }
-
-  async #copy(text: string): Promise<void> {
-    await vscode.env.clipboard.writeText(text);
-    vscode.window.setStatusBarMessage(t('Copied.'), 3_000);
+    this.#shown = results && pageOf(this.app, this.#report!, results.swarm);
   }
 
   readonly #progress = (step: Message): void => this.#say(`${words(step)}…`);

@@ -1,8 +1,12 @@
 import * as vscode from 'vscode';
+import { messageOf } from '../../api/errors';
 import { t } from '../../views/model/l10n';
-import { logLines, splitDetails } from '../../views/model/logs';
+import { logLines, splitLine, whyNoLog } from '../../views/model/logs';
 import { nodeName, taskName } from '../../views/model/task-rows';
 import type { App } from '../app';
+
+/** Milliseconds after which a log without lines explains itself. */
+const patience = 1_000;
 
 interface Following {
   readonly channel: vscode.OutputChannel;
@@ -38,21 +42,36 @@ export class LogChannels implements vscode.Disposable {
     following.live = true;
     following.abort = new AbortController();
     following.channel.clear();
-    const { client } = this.#app;
+    const { client, model } = this.#app;
+    const note = (text: string) => following.abort.signal.aborted || following.channel.appendLine(`-- ${text} --`);
+    let isBlank = true;
+    const explain = () => {
+      if (isBlank) note(whyNoLog(model, type, id));
+      isBlank = false;
+    };
+    const timer = setTimeout(explain, patience);
     try {
-      const options = { follow: true, details: type === 'service', tail: '1000', signal: following.abort.signal };
+      const options = {
+        follow: true,
+        timestamps: true,
+        details: type === 'service',
+        tail: '1000',
+        signal: following.abort.signal,
+      };
       const stream = type === 'service' ? client.services.logs(id, options) : client.tasks.logs(id, options);
       for await (const { stream: from, text } of logLines(stream, this.#isRaw(type, id))) {
-        const { taskID, text: line } = splitDetails(text);
+        const { time, taskID, text: line } = splitLine(text);
+        isBlank = false;
         following.channel.appendLine(
-          `${taskID ? this.#prefix(taskID) : ''}${from === 'stderr' ? '[stderr] ' : ''}${line}`,
+          `${time ? `${time} ` : ''}${taskID ? this.#prefix(taskID) : ''}${from === 'stderr' ? '[stderr] ' : ''}${line}`,
         );
       }
-      if (!following.abort.signal.aborted) following.channel.appendLine(`-- ${t('end of the logs')} --`);
+      explain();
+      note(t('end of the logs'));
     } catch (error) {
-      if (!following.abort.signal.aborted)
-        following.channel.appendLine(`-- ${error instanceof Error ? error.message : String(error)} --`);
+      note(t('The log can’t be read: {0}', messageOf(error)));
     } finally {
+      clearTimeout(timer);
       following.live = false;
     }
   }

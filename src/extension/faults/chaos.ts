@@ -3,7 +3,8 @@ import type { Service } from '../../api';
 import { nodeTimers } from '../../engine/listeners/host-timers';
 import type { TriedChaos } from '../../stack/chaos/stack-chaos';
 import { t } from '../../views/model/l10n';
-import { byName } from '../../views/model/rows';
+import { describe } from '../../views/model/rows';
+import { reasonOf, sickFirst } from '../../views/model/service-rows';
 import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
 import type { Command } from '../commands/command';
@@ -68,14 +69,15 @@ async function askServices(app: App): Promise<readonly Service[] | undefined> {
   const count = ({ ServiceStatus }: Service) => ServiceStatus?.DesiredTasks ?? 0;
   const sum = (some: readonly Service[]) => some.reduce((tasks, service) => tasks + count(service), 0);
   if (sum(services) <= mostTasks) return services;
-  const items = services
-    .map((service) => ({
-      label: service.Spec.Name,
-      description: count(service) === 1 ? t('1 task') : t('{0} tasks', count(service)),
-      service,
-      picked: false,
-    }))
-    .sort((a, b) => byName(a.label, b.label));
+  const items = sickFirst(app.model).map((service) => ({
+    label: service.Spec.Name,
+    description: describe(
+      count(service) === 1 ? t('1 task') : t('{0} tasks', count(service)),
+      reasonOf(app.model, service),
+    ),
+    service,
+    picked: false,
+  }));
   const placeHolder = t('This cluster is too large to copy');
   let title = t('Choose the services to copy, with up to {0} tasks in total', mostTasks);
   for (;;) {

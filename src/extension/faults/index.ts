@@ -140,6 +140,7 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
       const items = Object.keys(asks)
         .filter((id) => id !== 'storeDown' || store)
         .map((id) => ({ label: askTitle(id), id }));
+      if (list.faults.length > 0) items.push({ label: t('Heal a fault…'), id: 'healFault' });
       const picked = await vscode.window.showQuickPick(items, { placeHolder: t('Choose a fault') });
       return picked && vscode.commands.executeCommand(`swarmscope.${picked.id}`);
     },
@@ -204,7 +205,7 @@ function askTitle(id: string): string {
     case 'losePackets':
       return t('Lose packets of a node…');
     case 'splitCluster':
-      return t('Split the cluster…');
+      return t('Split the swarm (partition)…');
     case 'slowPulls':
       return t('Slow pulls…');
     case 'failPull':

@@ -9,7 +9,10 @@ export interface Command {
   readonly icon?: string;
   /** When it can be used; elsewhere it is grey. */
   readonly enablement?: string;
-  /** When the palette has it; `false` for what a row, a view or another command offers where it belongs. */
+  /**
+   * The condition under which the palette has it. With `false`, a row, a view or another command's list offers it instead. With
+   * `more`, the list of `moreActions` does.
+   */
   readonly palette?: string | false;
   /**
    * Whether it changes the swarm, which is refused while that is only looked at, as in a second window or from a file. Or whether it moves
@@ -18,6 +21,8 @@ export interface Command {
   readonly changes?: 'swarm' | 'time';
   /** The key after Ctrl+K (Cmd+K on a Mac). VS Code itself leaves few of them free. */
   readonly key?: string;
+  /** VS Code uses the key too, so ours works only while one of our views has the focus. */
+  readonly isKeyTaken?: boolean;
 }
 
 /** The editor has a machine: a page in a browser has neither sockets nor Docker contexts. */
@@ -51,6 +56,7 @@ export const commands = {
     title: ['Scale Service…', '伸缩服务…'],
     icon: 'multiple-windows',
     key: 'r',
+    isKeyTaken: true,
     changes: 'swarm',
   },
   updateImage: {
@@ -71,15 +77,20 @@ export const commands = {
   },
   rollbackService: { title: ['Roll Back Service', '回滚服务'], icon: 'discard', changes: 'swarm' },
   removeService: { title: ['Remove Service…', '删除服务…'], icon: 'trash', changes: 'swarm' },
+  goToService: { title: ['Go to Service…', '转到服务…'], icon: 'search' },
+  filterServices: { title: ['Filter Services…', '筛选服务…'], icon: 'filter', palette: 'more' },
+  clearServiceFilter: { title: ['Clear the Filter', '清除筛选'], icon: 'filter-filled', palette: false },
+  listServices: { title: ['Show as a List', '显示为列表'], icon: 'list-flat', palette: false },
+  groupServices: { title: ['Group by Stack', '按堆栈分组'], icon: 'list-tree', palette: false },
   createSecret: { title: ['Create Secret…', '创建机密…'], icon: 'add', changes: 'swarm' },
   rotateSecret: { title: ['Rotate Secret…', '轮换机密…'], icon: 'sync', changes: 'swarm' },
   removeSecret: { title: ['Remove Secret…', '删除机密…'], icon: 'trash', changes: 'swarm' },
-  createConfig: { title: ['Create Config…', '创建配置…'], icon: 'add', changes: 'swarm' },
-  showConfig: { title: ['Show Content of Config', '显示配置的内容'], icon: 'go-to-file' },
-  rotateConfig: { title: ['Rotate Config…', '轮换配置…'], icon: 'sync', changes: 'swarm' },
-  removeConfig: { title: ['Remove Config…', '删除配置…'], icon: 'trash', changes: 'swarm' },
-  createVolume: { title: ['Create Volume…', '创建卷…'], icon: 'add', changes: 'swarm' },
-  removeVolume: { title: ['Remove Volume…', '删除卷…'], icon: 'trash', changes: 'swarm' },
+  createConfig: { title: ['Create Config…', '创建配置…'], icon: 'add', changes: 'swarm', palette: 'more' },
+  showConfig: { title: ['Show Content of Config', '显示配置的内容'], icon: 'go-to-file', palette: 'more' },
+  rotateConfig: { title: ['Rotate Config…', '轮换配置…'], icon: 'sync', changes: 'swarm', palette: 'more' },
+  removeConfig: { title: ['Remove Config…', '删除配置…'], icon: 'trash', changes: 'swarm', palette: 'more' },
+  createVolume: { title: ['Create Volume…', '创建卷…'], icon: 'add', changes: 'swarm', palette: 'more' },
+  removeVolume: { title: ['Remove Volume…', '删除卷…'], icon: 'trash', changes: 'swarm', palette: 'more' },
   showEvents: { title: ['Show Events', '显示事件'], icon: 'pulse' },
   runHere: {
     title: ['Run It Here', '在此运行'],
@@ -89,7 +100,11 @@ export const commands = {
   },
   deployStack: { title: ['Deploy Stack', '部署堆栈'], icon: 'rocket', changes: 'swarm' },
   planStack: { title: ['Plan Stack', '预演堆栈'], icon: 'checklist' },
-  choosePlanCluster: { title: ['Choose the Cluster for Plans…', '选择预演所用的集群…'], icon: 'server-environment' },
+  choosePlanCluster: {
+    title: ['Choose the Swarm for Plans…', '选择预演所用的集群…'],
+    icon: 'server-environment',
+    palette: 'more',
+  },
   showDifferences: { title: ['What Differs from the File', '与文件的差异'], icon: 'diff' },
   removeStack: { title: ['Remove Stack', '移除堆栈'], icon: 'trash', changes: 'swarm' },
   openStackFile: { title: ['Open Stack File', '打开堆栈文件'], icon: 'go-to-file' },
@@ -147,54 +162,70 @@ export const commands = {
     title: ['Pause Time', '暂停时间'],
     icon: 'debug-pause',
     enablement: simulated,
-    palette: 'swarmscope.time != paused && swarmscope.time != past',
     changes: 'time',
+    palette: false,
   },
   resumeTime: {
     title: ['Resume Time', '恢复时间'],
     icon: 'debug-continue',
     enablement: simulated,
-    palette: 'swarmscope.time == paused',
     changes: 'time',
+    palette: false,
   },
   stepTime: {
     title: ['Step Time to the Next Event', '将时间推进到下一事件'],
     icon: 'debug-step-over',
     enablement: simulated,
-    palette: 'swarmscope.time == paused',
     changes: 'time',
+    palette: false,
   },
   setSpeed: {
     title: ['Set Speed of Time…', '设置时间速度…'],
     icon: 'dashboard',
     enablement: simulated,
     changes: 'time',
+    palette: false,
   },
-  timeActions: { title: ['Cluster Time…', '集群时间…'], icon: 'clock', enablement: simulated },
+  timeActions: {
+    title: ['Swarm Time… (Pause, Resume, Step, Speed, Timeline)', '集群时间…（暂停、恢复、步进、速度、时间线）'],
+    icon: 'clock',
+    enablement: simulated,
+  },
   removeHistories: {
     title: ['Delete Old Timelines…', '删除旧时间线…'],
     icon: 'trash',
     enablement: 'swarmscope.real != true && swarmscope.file != true',
     changes: 'swarm',
+    palette: false,
   },
   exportCluster: { title: ['Share This Swarm…', '分享此集群…'], icon: 'export', enablement: simulated },
-  openSettings: { title: ['Settings', '设置'], icon: 'settings-gear' },
-  showTimeline: { title: ['Show Timeline', '显示时间线'], icon: 'history', enablement: simulated },
-  backToNow: { title: ['Back to Now', '回到现在'], icon: 'debug-continue', enablement: 'swarmscope.time == past' },
+  openSettings: { title: ['Settings', '设置'], icon: 'settings-gear', palette: 'more' },
+  showTimeline: { title: ['Show Timeline', '显示时间线'], icon: 'history', enablement: simulated, palette: false },
+  backToNow: {
+    title: ['Back to Now', '回到现在'],
+    icon: 'debug-continue',
+    enablement: 'swarmscope.time == past',
+    palette: false,
+  },
   continueFromHere: {
     title: ['Continue from Here', '从此处继续'],
     icon: 'repo-forked',
     enablement: 'swarmscope.time == past',
     changes: 'swarm',
+    palette: false,
   },
   showHistory: {
     title: ['Show in Timeline', '在时间线中显示'],
     icon: 'history',
     enablement: simulated,
+    palette: false,
   },
-  refresh: { title: ['Refresh', '刷新'], icon: 'refresh' },
-  showLog: { title: ['Show Extension Log', '显示扩展日志'], icon: 'output' },
-  askDns: { title: ['Ask DNS…', '查询 DNS…'], icon: 'search', key: 'q' },
+  moreActions: {
+    title: ['More… (Configs, Volumes, Chaos, HTTP Request, Settings)', '更多…（配置、卷、混沌、HTTP 请求、设置）'],
+  },
+  refresh: { title: ['Refresh', '刷新'], icon: 'refresh', palette: 'more' },
+  showLog: { title: ['Show Extension Log', '显示扩展日志'], icon: 'output', palette: 'more' },
+  askDns: { title: ['Ask DNS…', '查询 DNS…'], icon: 'globe', key: 'q' },
   editAliases: { title: ['Edit Aliases…', '编辑别名…'] },
   insertAliases: {
     title: ['Insert Aliases for Docker Commands…', '插入 Docker 命令别名…'],
@@ -214,11 +245,11 @@ export const commands = {
     icon: 'run-all',
     enablement: 'resourceLangId == shellscript',
   },
-  useInTerminals: { title: ['Use in Terminals', '在终端中使用'], icon: 'terminal', palette: machine },
+  useInTerminals: { title: ['Use in Terminals', '在终端中使用'], icon: 'terminal', palette: false },
   stopUsingInTerminals: {
     title: ['Stop Using in Terminals', '停止在终端中使用'],
     enablement: 'swarmscope.terminals',
-    palette: machine,
+    palette: false,
   },
   chooseTerminalNode: {
     title: ['Choose Node for Terminals…', '选择终端使用的节点…'],
@@ -229,17 +260,17 @@ export const commands = {
     title: ['Use Node in Terminals…', '在终端中使用节点…'],
     icon: 'terminal',
     enablement: simulated,
-    palette: machine,
+    palette: false,
   },
   openTerminalHere: {
     title: ['Open Terminal for Node…', '为节点打开终端…'],
     icon: 'terminal',
     enablement: simulated,
-    palette: machine,
+    palette: false,
   },
-  createDockerContext: { title: ['Create Docker Context', '创建 Docker 上下文'], palette: machine },
-  removeDockerContext: { title: ['Remove Docker Context', '删除 Docker 上下文'], palette: machine },
-  copyDockerHost: { title: ['Copy DOCKER_HOST', '复制 DOCKER_HOST'], icon: 'copy', palette: machine },
+  createDockerContext: { title: ['Create Docker Context', '创建 Docker 上下文'], palette: false },
+  removeDockerContext: { title: ['Remove Docker Context', '删除 Docker 上下文'], palette: false },
+  copyDockerHost: { title: ['Copy DOCKER_HOST', '复制 DOCKER_HOST'], icon: 'copy', palette: false },
   terminalActions: {
     title: ['Use Your Own Docker Command…', '使用您自己的 Docker 命令…'],
     icon: 'terminal',
@@ -279,7 +310,7 @@ export const commands = {
   },
   forgetLoginChoices: {
     title: ['Ask Again Before Sending Registry Logins', '发送镜像仓库登录信息前重新询问'],
-    palette: machine,
+    palette: 'more',
   },
   realActions: { title: ['Real Swarm…', '真实集群…'], icon: 'plug', enablement: 'swarmscope.real', palette: false },
   startNodes: {
@@ -290,103 +321,124 @@ export const commands = {
     changes: 'swarm',
   },
   showExperiments: { title: ['Guided Experiments', '引导式实验'], icon: 'beaker', enablement: simulated },
-  runChaos: { title: ['Run Chaos on a Copy…', '在副本上制造混沌…'], icon: 'flame' },
-  addFault: { title: ['Break Something…', '制造故障…'], icon: 'zap', enablement: simulated, changes: 'swarm' },
+  runChaos: { title: ['Run Chaos on a Copy…', '在副本上制造混沌…'], icon: 'flame', palette: 'more' },
+  addFault: {
+    title: ['Break Something… (Partition, Crash, Packet Loss)', '制造故障…（网络分区、崩溃、丢包）'],
+    icon: 'zap',
+    enablement: simulated,
+    changes: 'swarm',
+  },
   cutNode: {
     title: ['Cut Node Off…', '切断节点…'],
     icon: 'debug-disconnect',
     enablement: simulated,
     changes: 'swarm',
+    palette: false,
   },
   slowNode: {
     title: ['Slow Node Down…', '减慢节点…'],
     icon: 'watch',
     enablement: simulated,
     changes: 'swarm',
+    palette: false,
   },
   closePort: {
     title: ['Close a Port…', '关闭端口…'],
     icon: 'shield',
     enablement: simulated,
     changes: 'swarm',
+    palette: false,
   },
   dropLargePackets: {
     title: ['Drop Large Packets…', '丢弃大数据包…'],
     icon: 'pulse',
     enablement: simulated,
     changes: 'swarm',
+    palette: false,
   },
   breakChecksums: {
     title: ['Break Checksum Offload…', '破坏校验和卸载…'],
     icon: 'pulse',
     enablement: simulated,
     changes: 'swarm',
+    palette: false,
   },
   leaveStaleRecord: {
     title: ['Leave a Stale Record…', '留下过期记录…'],
     icon: 'history',
     enablement: simulated,
     changes: 'swarm',
+    palette: false,
   },
   losePackets: {
     title: ['Lose Packets…', '丢包…'],
     icon: 'pulse',
     enablement: simulated,
     changes: 'swarm',
+    palette: false,
   },
   splitCluster: {
-    title: ['Split the Cluster…', '分割集群…'],
+    title: ['Split the Swarm…', '分割集群…'],
     icon: 'debug-disconnect',
     enablement: simulated,
     changes: 'swarm',
+    palette: false,
   },
   slowPulls: {
     title: ['Slow Pulls…', '减慢拉取…'],
     icon: 'cloud',
     enablement: simulated,
     changes: 'swarm',
+    palette: false,
   },
   failPull: {
     title: ['Fail Pulls of an Image…', '使镜像拉取失败…'],
     icon: 'cloud',
     enablement: simulated,
     changes: 'swarm',
+    palette: false,
   },
   registryDown: {
     title: ['Turn Off the Registry', '关闭镜像仓库'],
     icon: 'cloud',
     enablement: simulated,
     changes: 'swarm',
+    palette: false,
   },
   storeDown: {
     title: ['Turn Off the Key-Value Store', '关闭键值存储'],
     icon: 'database',
     enablement: "swarmscope.real != true && config.swarmscope.era != '1.12'",
     changes: 'swarm',
+    palette: false,
   },
   upstreamDown: {
     title: ['Turn Off the Upstream DNS', '关闭上游 DNS'],
     icon: 'globe',
     enablement: simulated,
     changes: 'swarm',
+    palette: false,
   },
   crashContainer: {
     title: ['Crash Container', '使容器崩溃'],
     icon: 'flame',
     enablement: simulated,
     changes: 'swarm',
+    palette: false,
   },
   makeUnhealthy: {
     title: ['Make Container Unhealthy', '使容器不健康'],
     icon: 'heart',
     enablement: simulated,
     changes: 'swarm',
+    palette: false,
   },
   healFault: {
     title: ['Heal', '恢复'],
     icon: 'discard',
     enablement: 'swarmscope.faults && swarmscope.real != true',
     changes: 'swarm',
+    palette: false,
   },
   healAll: {
     title: ['Heal Everything', '全部恢复'],
@@ -399,11 +451,12 @@ export const commands = {
     icon: 'database',
     enablement: simulated,
   },
-  compareNodes: { title: ['Compare Nodes', '比较各节点'], icon: 'table', enablement: simulated },
+  compareNodes: { title: ['Compare Nodes', '比较各节点'], icon: 'table', enablement: simulated, palette: 'more' },
   sendHttp: {
     title: ['Send HTTP Request…', '发送 HTTP 请求…'],
     icon: 'arrow-swap',
     enablement: simulated,
+    palette: 'more',
   },
 } satisfies Record<string, Command>;
 

@@ -25,8 +25,15 @@ export function manifest() {
       ...(command.icon && { icon: `$(${command.icon})` }),
       ...(enablementOf(command) && { enablement: enablementOf(command) }),
     })),
-    keybindings: all.flatMap(([name, { key }]) =>
-      key === undefined ? [] : [{ command: `swarmscope.${name}`, key: `ctrl+k ${key}`, mac: `cmd+k ${key}` }],
+    keybindings: all.flatMap(([name, { key, isKeyTaken }]) =>
+      key === undefined
+        ? []
+        : {
+            command: `swarmscope.${name}`,
+            key: `ctrl+k ${key}`,
+            mac: `cmd+k ${key}`,
+            ...(isKeyTaken && { when: 'focusedView =~ /^swarmscope\\./' }),
+          },
     ),
     submenus: Object.entries(submenus).map(([name, label]) => ({
       id: `swarmscope.${name}`,
@@ -124,7 +131,9 @@ export function manifest() {
 /** Commands that the palette has only at times, or never. */
 function palette(all: readonly [string, Command][]): Entry[] {
   return all.flatMap(([name, { palette: when }]) =>
-    when === undefined ? [] : [{ command: name as CommandName, when: when === false ? 'false' : when }],
+    when === undefined
+      ? []
+      : [{ command: name as CommandName, when: when === false || when === 'more' ? 'false' : when }],
   );
 }
 

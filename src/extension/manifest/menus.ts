@@ -31,9 +31,10 @@ const forSeveral = /^(remove|restartService|(drain|pause|activate)Node)/;
  * change it, break it, look at it, its data, remove it.
  */
 const objects: readonly (Entry & ObjectEntry)[] = [
-  { command: 'scaleService', row: / service replicated/, group: 'inline@1' },
-  { command: 'updateImage', row: / service /, group: 'inline@2' },
-  { command: 'showLogs', row: / service /, group: 'inline@3' },
+  { command: 'scaleService', row: / service replicated(?!.* paused )/, group: 'inline@1' },
+  { command: 'rollbackService', row: / service .*previous paused /, group: 'inline@1' },
+  { command: 'showLogs', row: / service /, group: 'inline@2' },
+  { command: 'askDns', row: / service /, group: 'inline@3' },
   { command: 'explainTask', row: / task /, group: 'inline@1' },
   { command: 'showLogs', row: / task /, group: 'inline@2' },
   { command: 'drainNode', row: / node \w+ active ready /, group: 'inline@1' },
@@ -98,30 +99,39 @@ const data: readonly (Entry & ObjectEntry)[] = [
 
 const trees = 'view =~ /^swarmscope\\.(nodes|services|networks|stacks|data)$/';
 const topology = "webviewId == 'swarmscope.topology'";
-const clusterTrees = 'view =~ /^swarmscope\\.(nodes|services|networks)$/';
+const mainTrees = 'view =~ /^swarmscope\\.(nodes|services|networks)$/';
 const nodes = 'view == swarmscope.nodes';
-const stackRow = 'view == swarmscope.stacks && viewItem =~ / stack /';
+const services = 'view == swarmscope.services';
+const stackTrees = 'view =~ /^swarmscope\\.(services|stacks)$/';
+const stackRow = `${stackTrees} && viewItem =~ / stack /`;
 const stackEditor = 'swarmscope.stackFile && resourceLangId =~ /^(yaml|dockercompose)$/';
 const dockerScript = 'swarmscope.dockerScript && resourceLangId == shellscript';
-const stackFileName =
-  'resourceFilename =~ /(stack|compose|swarm).*\\.ya?ml$/i && resource not in swarmscope.kubernetesFiles';
+const stackFileName = 'resourceFilename =~ /(stack|compose|swarm).*\\.ya?ml$/i';
 
 /** Menus by their places in VS Code. */
 export const menus: Readonly<Record<string, readonly Entry[]>> = {
   'view/title': [
-    { command: 'openSwarmTerminal', when: 'view =~ /^swarmscope\\.(nodes|services)$/', group: 'navigation@8' },
-    { command: 'showTopology', when: clusterTrees, group: 'navigation@0' },
-    { command: 'backToNow', when: `${clusterTrees} && swarmscope.time == past`, group: 'navigation@0' },
+    { command: 'openSwarmTerminal', when: nodes, group: 'navigation@8' },
+    { command: 'showTopology', when: 'view =~ /^swarmscope\\.(nodes|networks)$/', group: 'navigation@0' },
+    { command: 'backToNow', when: `${mainTrees} && swarmscope.time == past`, group: 'navigation@0' },
     { command: 'showTimeline', when: `${nodes} && ${simulated}`, group: '1_time@3' },
-    { command: 'diagnose', when: 'view == swarmscope.services', group: 'navigation@2' },
-    { command: 'createService', when: 'view == swarmscope.services', group: 'navigation@1' },
+    { command: 'createService', when: services, group: 'navigation@1' },
+    { command: 'askDns', when: 'view =~ /^swarmscope\\.(services|networks)$/', group: 'navigation@2' },
+    { command: 'diagnose', when: services, group: 'navigation@3' },
+    { command: 'filterServices', when: `${services} && !swarmscope.servicesFiltered`, group: 'navigation@4' },
+    { command: 'clearServiceFilter', when: `${services} && swarmscope.servicesFiltered`, group: 'navigation@4' },
+    { command: 'goToService', when: services, group: '1_find@1' },
+    { command: 'listServices', when: `${services} && !swarmscope.servicesFlat`, group: '1_find@2' },
+    { command: 'groupServices', when: `${services} && swarmscope.servicesFlat`, group: '1_find@2' },
+    { command: 'showTopology', when: services, group: '2_look@1' },
+    { command: 'openSwarmTerminal', when: services, group: '2_look@2' },
     { command: 'createNetwork', when: 'view == swarmscope.networks', group: 'navigation@1' },
     { command: 'addNode', when: `${nodes} && ${simulated}`, group: 'navigation@1' },
     { command: 'pauseTime', when: `${nodes} && swarmscope.time == running`, group: 'navigation@2' },
     { command: 'resumeTime', when: `${nodes} && swarmscope.time == paused`, group: 'navigation@2' },
     { command: 'stepTime', when: `${nodes} && swarmscope.time == paused`, group: 'navigation@3' },
     { command: 'timeActions', when: `${nodes} && ${simulated}`, group: '1_time@2' },
-    { command: 'startOver', when: `${nodes} && ${simulated}`, group: '9_cluster@1' },
+    { command: 'startOver', when: `${nodes} && ${simulated}`, group: '9_swarm@1' },
     { command: 'showEvents', when: trees, group: '8_refresh@0' },
     ...(['createSecret', 'createConfig', 'createVolume'] as const).map((command, index) => ({
       command,
@@ -132,7 +142,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'terminalActions', when: `${nodes} && ${simulated} && ${machine}`, group: '5_terminal@1' },
     { command: 'connectReal', when: `${nodes} && ${machine}`, group: '7_real@1' },
     { command: 'openTwin', when: `${nodes} && swarmscope.real`, group: '7_real@2' },
-    { command: 'disconnectReal', when: `${clusterTrees} && swarmscope.real`, group: 'navigation@9' },
+    { command: 'disconnectReal', when: `${nodes} && swarmscope.real`, group: 'navigation@9' },
     { command: 'healAll', when: 'view == swarmscope.faults', group: 'navigation@1' },
     { command: 'addFault', when: 'view == swarmscope.faults', group: 'navigation@2' },
     { command: 'addFault', when: `${nodes} && ${simulated}`, group: '6_break@1' },
@@ -151,7 +161,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'deployStack', when: stackRow, group: '1_stack@1' },
     { command: 'planStack', when: stackRow, group: '1_stack@2' },
     { command: 'showDifferences', when: stackRow, group: '1_stack@3' },
-    { command: 'openStackFile', when: 'view == swarmscope.stacks && viewItem =~ / stack file /', group: '2_look@1' },
+    { command: 'openStackFile', when: `${stackTrees} && viewItem =~ / stack file /`, group: '2_look@1' },
     { command: 'removeStack', when: stackRow, group: '9_remove@1' },
     { command: 'healFault', when: 'view == swarmscope.faults', group: 'inline@1' },
     { command: 'healFault', when: 'view == swarmscope.faults', group: '1_heal@1' },
@@ -171,7 +181,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'deployStack', when: stackFileName, group: '4_swarmscope@1' },
     { command: 'planStack', when: stackFileName, group: '4_swarmscope@2' },
     { command: 'removeStack', when: stackFileName, group: '4_swarmscope@3' },
-    { command: 'runScript', when: 'resource in swarmscope.dockerScripts', group: '4_search@9' },
+    { command: 'runScript', when: 'resourceLangId == shellscript', group: '4_search@9' },
   ],
   'editor/context': [
     { command: 'runHere', when: stackEditor, group: '1_swarmscope@2' },

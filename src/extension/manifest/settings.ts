@@ -187,7 +187,7 @@ export const settingTexts: {
   'stackFiles.compareWithCluster': {
     group: 'stack',
     text: [
-      'Compare stack files with the nodes and services of the current cluster.',
+      'Compare stack files with the nodes and services of the current swarm.',
       '将堆栈文件与当前集群的节点和服务进行比较。',
     ],
   },

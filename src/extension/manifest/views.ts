@@ -2,12 +2,15 @@ import type { Text, Texts } from './text';
 
 const icon = 'media/icon.svg';
 const simulated = 'swarmscope.real != true';
+const filtered = 'swarmscope.servicesFiltered';
 
 interface View {
   readonly title: Text;
   readonly when?: string;
   readonly type?: 'webview';
-  readonly visibility?: 'collapsed';
+  readonly visibility?: 'collapsed' | 'hidden';
+  /** Its share of the container's height at first. */
+  readonly initialSize?: number;
   /** Name of the view where it stands alone. */
   readonly alone?: string;
 }
@@ -24,12 +27,12 @@ export const containers: Readonly<Record<string, Container>> = {
     place: 'activitybar',
     title: ['Swarmscope', 'Swarmscope'],
     views: {
-      nodes: { title: ['Nodes', '节点'] },
-      services: { title: ['Services', '服务'] },
-      stacks: { title: ['Stacks', '堆栈'], when: 'swarmscope.stacks' },
-      networks: { title: ['Networks', '网络'] },
-      data: { title: ['Secrets, Configs and Volumes', '机密、配置和卷'], visibility: 'collapsed' },
-      faults: { title: ['Faults', '故障'], when: `swarmscope.faults && ${simulated}` },
+      nodes: { title: ['Nodes', '节点'], initialSize: 2 },
+      services: { title: ['Services', '服务'], initialSize: 7 },
+      stacks: { title: ['Stacks', '堆栈'], when: 'swarmscope.stacks', visibility: 'hidden' },
+      networks: { title: ['Networks', '网络'], initialSize: 2 },
+      data: { title: ['Secrets, Configs and Volumes', '机密、配置和卷'], visibility: 'collapsed', initialSize: 2 },
+      faults: { title: ['Faults', '故障'], when: `swarmscope.faults && ${simulated}`, initialSize: 1 },
     },
   },
   'swarmscope-panel': {
@@ -50,12 +53,20 @@ const inNoSwarm = ['active', 'off', 'worker', 'locked'].map((state) => `swarmsco
 
 /** Texts in views that have nothing else to show. */
 const welcomes: readonly { readonly view: string; readonly when: string; readonly contents: Text }[] = [
+  ...[true, false].map((hasMachine) => ({
+    view: 'services',
+    when: `swarmscope.state == running && swarmscope.swarm == active && swarmscope.time != past && swarmscope.file != true && ${simulated} && ${hasMachine ? '!' : ''}swarmscope.web`,
+    contents: [
+      `No services yet. See a small web app start on your simulated swarm:\n[Start with an Example](command:swarmscope.startExample?%22demo%22)\n[Create Service](command:swarmscope.createService)${hasMachine ? '\n[Connect to a Real Swarm](command:swarmscope.connectReal)' : ''}\nNew to swarms? [Start a lesson](command:swarmscope.startLesson?%2201-first-service%22) or [take the tour](command:workbench.action.openWalkthrough?%22swarmscope.swarmscope%23start%22).\nOr [ask DNS](command:swarmscope.askDns), [choose another example](command:swarmscope.startExample), or [run your own stack file](command:swarmscope.runHere).`,
+      `还没有服务。看一个小型 Web 应用在模拟集群中启动：\n[从示例开始](command:swarmscope.startExample?%22demo%22)\n[创建服务](command:swarmscope.createService)${hasMachine ? '\n[连接到真实集群](command:swarmscope.connectReal)' : ''}\n初次接触集群？[开始课程](command:swarmscope.startLesson?%2201-first-service%22)或[开始导览](command:workbench.action.openWalkthrough?%22swarmscope.swarmscope%23start%22)。\n或[查询 DNS](command:swarmscope.askDns)，[选择其他示例](command:swarmscope.startExample)，或[运行您自己的堆栈文件](command:swarmscope.runHere)。`,
+    ] as const,
+  })),
   {
     view: 'services',
-    when: `swarmscope.state == running && swarmscope.swarm == active && swarmscope.time != past && swarmscope.file != true && ${simulated}`,
+    when: filtered,
     contents: [
-      'No services yet. See a small web app start on your swarm:\n[Start with an Example](command:swarmscope.startExample?%22demo%22)\nNew to swarms? [Start a lesson](command:swarmscope.startLesson?%2201-first-service%22).\nOr [choose another example](command:swarmscope.startExample), [run your own stack file](command:swarmscope.runHere), or [take the tour](command:workbench.action.openWalkthrough?%22swarmscope.swarmscope%23start%22).\n[Create Service](command:swarmscope.createService)',
-      '还没有服务。看一个小型 Web 应用在集群中启动：\n[从示例开始](command:swarmscope.startExample?%22demo%22)\n初次接触集群？[开始课程](command:swarmscope.startLesson?%2201-first-service%22)。\n或[选择其他示例](command:swarmscope.startExample)，[运行您自己的堆栈文件](command:swarmscope.runHere)，或[开始导览](command:workbench.action.openWalkthrough?%22swarmscope.swarmscope%23start%22)。\n[创建服务](command:swarmscope.createService)',
+      'No service matches the filter.\n[Clear the Filter](command:swarmscope.clearServiceFilter)',
+      '没有符合筛选条件的服务。\n[清除筛选](command:swarmscope.clearServiceFilter)',
     ],
   },
   {
@@ -147,7 +158,7 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
     view: 'nodes',
     when: 'swarmscope.state == failed && swarmscope.real',
     contents: [
-      'The real cluster does not answer.\n[Reconnect](command:swarmscope.reconnect)\n[Return to the Simulation](command:swarmscope.disconnectReal)\n[Show Log](command:swarmscope.showLog)',
+      'The real swarm does not answer.\n[Reconnect](command:swarmscope.reconnect)\n[Return to the Simulation](command:swarmscope.disconnectReal)\n[Show Log](command:swarmscope.showLog)',
       '真实集群没有应答。\n[重新连接](command:swarmscope.reconnect)\n[返回模拟集群](command:swarmscope.disconnectReal)\n[显示日志](command:swarmscope.showLog)',
     ],
   },
@@ -173,20 +184,21 @@ export function viewContributions(texts: Texts) {
     views: Object.fromEntries(
       all.map(([id, { views }]) => [
         id,
-        Object.entries(views).map(([name, { title, type, when, visibility, alone = 'Swarmscope' }]) => ({
+        Object.entries(views).map(([name, { title, type, when, visibility, initialSize, alone = 'Swarmscope' }]) => ({
           ...(type && { type }),
           id: `swarmscope.${name}`,
           name: texts.keep(`view.${name}`, title),
           icon,
           contextualTitle: alone,
           ...(visibility && { visibility }),
+          ...(initialSize && { initialSize }),
           ...(when && { when }),
         })),
       ]),
     ),
     viewsWelcome: welcomes.map(({ view, when, contents }, index) => ({
       view: `swarmscope.${view}`,
-      when,
+      when: view === 'services' && !when.includes(filtered) ? `${when} && !${filtered}` : when,
       contents: texts.keep(`welcome.${index + 1}`, contents),
     })),
   };

@@ -1,8 +1,9 @@
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import type { Service } from '../../api';
 import { t } from '../../views/model/l10n';
 import { nodeName } from '../../views/model/task-rows';
 import type { App } from '../app';
+import { setStatusPart } from '../status-bar';
 import type { Story } from './model/film';
 import { Follower } from './model/follower';
 
@@ -15,15 +16,11 @@ const goesOn = ({ UpdateStatus }: Service): boolean => /^(updating|rollback_star
 export class Updates implements vscode.Disposable {
   readonly #app: App;
   readonly #followers = new Map<string, Follower>();
-  readonly #item: vscode.StatusBarItem;
   readonly #disposables: vscode.Disposable[];
 
   constructor(app: App) {
     this.#app = app;
-    this.#item = vscode.window.createStatusBarItem('swarmscope.rollout', vscode.StatusBarAlignment.Left, 9);
-    this.#item.name = t('Swarmscope: updates of services');
     this.#disposables = [
-      this.#item,
       {
         dispose: app.model.onDidChange((change) => {
           if (app.model.state !== 'running') this.#followers.clear();
@@ -64,20 +61,18 @@ export class Updates implements vscode.Disposable {
       return service && goesOn(service) ? [service] : [];
     });
     const [first] = moving;
-    if (!first) {
-      this.#item.hide();
-      return;
-    }
-    const name = first.Spec.Name;
-    this.#item.text = `$(sync) ${moving.length === 1 ? name : t('{0} updates', moving.length)}`;
-    this.#item.tooltip = t('{0} is being updated. Click to watch it.', name);
-    this.#item.accessibilityInformation = { label: this.#item.tooltip, role: 'button' };
-    this.#item.command = {
-      command: 'swarmscope.showRollout',
-      title: t('Watch the Update'),
-      arguments: [{ service: first.ID, view: 'past' }],
-    };
-    this.#item.show();
+    setStatusPart(
+      'updates',
+      first && {
+        icon: 'sync',
+        text: moving.length === 1 ? first.Spec.Name : t('{0} updates', moving.length),
+        command: {
+          command: 'swarmscope.showRollout',
+          title: t('Watch the update of {0}', first.Spec.Name),
+          arguments: [{ service: first.ID, view: 'past' }],
+        },
+      },
+    );
   }
 
   dispose(): void {

@@ -8,44 +8,56 @@ const pattern = '**/*.swarmtest.yml';
 
 /** Scenario tests in the Test view: each `*.swarmtest.yml` of the workspace with its tests. */
 export function registerScenarios({ context, log }: App): void {
-  const controller = vscode.tests.createTestController('swarmscope.scenarios', t('Swarm scenarios'));
   const problems = vscode.languages.createDiagnosticCollection('swarmscope scenarios');
   const watcher = vscode.workspace.createFileSystemWatcher(pattern);
-  const finder = new ScenarioFinder(controller, problems);
-  context.subscriptions.push(controller, problems, watcher);
-  controller.resolveHandler = async (item) => {
-    if (item) return finder.readFile(item);
-    for (const uri of await vscode.workspace.findFiles(pattern, '**/node_modules/**')) finder.add(uri);
-    return undefined;
-  };
-  controller.refreshHandler = () => controller.resolveHandler!(undefined);
-  const follow = (uri: vscode.Uri): void => {
-    void finder.readFile(finder.add(uri));
-  };
+  const finder = new ScenarioFinder(problems, log);
+  const show = (document: vscode.TextDocument) => isScenario(document) && finder.show(document);
   context.subscriptions.push(
-    watcher.onDidCreate(follow),
-    watcher.onDidChange(follow),
+    finder,
+    problems,
+    watcher,
+    watcher.onDidCreate((uri) => finder.add(uri)),
+    watcher.onDidChange((uri) => finder.update(uri)),
     watcher.onDidDelete((uri) => finder.forget(uri)),
-    vscode.workspace.onDidOpenTextDocument((document) => isScenario(document) && finder.show(document)),
-    vscode.workspace.onDidChangeTextDocument(({ document }) => isScenario(document) && finder.show(document)),
+    vscode.workspace.onDidChangeWorkspaceFolders(() => finder.search()),
+    vscode.workspace.onDidOpenTextDocument(show),
+    vscode.workspace.onDidChangeTextDocument(({ document }) => show(document)),
   );
-  for (const document of vscode.workspace.textDocuments) if (isScenario(document)) finder.show(document);
-  controller.createRunProfile(
-    t('Run'),
-    vscode.TestRunProfileKind.Run,
-    (request, token) => runScenarios(controller, (item) => finder.readFile(item), request, token, log),
-    true,
-  );
+  vscode.workspace.textDocuments.forEach(show);
+  void finder.search();
 }
 
 const isScenario = ({ uri }: vscode.TextDocument) => uri.path.endsWith('.swarmtest.yml');
 
 /** Keeps the items of the Test view in step with the files. */
-class ScenarioFinder {
+class ScenarioFinder implements vscode.Disposable {
+  /** Exists only while there are scenarios, because VS Code shows the Testing icon for any controller. */
+  #controller: vscode.TestController | undefined;
+
   constructor(
-    private readonly controller: vscode.TestController,
     private readonly problems: vscode.DiagnosticCollection,
+    private readonly log: vscode.LogOutputChannel,
   ) {}
+
+  private get controller(): vscode.TestController {
+    if (this.#controller) return this.#controller;
+    const controller = vscode.tests.createTestController('swarmscope.scenarios', t('Swarm scenarios'));
+    controller.resolveHandler = async (item) => item && this.readFile(item);
+    controller.refreshHandler = () => this.search();
+    controller.createRunProfile(
+      t('Run'),
+      vscode.TestRunProfileKind.Run,
+      (request, token) => runScenarios(controller, (item) => this.readFile(item), request, token, this.log),
+      true,
+    );
+    this.#controller = controller;
+    return controller;
+  }
+
+  /** Finds the files by their names, and reads none. */
+  async search(): Promise<void> {
+    for (const uri of await vscode.workspace.findFiles(pattern, '**/node_modules/**')) this.add(uri);
+  }
 
   add(uri: vscode.Uri): vscode.TestItem {
     const existing = this.controller.items.get(uri.toString());
@@ -56,9 +68,21 @@ class ScenarioFinder {
     return item;
   }
 
+  /** Reads a changed file again if it was read before. */
+  async update(uri: vscode.Uri): Promise<void> {
+    const item = this.add(uri);
+    if (item.children.size > 0 || item.error) await this.readFile(item);
+  }
+
   forget(uri: vscode.Uri): void {
-    this.controller.items.delete(uri.toString());
+    this.#controller?.items.delete(uri.toString());
     this.problems.delete(uri);
+    if (this.#controller?.items.size === 0) this.dispose();
+  }
+
+  dispose(): void {
+    this.#controller?.dispose();
+    this.#controller = undefined;
   }
 
   async readFile(item: vscode.TestItem): Promise<void> {

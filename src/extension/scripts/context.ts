@@ -23,5 +23,4 @@ export function scriptContext(app: App, document: vscode.TextDocument): Completi
 export const shellScripts: vscode.DocumentFilter = { language: 'shellscript' };
 
 /** Whether a script names docker outside of its comments. Other scripts get nothing from us. */
-export const namesDocker = (text: string): boolean => /^[^#\n]*\bdocker\b/m.test(text);
-export const usesDocker = (document: vscode.TextDocument): boolean => namesDocker(document.getText());
+export const usesDocker = (document: vscode.TextDocument): boolean => /^[^#\n]*\bdocker\b/m.test(document.getText());

@@ -47,7 +47,7 @@ class Scripts implements vscode.CodeLensProvider {
       const range = new vscode.Range(block.first, 0, block.first, 0);
       const argument = { uri: document.uri.toString(), line: block.first };
       const run = {
-        title: real ? `$(warning) ${t('Run on the real swarm {0}…', real)}` : `$(play) ${t('Run in Swarm Terminal')}`,
+        title: real ? `$(warning) ${t('Run on the real swarm…')}` : `$(play) ${t('Run in Swarm Terminal')}`,
         command: 'swarmscope.runBlock',
         arguments: [argument],
       };

@@ -4,6 +4,7 @@ import { openInBackground } from '../../client/background/open';
 import { EngineClient } from '../../client/engine-client';
 import type { HostedSimulation } from '../../client/hosted-simulation';
 import { t } from '../../views/model/l10n';
+import { replicasOf } from '../../views/model/service-rows';
 import type { OpenCluster } from '../../views/session';
 import type { SharedCluster } from '../../views/sharing/file';
 import { fromFile, longest } from '../../views/sharing/file';
@@ -83,17 +84,18 @@ export class SharedEditor implements vscode.CustomReadonlyEditorProvider<SharedD
       return;
     }
     const client = new EngineClient(cluster.transportFor());
-    const [nodes, services, timeline] = await Promise.all([
+    const [nodes, listed, timeline] = await Promise.all([
       client.nodes.list().catch(() => []),
       client.services.list({ status: true }).catch(() => []),
       wholeTimeline(client),
     ]);
+    await this.#app.showFile({ name, cluster });
+    const services = listed.map((service) => ({ ...service, replicas: replicasOf(this.#app.model, service) }));
     const render = (): void => {
       const shown = this.#app.file === name;
       const look = { style, cspSource, argument: document.uri.toString(), shown };
       webview.html = summaryPage(name, { file, nodes, services, timeline }, look);
     };
-    await this.#app.showFile({ name, cluster });
     render();
     let shown = true;
     const stop = this.#app.model.onDidChange(() => {

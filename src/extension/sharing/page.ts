@@ -1,6 +1,6 @@
 import type { LabTimeline, Node, Service } from '../../api';
 import { t } from '../../views/model/l10n';
-import { modeOf, replicasOf } from '../../views/model/service-rows';
+import { modeOf } from '../../views/model/service-rows';
 import { clockTime } from '../../views/model/status';
 import type { SharedCluster } from '../../views/sharing/file';
 import { eventText, toneOf, whoText, whyText } from '../../views/timeline/model/texts';
@@ -9,7 +9,7 @@ import { eventText, toneOf, whoText, whyText } from '../../views/timeline/model/
 export interface Summary {
   readonly file: SharedCluster;
   readonly nodes: readonly Node[];
-  readonly services: readonly Service[];
+  readonly services: readonly (Service & { readonly replicas: string })[];
   readonly timeline: LabTimeline;
 }
 
@@ -71,7 +71,7 @@ ${by && at ? html`<dt>${t('Saved')}</dt><dd>${at.replace('T', ' ').slice(0, 16)}
 <table><thead><tr><th>${t('Name')}</th><th>${t('Mode')}</th><th>${t('Replicas')}</th><th>${t('Image')}</th></tr></thead><tbody>
 ${services.map(
   (service) =>
-    html`<tr><td>${service.Spec.Name}</td><td>${modeOf(service)}</td><td>${replicasOf(service)}</td><td>${service.Spec.TaskTemplate.ContainerSpec?.Image?.replace(/@.*/, '') ?? ''}</td></tr>`,
+    html`<tr><td>${service.Spec.Name}</td><td>${modeOf(service)}</td><td>${service.replicas}</td><td>${service.Spec.TaskTemplate.ContainerSpec?.Image?.replace(/@.*/, '') ?? ''}</td></tr>`,
 )}
 </tbody></table>
 <h2>${t('Events')}</h2>

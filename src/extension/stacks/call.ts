@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { TreeElement } from '../../views/model/row-tree';
-import { stackOf } from './model/stack-rows';
+import { stackOf } from '../../views/model/stack-rows';
 
 /** What a command for stacks was called with: a file, a row of the tree, the fields of a call by a program, or nothing. */
 export interface StackCall {

@@ -2,10 +2,10 @@ import * as vscode from 'vscode';
 import { stackLabel } from '../../stack';
 import { t } from '../../views/model/l10n';
 import { selectedRows } from '../../views/model/row-tree';
+import { stackOf } from '../../views/model/stack-rows';
 import type { App } from '../app';
 import { isExample } from '../examples/files';
 import type { StackDocuments } from '../stack-files/documents';
-import { ClusterTree } from '../trees/tree-view';
 import { showError } from '../ui/errors';
 import { tellWithUndo } from '../ui/undo';
 import type { StackCall } from './call';
@@ -13,13 +13,12 @@ import { readCall } from './call';
 import { StackDifferences } from './differences';
 import { baseName, chooseFile, nameStack } from './files';
 import { StackLenses } from './lenses';
-import { StackRows, stackOf } from './model/stack-rows';
 import { StackPlans } from './plan';
 import { choosePlanCluster } from './plan-cluster';
 import { remove } from './remove';
 import { deployOrUpdate, runHere } from './run-here';
 
-/** Stacks: deploying, trying and removing them from their files, and the tree of those that are there. */
+/** Stacks: deploying, trying and removing them from their files. */
 export function registerStacks(app: App, documents: StackDocuments): void {
   const { context } = app;
   const plans = new StackPlans(app, documents);
@@ -60,12 +59,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
       );
       tellWithUndo(app.log, text, () => documents.names.choose(file, before));
     };
-  const fileOf = (stack: string) => {
-    const file = documents.names.fileOf(stack);
-    return file && baseName(file);
-  };
-  const tree = new ClusterTree(app, 'swarmscope.stacks', new StackRows(app.model, fileOf));
-  /** The view is there as long as there are stacks. */
+  /** The Stacks view can be shown as long as there are stacks. */
   let had = false;
   const tellMenus = () => {
     const has = app.model.objects.services.values().some(({ Spec }) => Spec.Labels?.[stackLabel]);
@@ -75,9 +69,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
   context.subscriptions.push(
     plans,
     differences,
-    tree,
     new StackLenses(app, documents),
-    documents.names.onDidChange(() => tree.refresh()),
     command('deployStack', (call) => deployOrUpdate(app, documents, call)),
     command('runHere', (call) => runHere(app, documents, call)),
     command('planStack', (call) => plans.run(call)),

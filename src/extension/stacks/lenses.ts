@@ -6,11 +6,11 @@ import { t } from '../../views/model/l10n';
 import { describe } from '../../views/model/rows';
 import { reasonOf, replicasOf } from '../../views/model/service-rows';
 import { isGlobal } from '../../views/model/spec';
+import { stackCount } from '../../views/model/stack-rows';
 import type { App } from '../app';
 import { changesSwarm } from '../manifest/commands';
 import type { StackDocuments } from '../stack-files/documents';
 import { eachSecond } from '../ui/each-second';
-import { stateOf } from './model/stack-rows';
 
 /** Above the services of a stack file: what can be done with it, and what runs of it. */
 export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
@@ -42,9 +42,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
       const { command, range } = lens;
       if (!command || !changesSwarm(command.command.replace('swarmscope.', ''))) return lens;
       if (readOnly) return [];
-      return real
-        ? new vscode.CodeLens(range, { ...command, title: t('{0} (real: {1})…', command.title, real) })
-        : lens;
+      return real ? new vscode.CodeLens(range, { ...command, title: t('{0} (real swarm)…', command.title) }) : lens;
     });
   }
 
@@ -72,7 +70,12 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
       ...(isThere
         ? [
             lens(t('Remove'), 'removeStack', t('Remove the stack {0} from the cluster', stack)),
-            lens(t('{0} tasks run', stateOf(services)), 'stacks.focus', t('Show the stacks')),
+            new vscode.CodeLens(range, {
+              title: t('{0} tasks run', stackCount(this.app.model, services)),
+              command: 'swarmscope.revealRow',
+              tooltip: t('Show {0}', stack),
+              arguments: [{ type: 'stack', id: stack }],
+            }),
           ]
         : []),
     ];
@@ -88,7 +91,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
       // The same as from a menu in a picture of the cluster.
       const call = [{ webview: 'stack', row }];
       const state = new vscode.CodeLens(range, {
-        title: describe(t('running {0}', replicasOf(service)), reasonOf(this.app.model, service)),
+        title: describe(t('running {0}', replicasOf(this.app.model, service)), reasonOf(this.app.model, service)),
         command: 'swarmscope.showLogs',
         tooltip: t('Show the logs'),
         arguments: call,

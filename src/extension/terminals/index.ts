@@ -5,6 +5,7 @@ import type { App } from '../app';
 import type { Input } from '../commands/command';
 import { registerAll, target } from '../commands/command';
 import { registerScripts } from '../scripts';
+import { setStatusPart } from '../status-bar';
 import { showError } from '../ui/errors';
 import { notify } from '../ui/notify';
 import { createDockerContext, removeDockerContext, renewContext } from './docker-context';
@@ -148,6 +149,9 @@ async function terminalActions(terminals: Terminals): Promise<void> {
             act('terminal', t('Open Terminal'), 'workbench.action.terminal.new'),
             act('server', t('Choose another node…'), 'swarmscope.chooseTerminalNode'),
           ]),
+      ...(node === undefined
+        ? [act('server', t('Use one node in new terminals…'), 'swarmscope.useNodeInTerminals')]
+        : []),
       act('server', t('Open a terminal for one node…'), 'swarmscope.openTerminalHere'),
       act('copy', t('Copy DOCKER_HOST'), 'swarmscope.copyDockerHost'),
       act('plug', t('Create a Docker context'), 'swarmscope.createDockerContext'),
@@ -165,28 +169,15 @@ async function terminalActions(terminals: Terminals): Promise<void> {
   if (picked) await vscode.commands.executeCommand(picked.command);
 }
 
-/** An item of the status bar as long as something listens. */
+/** The status bar names the nodes that have a socket. */
 function showState(app: App, terminals: Terminals): void {
-  const item = vscode.window.createStatusBarItem('swarmscope.terminals', vscode.StatusBarAlignment.Left, 9);
-  item.name = t('Swarmscope: terminals');
-  item.command = 'swarmscope.terminalActions';
   const show = (): void => {
-    const { node, nodes } = terminals;
-    void vscode.commands.executeCommand('setContext', 'swarmscope.terminals', node !== undefined || nodes.length > 0);
-    if (node === undefined && nodes.length === 0) {
-      item.hide();
-      return;
-    }
-    item.text = `$(terminal) ${node ?? nodes.join(', ')}`;
-    item.tooltip = node
-      ? t('The docker command in new terminals uses {0} of the simulated swarm. Click to change this.', node)
-      : t(
-          'Programs on this machine can connect to {0} of the simulated swarm. Click to change this.',
-          nodes.join(', '),
-        );
-    item.accessibilityInformation = { label: item.tooltip as string, role: 'button' };
-    item.show();
+    const text = terminals.node ?? terminals.nodes.join(', ');
+    void vscode.commands.executeCommand('setContext', 'swarmscope.terminals', text !== '');
+    const title = t('Programs on this machine can use {0}…', text);
+    const command = { command: 'swarmscope.terminalActions', title };
+    setStatusPart('terminals', text === '' ? undefined : { icon: 'terminal', text, command });
   };
   show();
-  app.context.subscriptions.push(item, terminals.onDidChange(show));
+  app.context.subscriptions.push(terminals.onDidChange(show));
 }

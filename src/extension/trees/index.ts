@@ -1,37 +1,60 @@
 import * as vscode from 'vscode';
 import { DataRows } from '../../views/model/data-rows';
-import { t } from '../../views/model/l10n';
 import { NetworkRows } from '../../views/model/network-rows';
 import { NodeRows } from '../../views/model/node-rows';
 import type { Row, RowSource } from '../../views/model/rows';
-import { ServiceRows } from '../../views/model/service-rows';
+import { StackRows } from '../../views/model/stack-rows';
 import type { App, RowTexts, TreeName } from '../app';
-import { onProgress } from '../ui/convergence';
+import { registerAll } from '../commands/command';
+import type { StackDocuments } from '../stack-files/documents';
+import { baseName } from '../stacks/files';
+import { ServicesView } from './services-view';
 import { ClusterTree } from './tree-view';
 
-/** The cluster's trees; returns their rows as texts. */
-export function registerTrees(app: App): (view: TreeName) => RowTexts[] {
-  const sources: Readonly<Record<TreeName, RowSource>> = {
-    nodes: new NodeRows(app.model),
-    services: new ServiceRows(app.model),
-    networks: new NetworkRows(app.model),
-    data: new DataRows(app.model),
+/** Registers the trees. Returns a function that gives their rows as texts. */
+export function registerTrees(app: App, { names }: StackDocuments): (view: TreeName) => RowTexts[] {
+  const { context, model, session } = app;
+  const fileOf = (stack: string) => {
+    const file = names.fileOf(stack);
+    return file && baseName(file);
   };
-  const trees = new Map<string, ClusterTree>();
-  for (const [name, source] of Object.entries(sources)) {
-    const tree = new ClusterTree(app, `swarmscope.${name}`, source);
-    app.context.subscriptions.push(tree);
-    trees.set(name, tree);
-    if (name === 'services') showState(app, tree);
-  }
-  app.context.subscriptions.push(
-    // For links on pages.
+  const services = new ServicesView(app, fileOf);
+  const tree = (name: string, source: RowSource) => new ClusterTree(app, `swarmscope.${name}`, source);
+  const trees = {
+    nodes: tree('nodes', new NodeRows(model)),
+    stacks: tree('stacks', new StackRows(model, fileOf)),
+    networks: tree('networks', new NetworkRows(model)),
+    data: tree('data', new DataRows(model)),
+  };
+  const reveal = (type: string, id: string) =>
+    type === 'service' || type === 'stack'
+      ? services.reveal(type, id)
+      : trees[type === 'node' ? 'nodes' : 'networks'].reveal([`${type}:${id}`]);
+  context.subscriptions.push(
+    services,
+    ...Object.values(trees),
+    names.onDidChange(() => {
+      trees.stacks.refresh();
+      services.tree.refresh();
+    }),
+    // For lenses, and links on pages.
     vscode.commands.registerCommand('swarmscope.revealRow', async ({ type, id }: Record<string, unknown>) => {
-      if (!(await trees.get(`${type}s`)?.reveal(`${type}:${id}`))) throw new Error(`${type} ${id} not found`);
+      if (!(await reveal(String(type), String(id)))) throw new Error(`${type} ${id} not found`);
     }),
   );
+  registerAll(app, [
+    ...services.commands,
+    {
+      id: 'refresh',
+      async run() {
+        // An earlier moment may have only its lists.
+        await (session.glance ? model.glance() : model.refresh());
+        services.tidy();
+      },
+    },
+  ]);
   return (view) => {
-    const source = sources[view];
+    const { source } = view === 'services' ? services.tree : trees[view];
     void source.prepare?.();
     const texts = (row: Row): RowTexts => ({
       id: row.id,
@@ -43,16 +66,4 @@ export function registerTrees(app: App): (view: TreeName) => RowTexts[] {
     });
     return source.roots().map(texts);
   };
-}
-
-/** The view of services has the progress of changes, and a badge with the number of sick services. */
-function showState({ context, model }: App, tree: ClusterTree): void {
-  onProgress((text) => tree.showProgress(text));
-  const dispose = model.onDidChange(() => {
-    const value = model.health.sick;
-    if (value === (tree.view.badge?.value ?? 0)) return;
-    const tooltip = value === 1 ? t('1 sick service') : t('{0} sick services', value);
-    tree.view.badge = value > 0 ? { value, tooltip } : undefined;
-  });
-  context.subscriptions.push({ dispose });
 }

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { commandLink } from '../../views/model/markdown';
 import type { TreeElement } from '../../views/model/row-tree';
 import { RowTree } from '../../views/model/row-tree';
 import type { RowSource } from '../../views/model/rows';
@@ -6,6 +7,7 @@ import { describe } from '../../views/model/rows';
 import { sicknessText } from '../../views/model/sickness';
 import { markText } from '../../views/model/status';
 import type { App } from '../app';
+import { remedyButtons, remedyCommand } from '../commands/remedies';
 
 /** Rows are compared at most this often while much changes, in milliseconds. */
 const pace = 120;
@@ -15,6 +17,8 @@ const patience = 1_000;
 /** One tree of the Activity Bar container: gives VS Code the rows, and names those that changed. */
 export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode.Disposable {
   readonly rows: RowTree;
+  /** Called when the pointer rests on a row. */
+  onDidHover = (): void => {};
   readonly #app: App;
   readonly #changed = new vscode.EventEmitter<TreeElement[] | undefined>();
   readonly onDidChangeTreeData = this.#changed.event;
@@ -23,14 +27,14 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   #ageTimer: ReturnType<typeof setTimeout> | undefined;
   #refreshTimer: ReturnType<typeof setTimeout> | undefined;
   #refreshed = 0;
-  #progress = '';
+  #note = '';
   /** Whether VS Code has asked for the rows that changed last. */
   #isTaken = true;
 
   constructor(
     app: App,
     id: string,
-    private readonly source: RowSource,
+    readonly source: RowSource,
   ) {
     this.#app = app;
     this.rows = new RowTree(source);
@@ -90,25 +94,38 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   }
 
   async resolveTreeItem(item: vscode.TreeItem, element: TreeElement): Promise<vscode.TreeItem> {
+    this.onDidHover();
     const { kind, object } = element.row;
-    const sickness =
-      kind === 'service' && object ? await sicknessText(this.#app.model, this.#app.client, object.id) : '';
-    const text = sickness + this.rows.tooltip(element);
-    item.tooltip = text ? new vscode.MarkdownString(text) : undefined;
+    const sickness = kind === 'service' && object ? await this.#sickness(object.id) : '';
+    const hover = new vscode.MarkdownString(sickness + this.rows.tooltip(element));
+    if (sickness) hover.isTrusted = { enabledCommands: [remedyCommand] };
+    item.tooltip = hover.value ? hover : undefined;
     return item;
   }
 
-  /** Selects a row of the top level; false if it has gone. */
-  async reveal(id: string): Promise<boolean> {
+  #sickness(id: string): Promise<string> {
+    const { model, client } = this.#app;
+    const finding = model.health.of(id);
+    const buttons = finding ? remedyButtons(this.#app, finding, model.objects.services.get(id)) : [];
+    const links = buttons.map(({ label, argument }) => commandLink(label, remedyCommand, argument));
+    return sicknessText(model, client, id, links.join(' &nbsp;·&nbsp; '));
+  }
+
+  /** Selects the row at the end of a path of IDs from the top level. Returns false if it has gone. */
+  async reveal(path: readonly string[]): Promise<boolean> {
     this.refresh();
-    const element = (await this.getChildren()).find(({ row }) => row.id === id);
+    let element: TreeElement | undefined;
+    for (const id of path) {
+      element = (await this.getChildren(element)).find(({ row }) => row.id === id);
+      if (!element) return false;
+    }
     if (element) await this.view.reveal(element, { focus: true, expand: true });
-    return element !== undefined;
+    return true;
   }
 
   /** Shows a text beside the view's title. */
-  showProgress(text: string): void {
-    this.#progress = text;
+  showNote(text: string): void {
+    this.#note = text;
     const description = describe(text, markText(this.#app));
     if ((this.view.description ?? '') !== description) this.view.description = description;
   }
@@ -118,7 +135,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     clearTimeout(this.#refreshTimer);
     this.#refreshTimer = undefined;
     this.#refreshed = Date.now();
-    this.showProgress(this.#progress);
+    this.showNote(this.#note);
     const changed = this.rows.refresh();
     this.#isTaken = changed.length === 0;
     if (changed === 'all') this.#changed.fire(undefined);

@@ -66,7 +66,7 @@ it('a paused update shows the log and the next step, and a corrected service is 
     /no database, password=\(hidden\).*Next step.*docker service rollback web/s,
   );
   await update(id, { image: 'nginx', args: [], updateFailureAction: 'rollback' });
-  await shows('web', /^1\/1 · nginx:latest · DNS round robin$/);
+  await shows('web', /^1\/1 · DNS round robin · nginx:latest$/);
   await expect.poll(() => model.health.sick).toBe(0);
   expect(await ending(id)).toEqual({ outcome: 'ready' });
   await update(id, crash);

@@ -1,11 +1,36 @@
+import { inWords } from '../../formats/message';
+import type { ClusterModel } from './cluster-model';
+import { t } from './l10n';
+import { nodeName } from './task-rows';
+
 export { type LogLine, logLines } from '../../client/log-lines';
 
-const DETAILS = /^(\S*com\.docker\.swarm\.task\.id=\S*) ?(.*)$/;
+const timePattern = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{3})?)\d*Z ?/;
+const detailsPattern = /^\S*com\.docker\.swarm\.task\.id=([^,\s]*)\S* ?/;
 
-/** A line with its details in front: the ID of the task it came from, and the line itself. */
-export function splitDetails(line: string): { readonly taskID?: string; readonly text: string } {
-  const match = DETAILS.exec(line);
-  if (!match) return { text: line };
-  const taskID = /com\.docker\.swarm\.task\.id=([^,\s]+)/.exec(match[1] as string)?.[1];
-  return { ...(taskID && { taskID }), text: match[2] as string };
+/** Splits off the time and the details that the engine puts before a line. The time is in UTC, to the millisecond. */
+export function splitLine(line: string): { readonly time?: string; readonly taskID?: string; readonly text: string } {
+  const [stamp = '', time] = timePattern.exec(line) ?? [];
+  const rest = line.slice(stamp.length);
+  const [details = '', taskID] = detailsPattern.exec(rest) ?? [];
+  return { ...(time && { time: `${time}Z` }), ...(taskID && { taskID }), text: rest.slice(details.length) };
+}
+
+/** Explains a log that has no lines. */
+export function whyNoLog(model: ClusterModel, type: 'service' | 'task', id: string): string {
+  const { objects } = model;
+  const tasks = type === 'service' ? objects.tasksOfService(id) : [objects.tasks.get(id) ?? []].flat();
+  if (tasks.length === 0) return t('There is no log, because there is no task.');
+  const started = tasks.filter(({ Status }) => Status.ContainerStatus?.ContainerID && Status.State !== 'rejected');
+  if (started.length === 0) {
+    const finding = type === 'service' ? model.health.of(id) : undefined;
+    const cause = finding ? inWords(finding.message, t) : tasks.find(({ Status }) => Status.Err)?.Status.Err;
+    return `${t('There is no log, because no container has started.')} ${cause ?? ''}`.trim();
+  }
+  const lost = started.filter(({ NodeID = '' }) => objects.nodes.get(NodeID)?.Status.State !== 'ready');
+  if (lost.length > 0) {
+    const nodes = [...new Set(lost.map(({ NodeID }) => nodeName(model, NodeID)))].join(', ');
+    return t('No line has arrived. A log stays on its task’s node, and these nodes don’t answer: {0}.', nodes);
+  }
+  return t('No line has arrived yet. The log has only the lines that the program writes to stdout and stderr.');
 }

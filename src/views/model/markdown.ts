@@ -14,3 +14,9 @@ export function facts(title: string, rows: readonly (readonly [string, string | 
 
 /** Text for prompts and notifications, in which the editor would make a link of `[a](b)` and an icon of `$(a)`. */
 export const plainText = (text: string): string => text.replace(/([\]$])\(/g, '$1\u200b(');
+
+/** A link that runs a command of the editor. No character of the argument can end the link. */
+export function commandLink(label: string, command: string, argument: object): string {
+  const query = encodeURIComponent(JSON.stringify([argument]).replaceAll('%', '\\u0025'));
+  return `[${escapeMarkdown(label)}](command:${command}?${query.replaceAll('(', '%28').replaceAll(')', '%29')})`;
+}

@@ -127,9 +127,9 @@ export function historyRow(parent: Row, count: number): Row {
   };
 }
 
-/** An image without digest and default registry. */
+/** An image without its digest and its registry. */
 export function shortImage(image: string): string {
-  return image.replace(/@.*$/, '').replace(/^docker\.io\/(library\/)?/, '');
+  return image.replace(/@.*$/, '').replace(/^(docker\.io\/library|localhost|[^/]*[.:][^/]*)\//, '');
 }
 
 function managerStatus(node: Node): string {

@@ -3,7 +3,7 @@ import type { TaskExplanation } from '../../api';
 import { adviceFor } from './advice';
 import { age } from './age';
 import { explanationPage } from './explain';
-import { logLines, splitDetails } from './logs';
+import { logLines, splitLine } from './logs';
 import { code, escapeMarkdown } from './markdown';
 
 const pending: TaskExplanation = {
@@ -88,8 +88,13 @@ describe('logs', () => {
 
   it('API-32: takes the task out of the details', () => {
     const details = 'com.docker.swarm.node.id=n,com.docker.swarm.service.id=s,com.docker.swarm.task.id=t7';
-    expect(splitDetails(`${details} GET / 200`)).toEqual({ taskID: 't7', text: 'GET / 200' });
-    expect(splitDetails('plain')).toEqual({ text: 'plain' });
+    expect(splitLine(`${details} GET / 200`)).toEqual({ taskID: 't7', text: 'GET / 200' });
+    expect(splitLine(`2030-01-02T03:04:05.678901234Z ${details}   at main`)).toEqual({
+      time: '2030-01-02T03:04:05.678Z',
+      taskID: 't7',
+      text: '  at main',
+    });
+    expect(splitLine('plain')).toEqual({ text: 'plain' });
   });
 });
 

@@ -46,7 +46,7 @@ describe('trees', () => {
     const tree = new RowTree(new ServiceRows(model));
     const [api, web] = tree.children();
     expect(api?.row.label).toBe('api');
-    expect(web?.row.description).toBe('2/2 · nginx:latest · *:8080->80/tcp · VIP 10.0.1.2');
+    expect(web?.row.description).toBe('2/2 · *:8080->80/tcp · VIP 10.0.1.2 · nginx:latest');
     const below = tree.children(web);
     expect(labels(below)).toEqual(['web.1', 'web.2', 'History']);
     expect(below[0]?.row.description).toBe('Running · swarm-1 · just now');
@@ -72,13 +72,13 @@ describe('trees', () => {
     expect(texts).toEqual(['Drain · 1 task · manager, leader', 'Down · 2 tasks · worker']);
   });
 
-  it('services: more tasks than wanted are explained by the node that was lost', async () => {
+  it('services: tasks on a node that was lost don’t count', async () => {
     cluster.change(cluster.nodes, 'id-swarm-2', { Status: { State: 'down', Addr: '' } });
     cluster.change(cluster.services, 'id-web', {
       ServiceStatus: { RunningTasks: 3, DesiredTasks: 2, CompletedTasks: 0 },
     });
     await model.refresh();
-    expect(new ServiceRows(model).roots()[1]?.description).toMatch(/^3\/2 · 1 on nodes that are down · /);
+    expect(new ServiceRows(model).roots()[1]?.description).toMatch(/^1\/2 · /);
   });
 
   it('tasks: why one waits comes first; during an update each says its version', async () => {

@@ -42,8 +42,8 @@ export class RowTree {
 
   children(parent?: TreeElement): TreeElement[] {
     const rows = parent ? this.#source.children(parent.row) : this.#source.roots();
-    const elements = rows.map((row) => this.#element(row, parent));
     this.#forgetMissing(parent ? parent.children : this.#roots, rows);
+    const elements = rows.map((row) => this.#element(row, parent));
     const ids = rows.map((row) => row.id);
     if (parent) parent.children = ids;
     else this.#roots = ids;

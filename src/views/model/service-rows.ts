@@ -1,5 +1,6 @@
 import type { Service } from '../../api';
-import { slotsOf } from '../../diagnosis/slots';
+import type { ServiceState } from '../../diagnosis';
+import { isUpdating } from '../../diagnosis/observation';
 import { inWords } from '../../formats/message';
 import { assumedImageAdvice } from './assumed-images';
 import type { ClusterModel } from './cluster-model';
@@ -7,14 +8,13 @@ import { taskContainers } from './container-rows';
 import { t } from './l10n';
 import { facts } from './markdown';
 import { historyRow, shortImage } from './node-rows';
-import { portColumn } from './ports';
+import { formatPorts, portColumn } from './ports';
 import type { Row, RowIcon, RowSource } from './rows';
 import { byName, colors, describe } from './rows';
-import { isSettling } from './settling';
 import { isHistory } from './task-group';
 import { nodeName, sortTasks, taskRow, taskTooltip } from './task-rows';
 
-/** The tree of services: mode, replicas, image, ports, and the tasks of each with what is over folded away. */
+/** A flat list of services, each with its tasks. Tasks that have ended are folded away. */
 export class ServiceRows implements RowSource {
   readonly #model: ClusterModel;
 
@@ -25,7 +25,7 @@ export class ServiceRows implements RowSource {
   roots(): Row[] {
     return this.#model.objects.services
       .values()
-      .sort((a, b) => byName(a.Spec.Name, b.Spec.Name))
+      .sort(byServiceName)
       .map((service) => serviceRow(this.#model, service));
   }
 
@@ -55,62 +55,73 @@ export function modeOf(service: Service): 'replicated' | 'global' | 'replicated 
   return mode?.GlobalJob ? 'global job' : 'replicated';
 }
 
-/** The REPLICAS column (API-113). */
-export function replicasOf(service: Service): string {
-  const status = service.ServiceStatus;
-  const desired = status?.DesiredTasks ?? service.Spec.Mode?.Replicated?.Replicas ?? 0;
-  const count = `${status?.RunningTasks ?? 0}/${desired}`;
-  const most = service.Spec.TaskTemplate.Placement?.MaxReplicas;
-  if (service.Spec.Mode?.ReplicatedJob || service.Spec.Mode?.GlobalJob) {
-    const done = status?.CompletedTasks ?? 0;
-    const total = service.Spec.Mode.ReplicatedJob?.TotalCompletions ?? desired + done;
-    return `${count} (${done}/${total} completed)`;
-  }
-  return most ? `${count} (max ${most} per node)` : count;
+export const byServiceName = (a: Service, b: Service): number => byName(a.Spec.Name, b.Spec.Name);
+
+/** Whether a service has an error or a warning, as the badge counts them. */
+export const isSick = ({ health }: ClusterModel, { ID }: Service): boolean => health.of(ID) !== undefined;
+
+/** All services by name, the sick ones first. */
+export const sickFirst = (model: ClusterModel): Service[] =>
+  model.objects.services
+    .values()
+    .sort((a, b) => Number(isSick(model, b)) - Number(isSick(model, a)) || byServiceName(a, b));
+
+/** The tasks that run on ready nodes. The engine's own count includes those of dead nodes, and leaves out failing nodes. */
+export function countsOf(
+  { health }: ClusterModel,
+  { ID, ServiceStatus }: Service,
+): Pick<ServiceState, 'running' | 'completed' | 'wanted'> {
+  const { RunningTasks = 0, CompletedTasks = 0, DesiredTasks = 0 } = ServiceStatus ?? {};
+  return health.stateOf(ID) ?? { running: RunningTasks, completed: CompletedTasks, wanted: DesiredTasks };
 }
 
-function portsOf(service: Service): string {
-  return portColumn(service.Endpoint.Ports ?? service.Spec.EndpointSpec?.Ports ?? []);
+/** `2/3`, or `0/1 (1 completed)`. */
+export function replicasOf(model: ClusterModel, service: Service): string {
+  const { running, completed, wanted } = countsOf(model, service);
+  return completed > 0 ? t('{0}/{1} ({2} completed)', running, wanted, completed) : `${running}/${wanted}`;
 }
 
-export function serviceRow(model: ClusterModel, service: Service): Row {
+/** The ports of the routing mesh, then those of the nodes. */
+export function portsOf({ Endpoint, Spec }: Service): string {
+  const ports = Endpoint.Ports ?? Spec.EndpointSpec?.Ports ?? [];
+  const onHosts = ports.filter(({ PublishMode }) => PublishMode === 'host');
+  return [portColumn(ports), formatPorts(onHosts)].filter(Boolean).join(', ');
+}
+
+/** A narrow view cuts the description off, so it starts with the count and the trouble. `note` follows the count. */
+export function serviceRow(model: ClusterModel, service: Service, note?: string): Row {
   const mode = modeOf(service);
-  const update = service.UpdateStatus?.State;
-  const reason = reasonOf(model, service);
+  const words = [
+    'service',
+    mode.replace(' ', '-'),
+    service.PreviousSpec && 'previous',
+    service.UpdateStatus?.State === 'paused' && 'paused',
+  ];
   return {
     id: `service:${service.ID}`,
     kind: 'service',
     object: { type: 'service', id: service.ID, name: service.Spec.Name },
     label: service.Spec.Name,
     description: describe(
-      replicasOf(reason && mode === 'global' ? withFailingNodes(model, service) : service),
-      reason,
-      lostText(model, service),
-      mode !== 'replicated' && mode,
-      !reason && update && update !== 'completed' && update !== 'rollback_completed' && updateWord(update),
-      shortImage(service.Spec.TaskTemplate.ContainerSpec?.Image ?? ''),
+      replicasOf(model, service),
+      reasonOf(model, service) ?? note,
       portsOf(service),
       endpointText(model, service),
+      shortImage(service.Spec.TaskTemplate.ContainerSpec?.Image ?? ''),
+      mode !== 'replicated' && mode,
     ),
     icon: serviceIcon(model, service),
-    context: ` service ${mode.replace(' ', '-')} ${service.PreviousSpec ? 'previous ' : ''}`,
+    context: ` ${words.filter(Boolean).join(' ')} `,
     folding: model.objects.countOfService(service.ID).all > 0 ? 'folded' : 'none',
   };
 }
 
-/** The reason why a service is sick, in a few words. */
-export function reasonOf(model: ClusterModel, { ID }: Service): string | undefined {
-  const finding = model.health.of(ID);
-  return finding && inWords(finding.reason, t);
-}
-
-/** The engine doesn't count a node as desired while the task there waits for its restart. */
-function withFailingNodes({ objects }: ClusterModel, service: Service): Service {
-  const { length } = slotsOf(service, objects.tasksOfService(service.ID), { now: 0, nodes: objects.nodes.values() });
-  return {
-    ...service,
-    ServiceStatus: { RunningTasks: 0, CompletedTasks: 0, ...service.ServiceStatus, DesiredTasks: length },
-  };
+/** The trouble or the update of a service, in a few words. An ordinary start has none: the count and the icon show it. */
+export function reasonOf({ health }: ClusterModel, service: Service): string | undefined {
+  const state = health.stateOf(service.ID);
+  const isStarting = state?.kind === 'changing' && !isUpdating(service);
+  const reason = (isStarting ? undefined : state?.reason) ?? health.of(service.ID)?.reason;
+  return reason && inWords(reason, t);
 }
 
 /** The answer that other services get for its name. The routing mesh has no names. */
@@ -122,38 +133,20 @@ function endpointText({ objects }: ClusterModel, { Spec, Endpoint }: Service): s
   return own.length > 0 ? t('VIP {0}', own.map(({ Addr }) => Addr?.split('/')[0]).join(', ')) : undefined;
 }
 
-/** Why more tasks run than there should be: managers count those of nodes that they lost as running. */
-function lostText(model: ClusterModel, { ID, ServiceStatus }: Service): string | undefined {
-  if (!ServiceStatus || ServiceStatus.RunningTasks <= ServiceStatus.DesiredTasks) return undefined;
-  const lost = model.objects
-    .tasksOfService(ID)
-    .filter(
-      ({ NodeID = '', Status }) =>
-        Status.State === 'running' && model.objects.nodes.get(NodeID)?.Status.State === 'down',
-    );
-  return lost.length > 0 ? t('{0} on nodes that are down', lost.length) : undefined;
-}
-
 function updateWord(state: string): string {
   return state.replaceAll('_', ' ');
 }
 
-function serviceIcon(model: ClusterModel, service: Service): RowIcon {
-  const update = service.UpdateStatus?.State;
-  if (update === 'paused' || update === 'rollback_paused') return { name: 'debug-pause', color: colors.bad };
-  const severity = model.health.of(service.ID)?.severity;
-  if (severity)
-    return severity === 'error' ? { name: 'error', color: colors.bad } : { name: 'warning', color: colors.warn };
+export function serviceIcon(model: ClusterModel, service: Service): RowIcon {
+  const state = model.health.stateOf(service.ID);
+  if (state?.kind === 'sick')
+    return { name: service.UpdateStatus?.State.endsWith('paused') ? 'debug-pause' : 'error', color: colors.bad };
+  if (isUpdating(service)) return { name: 'sync', color: colors.busy };
+  if (model.health.of(service.ID)) return { name: 'warning', color: colors.warn };
   // A narrow view cuts the description off.
   const name = service.Spec.EndpointSpec?.Mode === 'dnsrr' ? 'list-unordered' : 'layers';
-  if (update === 'updating' || update === 'rollback_started') return { name: 'sync', color: colors.busy };
-  const status = service.ServiceStatus;
-  if (status && status.RunningTasks < status.DesiredTasks) {
-    const { stuck } = model.objects.countOfService(service.ID);
-    return { name, color: stuck > 0 ? colors.bad : colors.warn };
-  }
-  if (!status?.DesiredTasks) return { name, color: colors.off };
-  return { name, color: isSettling(service, model.objects) ? colors.busy : colors.good };
+  if (state?.kind === 'changing') return { name, color: colors.busy };
+  return { name, color: state?.kind === 'well' && state.wanted > 0 ? colors.good : colors.off };
 }
 
 export function networkName(model: ClusterModel, id: string): string {
@@ -170,7 +163,11 @@ export function serviceTooltip(model: ClusterModel, id: string): string {
   const lines = [
     [t('Service'), service.ID],
     [t('Mode'), modeOf(service)],
-    [t('Replicas'), replicasOf(service)],
+    [t('Replicas'), replicasOf(model, service)],
+    [
+      t('Most per node'),
+      Spec.TaskTemplate.Placement?.MaxReplicas ? String(Spec.TaskTemplate.Placement.MaxReplicas) : undefined,
+    ],
     [t('Image'), ContainerSpec?.Image],
     [t('Ports'), portsOf(service)],
     [t('Endpoint mode'), Spec.EndpointSpec?.Mode ?? 'vip'],

@@ -1,14 +1,130 @@
-import { expect, it } from 'vitest';
-import { diagnose } from '../../diagnosis/diagnose';
-import { read } from '../../diagnosis/read';
-import { testSwarm, troubles } from '../../diagnosis/testing/swarm';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { nodeTimers } from '../../engine/listeners/host-timers';
+import { TrialCluster } from '../../stack/trial/trial-cluster';
+import { ClusterModel } from './cluster-model';
+import { whyNoLog } from './logs';
+import { commandLink } from './markdown';
+import { remediesOf } from './remedies';
+import { sickFirst } from './service-rows';
+import { ServiceTree } from './service-tree';
 import { makeSickSwarm, sickServices } from './testing/sick-swarm';
 
-it('the sick swarm has 60 services, and the diagnosis names each sick one', async () => {
-  const { client } = await testSwarm();
-  await makeSickSwarm((request) => client.transport.request(request));
-  const names = (await client.services.list()).map(({ Spec }) => Spec.Name);
-  const found = troubles(diagnose(await read(client)).findings).join('\n');
-  expect(names).toHaveLength(60);
-  expect(names.filter((name) => found.includes(name)).sort()).toEqual(Object.keys(sickServices));
+const sick = Object.keys(sickServices);
+const stacks = ['analytics', 'auth', 'blog', 'ci', 'edge', 'mail', 'monitoring', 'shop'];
+
+let trial: TrialCluster;
+let model: ClusterModel;
+const settle = async (count: number) => {
+  await trial.pass(60_000);
+  await model.refresh();
+  await vi.waitFor(() => expect(model.health.sick).toBe(count), 20_000);
+};
+beforeAll(async () => {
+  trial = await TrialCluster.open({ host: nodeTimers });
+  await makeSickSwarm((request) => trial.client.transport.request(request));
+  model = new ClusterModel(trial.client);
+  await model.start();
+  await settle(sick.length);
+}, 120_000);
+afterAll(async () => {
+  model.stop();
+  await trial.close();
 });
+
+const newTree = (options: Partial<ServiceTree> = {}) => Object.assign(new ServiceTree(model, () => undefined), options);
+const labels = (tree: ServiceTree) => tree.roots().map(({ label }) => label);
+const rowOf = (tree: ServiceTree, name: string) => tree.roots().find(({ label }) => label === name)!;
+const service = (name: string) => model.objects.services.values().find(({ Spec }) => Spec.Name === name)!;
+
+it('the tree starts with the sick services, and the stacks follow, folded', () => {
+  const tree = newTree();
+  expect(labels(tree)).toEqual([...sick, ...stacks]);
+  expect(rowOf(tree, 'mail').folding).toBe('folded');
+  const inStack = tree.children(rowOf(tree, 'mail'));
+  expect(inStack.map(({ label }) => label)).toEqual(['antispam', 'db', 'imap', 'queue', 'smtp', 'web', 'webhooks']);
+  expect(inStack.map(({ id }) => id)).not.toContain(rowOf(tree, 'mail_db').id);
+  expect(tree.pathTo(service('mail_db').ID)).toEqual([rowOf(tree, 'mail_db').id]);
+  expect(tree.pathTo(service('mail_web').ID)).toEqual(['stack:mail', inStack[5]!.id]);
+});
+
+it('the flat list and pickers have each service once, the sick ones first', () => {
+  const flat = labels(newTree({ isFlat: true }));
+  expect([flat.length, new Set(flat).size]).toEqual([60, 60]);
+  expect(flat.slice(0, sick.length)).toEqual(sick);
+  expect(sickFirst(model).map(({ Spec }) => Spec.Name)).toEqual(flat);
+});
+
+it('counts have the tasks on ready nodes, and failing nodes are missing from them', () => {
+  const [flat, grouped] = [newTree({ isFlat: true }), newTree()];
+  expect(service('monitoring_cadvisor').ServiceStatus?.RunningTasks).toBe(5);
+  expect(rowOf(flat, 'monitoring_cadvisor').description).toMatch(/^4\/4 /);
+  expect(rowOf(flat, 'monitoring_agent').description).toMatch(/^0\/4 /);
+  expect(rowOf(grouped, 'monitoring').description).toMatch(/^13\/17 · agent: /);
+  expect(rowOf(grouped, 'monitoring').icon.color).not.toBe(rowOf(grouped, 'auth').icon.color);
+});
+
+it('a row has the count, the trouble, ports, the address, and then the image without its registry', () => {
+  const tree = newTree({ isFlat: true });
+  expect(rowOf(tree, 'mail_smtp').description).toMatch(
+    /^0\/2 · [a-z][^·]+ · \*:2525->80\/tcp · VIP [\d.]+ · mail\/smtp:1.4$/,
+  );
+  expect(rowOf(tree, 'shop_worker').description).toBe('3/3 · DNS round robin · shop/worker:1.4');
+});
+
+it('the filter finds services by name, image, port and address', () => {
+  const found = (text: string, onlySick = false) => labels(newTree({ filter: { text, onlySick } }));
+  const [task] = model.objects.tasksOfService(service('shop_db').ID);
+  expect(found('GRAFANA')).toEqual(['monitoring_grafana']);
+  expect(found('redis mail')).toEqual(['mail_queue']);
+  expect(found('9090')).toEqual(['monitoring_prometheus']);
+  expect(found(task!.NetworksAttachments![0]!.Addresses![0]!.split('/')[0]!)).toContain('shop_db');
+  expect(found('', true)).toEqual(sick);
+  expect(found('postgres', true)).toEqual(['mail_db']);
+  expect(found('no-such-thing')).toEqual([]);
+});
+
+it.each([
+  ['shop_checkout', ['rollbackService', 'updateImage', 'showLogs']],
+  ['shop_payments', ['showLogs']],
+  ['blog_search', ['updateImage']],
+  ['ci_artifacts', ['editNodeLabels']],
+  ['analytics_warehouse', ['updateService']],
+  ['monitoring_agent', []],
+])('the finding of %s has the remedies %j', (name, commands) => {
+  const remedies = remediesOf(model.health.of(service(name).ID)!, service(name));
+  expect(remedies.map(({ command }) => command)).toEqual(commands);
+});
+
+it('a link keeps its argument, also when the editor decodes it twice', () => {
+  const argument = { copy: 'echo "100%20" $(id)) [x](command:y)' };
+  const [, query = ''] = /^\[Copy\]\(command:c\?([^()\s]*)\)$/.exec(commandLink('Copy', 'c', argument)) ?? [];
+  expect(JSON.parse(decodeURIComponent(decodeURIComponent(query)))).toEqual([argument]);
+});
+
+it.each([
+  ['ci_artifacts', /no container has started.*disk==ssd/],
+  ['blog_search', /no container has started.*pulled/],
+  ['mail_db', /don’t answer: swarm-5/],
+  ['shop_db', /stdout and stderr/],
+])('an empty log of %s says why', (name, text) => {
+  expect(whyNoLog(model, 'service', service(name).ID)).toMatch(text);
+});
+
+it('rows keep their places when a service recovers, and when one falls sick under the pointer', async () => {
+  const { services } = trial.client;
+  const tree = newTree();
+  const before = labels(tree);
+  const { ID, Version, Spec } = await services.inspect('shop_checkout');
+  await services.update(ID, Version.Index, Spec, { rollback: 'previous' });
+  await settle(sick.length - 1);
+  expect(labels(tree)).toEqual(before);
+
+  tree.isHeld = true;
+  await services.create({ Name: 'new', TaskTemplate: { ContainerSpec: { Image: 'alpine', Command: ['false'] } } });
+  await settle(sick.length);
+  expect(labels(tree)).toEqual([...before, 'new']);
+  tree.isHeld = false;
+  expect(labels(tree)).toEqual(before.with(before.indexOf('shop_checkout'), 'new'));
+  tree.tidy();
+  expect(labels(tree)).toEqual([...sick.filter((name) => name !== 'shop_checkout'), 'new'].sort().concat(stacks));
+}, 60_000);

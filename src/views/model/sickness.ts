@@ -10,8 +10,13 @@ import { code, escapeMarkdown } from './markdown';
 /** The part of a log that a hover shows, and the milliseconds that it waits for it. */
 const most = { lines: 5, width: 200, wait: 2_000 };
 
-/** The start of a sick service's hover, as Markdown: the cause, the last lines of the log, and the next step. */
-export async function sicknessText(model: ClusterModel, client: EngineClient, service: string): Promise<string> {
+/** The start of a sick service's hover, as Markdown: the cause, the last lines of the log, the next step and its buttons. */
+export async function sicknessText(
+  model: ClusterModel,
+  client: EngineClient,
+  service: string,
+  buttons = '',
+): Promise<string> {
   const finding = model.health.of(service);
   if (!finding) return '';
   const words = (message: Message) => escapeMarkdown(inWords(message, t));
@@ -23,7 +28,9 @@ export async function sicknessText(model: ClusterModel, client: EngineClient, se
     ));
   const { message, evidence, fix, command } = finding;
   const next = `**${t('Next step')}**  \n${words(fix)}${command ? `  \n${code(command)}` : ''}`;
-  return [`**${words(message)}**`, evidence.map(words).join('  \n'), log, next, '---\n\n'].filter(Boolean).join('\n\n');
+  return [`**${words(message)}**`, evidence.map(words).join('  \n'), log, next, buttons, '---\n\n']
+    .filter(Boolean)
+    .join('\n\n');
 }
 
 function logBlock(lines: readonly string[]): string {

@@ -67,7 +67,7 @@ export function markText(shown: {
   const { real, file, copyOf, session, model } = shown;
   const past = model.clock?.present && t('PAST: {0}', clockTime(model.clock.now));
   const guest = session.guest && t('READ ONLY');
-  return [real && t('REAL: {0}', real), copyOf && t('COPY OF {0}', copyOf), file && t('FILE: {0}', file), guest, past]
+  return [real && t('REAL'), copyOf && t('COPY OF {0}', copyOf), file && t('FILE: {0}', file), guest, past]
     .filter(Boolean)
     .join(' · ');
 }

@@ -125,7 +125,7 @@ function serviceLines(model: ClusterModel, keys: Keys, service: Service): Line[]
   return [
     [t('Problem'), sicknessOf(model, service.ID)],
     [t('Mode'), modeOf(service)],
-    [t('Replicas'), replicasOf(service)],
+    [t('Replicas'), replicasOf(model, service)],
     [t('Image'), Spec.TaskTemplate.ContainerSpec?.Image?.replace(/@.*$/, '')],
     [t('Assumption'), model.assumed.has(Spec.TaskTemplate.ContainerSpec) && assumedImageAdvice()],
     [t('Update'), UpdateStatus && [UpdateStatus.State.replaceAll('_', ' '), UpdateStatus.Message].join(': ')],

@@ -17,7 +17,7 @@ const composeOnly = [
 ];
 const gpus = key('capabilities|gpus');
 
-export const isKubernetes = (text: string): boolean => /^apiVersion[ \t]*:/m.test(text);
+const isKubernetes = (text: string): boolean => /^apiVersion[ \t]*:/m.test(text);
 
 /** Whether there is good evidence that a YAML file is meant for a swarm. `deploy:` alone is none: Compose reads it too. */
 export function isStackFile(name: string, source: string): boolean {

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { nodeTimers } from '../../../engine/listeners/host-timers';
-import { deployStack, loadStack } from '../../../stack';
-import { TrialCluster } from '../../../stack/trial/trial-cluster';
-import { ClusterModel } from '../../../views/model/cluster-model';
-import { serviceTooltip } from '../../../views/model/service-rows';
-import { taskTooltip } from '../../../views/model/task-rows';
+import { nodeTimers } from '../../engine/listeners/host-timers';
+import { deployStack, loadStack } from '../../stack';
+import { TrialCluster } from '../../stack/trial/trial-cluster';
+import { ClusterModel } from './cluster-model';
+import { serviceTooltip } from './service-rows';
 import { StackRows, stackOf } from './stack-rows';
+import { taskTooltip } from './task-rows';
 
 let trial: TrialCluster;
 let model: ClusterModel;

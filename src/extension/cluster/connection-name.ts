@@ -1,0 +1,28 @@
+import { parseHost } from '../../client/node/endpoint';
+import type { Transport } from '../../client/transport';
+import type { RealPlace } from './real';
+
+/** Gives connections short names. Terminals recognize their swarm by its name, so two addresses never get the same one. */
+export class ConnectionNames {
+  /** The label that each name stands for. */
+  readonly #labels = new Map<string, string>();
+
+  async of(place: RealPlace, transport: Transport): Promise<string> {
+    const { label } = place;
+    // The name of a context has neither character.
+    const wanted = (/[:/]/.test(label) && (await hostOf(place, transport))) || label;
+    let name = wanted;
+    for (let number = 2; (this.#labels.get(name) ?? label) !== label; number++) name = `${wanted} (${number})`;
+    this.#labels.set(name, label);
+    return name;
+  }
+}
+
+/** A socket or a loopback address may be a tunnel to any machine, so the engine is asked for its host name. */
+async function hostOf({ endpoint }: RealPlace, transport: Transport): Promise<string | undefined> {
+  const address = parseHost(endpoint);
+  if (address.kind !== 'socket' && !/^(localhost$|127\.|\[::1\])/.test(address.host)) return address.host;
+  const info = await transport.request({ method: 'GET', path: '/info' }).catch(() => undefined);
+  const name = (info?.body as { readonly Name?: unknown } | null | undefined)?.Name;
+  return typeof name === 'string' && /^[\w.-]{1,64}$/.test(name) ? name : undefined;
+}

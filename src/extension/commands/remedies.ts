@@ -1,0 +1,52 @@
+import * as vscode from 'vscode';
+import type { Service } from '../../api';
+import type { Finding } from '../../diagnosis';
+import { oneLine } from '../../formats/one-line';
+import { t } from '../../views/model/l10n';
+import { remediesOf } from '../../views/model/remedies';
+import type { App } from '../app';
+import { changesSwarm } from '../manifest/commands';
+import type { Command } from './command';
+
+/** The command behind the buttons of hovers and findings. */
+export const remedyCommand = 'swarmscope.applyRemedy';
+
+/** A button of a finding, with the argument for `remedyCommand`. */
+export interface RemedyButton {
+  readonly label: string;
+  readonly argument: { readonly remedy: string; readonly service?: string | undefined } | { readonly copy: string };
+}
+
+/** The buttons of a finding. Changes are left out where the user can't allow them: in the past, a file or another window's swarm. */
+export function remedyButtons(app: App, finding: Finding, service: Service | undefined): RemedyButton[] {
+  const isFixed = app.real === undefined && (app.readOnly || Boolean(app.model.clock?.present));
+  return [
+    ...remediesOf(finding, service)
+      .filter(({ command }) => !(isFixed && changesSwarm(command)))
+      .map(({ command, label }) => ({ label, argument: { remedy: command, service: service?.ID } })),
+    ...(finding.command ? [{ label: t('Copy Command'), argument: { copy: oneLine(finding.command) } }] : []),
+  ];
+}
+
+/** Runs a remedy as a service's menu would. A read-only connection first offers to allow changes. */
+export const applyRemedy: Command = {
+  id: 'applyRemedy',
+  opens: false,
+  async run(app, input) {
+    const copy = input.text('copy');
+    if (copy !== undefined) {
+      await vscode.env.clipboard.writeText(copy);
+      vscode.window.setStatusBarMessage(t('Copied.'), 3_000);
+      return;
+    }
+    const remedy = input.text('remedy') ?? '';
+    const id = input.text('service');
+    const name = id && app.model.objects.services.get(id)?.Spec.Name;
+    if (id && !name) throw new Error(t('The service doesn’t exist any more.'));
+    const isRefused = () => changesSwarm(remedy) && app.readOnly;
+    if (isRefused() && app.real !== undefined) await vscode.commands.executeCommand('swarmscope.allowChanges');
+    if (isRefused()) return;
+    const argument = id && { webview: 'remedy', row: { type: 'service', id, name } };
+    await vscode.commands.executeCommand(`swarmscope.${remedy}`, argument);
+  },
+};

@@ -1,0 +1,169 @@
+import * as vscode from 'vscode';
+import { t } from '../../views/model/l10n';
+import { describe } from '../../views/model/rows';
+import { isSick } from '../../views/model/service-rows';
+import { matchesText, searchText } from '../../views/model/service-search';
+import type { ServiceFilter } from '../../views/model/service-tree';
+import { filterText, ServiceTree } from '../../views/model/service-tree';
+import type { App } from '../app';
+import type { Command } from '../commands/command';
+import { candidates, Input, target } from '../commands/command';
+import { onProgress } from '../ui/convergence';
+import { ClusterTree } from './tree-view';
+
+/** The key of the flat list, in the workspace's state and for menus. */
+const flatKey = 'swarmscope.servicesFlat';
+/** VS Code doesn't say where the pointer is. Rows keep their order for this many milliseconds after a hover or a click. */
+const holdTime = 8_000;
+
+/** The Services view, with its filter, its badge and the progress of changes. */
+export class ServicesView implements vscode.Disposable {
+  readonly source: ServiceTree;
+  readonly tree: ClusterTree;
+  readonly #disposables: vscode.Disposable[];
+  #progress = '';
+  #holdTimer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    private readonly app: App,
+    fileOf: (stack: string) => string | undefined,
+  ) {
+    this.source = new ServiceTree(app.model, fileOf);
+    this.source.isFlat = app.context.workspaceState.get(flatKey) === true;
+    void vscode.commands.executeCommand('setContext', flatKey, this.source.isFlat);
+    this.tree = new ClusterTree(app, 'swarmscope.services', this.source);
+    const { view } = this.tree;
+    const hold = () => this.#hold();
+    this.tree.onDidHover = hold;
+    onProgress((text) => {
+      this.#progress = text;
+      this.#showState();
+    });
+    this.#disposables = [
+      this.tree,
+      view.onDidChangeSelection(({ selection }) => selection.length > 0 && hold()),
+      view.onDidCollapseElement(hold),
+      view.onDidChangeVisibility(({ visible }) => visible || this.source.tidy()),
+      vscode.window.onDidChangeWindowState(({ focused }) => !focused && view.visible && this.tidy()),
+      app.onWillSwitch(() => this.#setFilter(undefined)),
+      { dispose: app.model.onDidChange(() => this.#showState()) },
+    ];
+  }
+
+  get commands(): Command[] {
+    return [
+      { id: 'goToService', run: (_, input) => this.#goTo(input) },
+      { id: 'filterServices', run: (_, input) => this.#askFilter(input) },
+      { id: 'clearServiceFilter', run: async () => this.#setFilter(undefined) },
+      { id: 'listServices', run: () => this.#setFlat(true) },
+      { id: 'groupServices', run: () => this.#setFlat(false) },
+    ];
+  }
+
+  /** Selects a service or a stack, and clears a filter that hides it. Returns false if it has gone. */
+  async reveal(type: 'service' | 'stack', id: string): Promise<boolean> {
+    const reveal = () => this.tree.reveal(type === 'stack' ? [`stack:${id}`] : this.source.pathTo(id));
+    if (await reveal()) return true;
+    this.#setFilter(undefined);
+    if (type === 'stack') await this.#setFlat(false);
+    return reveal();
+  }
+
+  tidy(): void {
+    this.source.tidy();
+    this.tree.refresh();
+  }
+
+  dispose(): void {
+    clearTimeout(this.#holdTimer);
+    for (const disposable of this.#disposables) disposable.dispose();
+  }
+
+  async #goTo(input: Input): Promise<{ service: string } | undefined> {
+    const object = input.form || input.row ? await target(this.app, 'service', input) : await this.#pick();
+    return object && (await this.reveal('service', object.id)) ? { service: object.id } : undefined;
+  }
+
+  async #pick() {
+    const { model } = this.app;
+    const items = candidates(this.app, 'service').map((item) => ({
+      ...item,
+      detail: searchText(model, model.objects.services.get(item.object.id)!),
+    }));
+    if (items.length === 0) return target(this.app, 'service', new Input(undefined));
+    const placeHolder = t('Type a name, an image, a port or an address');
+    return (await vscode.window.showQuickPick(items, { placeHolder, matchOnDetail: true }))?.object;
+  }
+
+  /** Asks for the filter, or takes `{ text?, onlySick? }`. */
+  async #askFilter(input: Input): Promise<void> {
+    if (input.form) return this.#setFilter({ text: input.text('text', 'id') ?? '', onlySick: input.flag('onlySick') });
+    const { model } = this.app;
+    const pick = vscode.window.createQuickPick<vscode.QuickPickItem & ServiceFilter>();
+    const offer = (typed: string): void => {
+      const text = typed.trim();
+      const matches = model.objects.services.values().filter((service) => matchesText(model, service, text));
+      const item = (label: string, onlySick: boolean) => {
+        const { length } = matches.filter((service) => !onlySick || isSick(model, service));
+        return {
+          label,
+          description: t('{0} of {1}', length, model.objects.services.size),
+          text,
+          onlySick,
+          alwaysShow: true,
+        };
+      };
+      const sick = item(`$(error) ${t('Only sick services')}`, true);
+      pick.items = text
+        ? [item(`$(filter) ${t('Services that match')}`, false), sick]
+        : [sick, item(`$(list-flat) ${t('All services')}`, false)];
+    };
+    pick.placeholder = t('Type a name, an image, a port or an address');
+    pick.value = this.source.filter?.text ?? '';
+    offer(pick.value);
+    pick.onDidChangeValue(offer);
+    pick.onDidAccept(() => {
+      const [picked] = pick.selectedItems;
+      // The items may lag behind the last key.
+      this.#setFilter({
+        text: pick.value.trim(),
+        onlySick: picked?.onlySick === true && picked.text === pick.value.trim(),
+      });
+      pick.hide();
+    });
+    pick.onDidHide(() => pick.dispose());
+    pick.show();
+  }
+
+  #setFilter(filter: ServiceFilter | undefined): void {
+    this.source.filter = filter?.text || filter?.onlySick ? filter : undefined;
+    void vscode.commands.executeCommand('setContext', 'swarmscope.servicesFiltered', this.source.filter !== undefined);
+    this.#showState();
+    this.tidy();
+  }
+
+  async #setFlat(isFlat: boolean): Promise<void> {
+    this.source.isFlat = isFlat;
+    this.tidy();
+    await vscode.commands.executeCommand('setContext', flatKey, isFlat);
+    await this.app.context.workspaceState.update(flatKey, isFlat);
+  }
+
+  #hold(): void {
+    this.source.isHeld = true;
+    clearTimeout(this.#holdTimer);
+    this.#holdTimer = setTimeout(() => {
+      this.source.isHeld = false;
+      this.tree.refresh();
+    }, holdTime);
+  }
+
+  #showState(): void {
+    const { view } = this.tree;
+    this.tree.showNote(describe(filterText(this.source.filter), this.#progress));
+    const value = this.app.model.health.sick;
+    if (value === (view.badge?.value ?? 0)) return;
+    const tooltip = value === 1 ? t('1 sick service') : t('{0} sick services', value);
+    view.badge = value > 0 ? { value, tooltip } : undefined;
+  }
+}

@@ -1,0 +1,29 @@
+import type { Service } from '../../api';
+import type { Finding } from '../../diagnosis';
+import { t } from './l10n';
+
+/** A button beside a finding. It runs one of the editor's commands. */
+export interface Remedy {
+  /** Without `swarmscope.` in front. */
+  readonly command: string;
+  readonly label: string;
+}
+
+/** The editor's commands that do what a finding's docker command does, and the log that shows the cause. */
+export function remediesOf({ command = '', task }: Pick<Finding, 'command' | 'task'>, service?: Service): Remedy[] {
+  const update = service && /^docker service update (.*)/.exec(command)?.[1];
+  const isRollback = service?.PreviousSpec !== undefined && command.startsWith('docker service rollback ');
+  const isImage = update?.includes('--image ');
+  const isRestart = update?.startsWith('--force ');
+  const offers: readonly (readonly [unknown, string, string])[] = [
+    [isRollback, 'rollbackService', t('Roll Back')],
+    [isRollback || isImage, 'updateImage', t('Update Image…')],
+    [isRestart, 'restartService', t('Restart All Tasks')],
+    [update && !isImage && !isRestart, 'updateService', t('Update Settings…')],
+    [command.startsWith('docker node update --label-add '), 'editNodeLabels', t('Edit Node Labels…')],
+    [command.startsWith('docker node update --availability active '), 'activateNode', t('Activate Node…')],
+    [command.startsWith('docker node promote '), 'promoteNode', t('Promote Node…')],
+    [service && (task || command.startsWith('docker service logs ')), 'showLogs', t('Show Logs')],
+  ];
+  return offers.flatMap(([fits, name, label]) => (fits ? { command: name, label } : []));
+}

@@ -1,0 +1,145 @@
+// The shortest ways through the editor, with their clicks and entries counted, on a small screen.
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import { connect } from './real-engine.mjs';
+import { request, serveSickSwarm, sickServices } from './sick-swarm.mjs';
+
+export const options = { theme: 'dark', viewport: { width: 1366, height: 768 } };
+export const follows = 'doctor';
+
+/** Takes a journey, and returns the number of its clicks and entries. An entry is a typed text with its Enter. */
+async function countActions({ page }, journey) {
+  const watch = () => {
+    if (globalThis.actions === undefined) {
+      addEventListener('pointerdown', (event) => event.isTrusted && globalThis.actions++, true);
+      addEventListener(
+        'keydown',
+        (event) => event.isTrusted && /^(Enter|F1)$/.test(event.key) && globalThis.actions++,
+        true,
+      );
+    }
+    globalThis.actions = 0;
+  };
+  await page.evaluate(watch);
+  await journey();
+  return page.evaluate(() => globalThis.actions);
+}
+
+export default async function walk(workbench, step) {
+  const sick = Object.keys(sickServices);
+  const labels = () => workbench.visibleLabels('Services');
+  const shows = (wanted) => workbench.until(async () => `${await labels()}` === `${wanted}`, `the rows ${wanted}`);
+
+  await step('the palette is short, and finds the commands behind its lists', async () => {
+    await workbench.openContainer('Swarmscope');
+    await workbench.row('Nodes', 'swarm-1');
+    const count = await workbench.commandCount('Swarmscope: ');
+    console.log(`    entries of the palette: ${count}`);
+    assert.ok(count > 40 && count <= 65, `${count} entries`);
+    for (const [word, title] of Object.entries({
+      partition: 'Break Something',
+      pause: 'Swarm Time',
+      rollback: 'Roll Back',
+    }))
+      await workbench.until(
+        async () => (await workbench.commands(word)).join().includes(title),
+        `${title} for ${word}`,
+      );
+    assert.equal((await workbench.ownStatusItems()).length, 1);
+    await workbench.shot('empty');
+  });
+
+  const socket = path.join(workbench.dataDir, 'sick.sock');
+  const engine = await serveSickSwarm(socket);
+  const inspect = async (name) => (await request(socket, { method: 'GET', path: `/services/${name}` })).body;
+  try {
+    await step('all sick services of a large swarm are in sight, with true counts', async () => {
+      await connect(workbench, socket, 'Read only');
+      await workbench.until(
+        async () => `${(await labels()).slice(0, sick.length).sort()}` === `${sick}`,
+        'the sick rows',
+      );
+      await workbench.row('Services', /^monitoring_agent\s*0\/4/);
+      await workbench.row('Services', /^mail_db\s*0\/1/);
+      assert.match((await workbench.ownStatusItems()).join('|'), /^[^|]*REAL: swarm-1[^|]*READ ONLY\s*$/);
+      assert.equal(await workbench.page.getByText('sick.sock').filter({ visible: true }).count(), 0);
+      assert.equal(await workbench.tree('Stacks').count(), 0);
+      await workbench.clearNotifications();
+      await workbench.shot('sick');
+    });
+
+    await step('the operator reads the log of a crashed service after two clicks at most', async () => {
+      const actions = await countActions(workbench, async () => {
+        await workbench.rowAction('Services', /^shop_payments/, 'Show Logs');
+        await workbench.outputShows(/\d\d:\d\d:\d\d.*shop_payments.*FATAL:\sDATABASE_URL/);
+      });
+      assert.ok(actions >= 1 && actions <= 2, `${actions} actions`);
+      await workbench.shot('log');
+    });
+
+    await step('a log without lines says why', async () => {
+      await workbench.runCommand('Swarmscope: Show Logs');
+      assert.match(
+        (await workbench.choices('Choose a service or a task'))[0],
+        /^analytics_warehouse ?0\/1 · no node has/,
+      );
+      await workbench.shot('logs-list');
+      await workbench.pick('Choose a service or a task', 'ci_artifacts');
+      await workbench.outputShows(/no\scontainer\shas\sstarted[\s\S]*disk==ssd/);
+      await workbench.shot('no-log');
+    });
+
+    await step('the operator rolls a paused update back in three, from a read-only connection', async () => {
+      const before = await labels();
+      const actions = await countActions(workbench, async () => {
+        const { text } = await workbench.tooltip('Services', /^shop_checkout/);
+        assert.match(text, /docker service rollback shop_checkout\s+Roll Back.*Update Image.*Show Logs.*Copy Command/);
+        await workbench.shot('hover');
+        await workbench.hoverLink('Roll Back');
+        await workbench.dialog('Allow changes to swarm-1?', 'Allow Changes');
+        await workbench.dialog('shop_checkout', /^(Roll Back|Continue)$/);
+        await workbench.until(
+          async () => /^rollback/.test((await inspect('shop_checkout')).UpdateStatus.State),
+          'the rollback',
+        );
+      });
+      assert.equal(actions, 3);
+      await request(socket, { method: 'POST', path: '/lab/clock/step', body: { milliseconds: 60_000 } });
+      await workbench.row('Services', /^shop_checkout\s*2\/2.*checkout:1\.4/);
+      assert.deepEqual(await labels(), before, 'no row has moved');
+      await workbench.themeOfShots('light');
+      await workbench.shot('rolled-back-light');
+    });
+
+    await step('a finding has the button of its remedy', async () => {
+      await workbench.viewAction('Services', 'Diagnose This Swarm');
+      const page = await workbench.webview('#report');
+      await page.getByRole('button', { name: 'Edit Node Labels…' }).waitFor();
+      await workbench.shot('findings-light');
+      await page.getByRole('button', { name: 'Edit Node Labels…' }).click();
+      await workbench.question('Choose a node');
+      await workbench.press('Escape');
+    });
+
+    await step('the filter takes a text, and Go to Service finds a service by its port', async () => {
+      await workbench.viewAction('Services', 'Filter Services');
+      await workbench.answer('Type a name, an image', 'postgres ci');
+      await shows(['ci_db']);
+      await workbench.shot('filtered-light');
+      await workbench.runCommand('Swarmscope: Go to Service…');
+      await workbench.question('Type a name, an image');
+      await workbench.quickInput.fill('9090');
+      await workbench.until(async () => (await workbench.choices('Type a name, an image')).length === 1, 'one match');
+      await workbench.shot('go-to-light');
+      await workbench.press('Enter');
+      await workbench.until(
+        async () => (await (await workbench.row('Services', /^prometheus/)).getAttribute('aria-selected')) === 'true',
+        'the selected row',
+      );
+      await workbench.shot('found-light');
+      await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
+    });
+  } finally {
+    engine.kill();
+  }
+}
