@@ -7,6 +7,7 @@ import type { ImageDefinition } from './definition';
 import type { Description } from './description';
 import { readDescription } from './description';
 import { withOwnSettings } from './own-settings';
+import { platformsOf } from './processors';
 import { isBefore, releaseOf, versionIn } from './releases';
 import { releaseFiles } from './system-files';
 
@@ -34,9 +35,11 @@ export const isDemo = (name: string): boolean => demos.some((demo) => demo.name 
 /** Microsoft's images for Windows, by name or tag, and those of others that say so in their tag. */
 const forWindows = /^(?:mcr\.microsoft\.com\/(?:windows|dotnet\/framework)\b|microsoft\/iis:)|servercore|nanoserver/;
 
-/** An image for Windows runs on none of the simulated machines. */
-export const withPlatforms = (image: ImageDefinition, name: string): ImageDefinition =>
-  forWindows.test(name) ? { ...image, platforms: [] } : image;
+/** An image for Windows runs on none of the simulated machines, and one for a single processor only on that. */
+export function withPlatforms(image: ImageDefinition, name: string): ImageDefinition {
+  const platforms = forWindows.test(name) ? [] : (image.platforms ?? platformsOf(name));
+  return platforms ? { ...image, platforms } : image;
+}
 
 /** Variables and answers that name the program's version say what the tag says: `nginx:1.25` has `NGINX_VERSION=1.25`. */
 function ofVersion(image: ImageDefinition, tag: string): ImageDefinition {

@@ -15,6 +15,18 @@ it('an image for Windows finds no node, and one of a mirror is the image that it
   expect(out).toBe('"no suitable node (unsupported platform on 3 nodes)"\n1\n1\n');
 });
 
+it('an image for one processor runs only on nodes that have it', async () => {
+  const images = 'arm64v8/nginx:1.27 docker.io/arm32v7/redis s390x/nginx acme/app:arm64v8-2 amd64/nginx acme/arm64v8';
+  const { out } = await run(`for image in ${images}; do
+      id=$(docker service create -qd $image); sleep 20; docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' $id
+    done`);
+  expect(out.match(/^Running|unsupported platform on 3 nodes/gm)).toEqual([
+    ...Array(4).fill('unsupported platform on 3 nodes'),
+    'Running',
+    'Running',
+  ]);
+});
+
 it('images of systems have their own names and package managers', async () => {
   const said = await lines(`for i in archlinux opensuse/leap:15.5 photon kalilinux/kali-rolling; do
       r $i bash -c '. /etc/os-release; echo $ID $VERSION_ID $(command -v apt-get)'; done

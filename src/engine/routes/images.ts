@@ -2,6 +2,7 @@ import { allArchitectures, listFilters, manifestPlatform } from '../../api';
 import type { Daemon, LocalImage } from '../../daemon';
 import { DaemonError, indexSize, parseReference, sharedSizes, withTag } from '../../daemon';
 import descriptions from '../../daemon/images/catalogue/hub-descriptions.json';
+import { processorOf } from '../../daemon/images/processors';
 import { parseTimestamp } from '../../sim';
 import { unreadable } from '../../template/literals';
 import type { EngineResponse, Route } from '../http';
@@ -166,9 +167,11 @@ function tag({ engine: { daemon }, params, query }: ContainerContext): EngineRes
 function distribution({ engine: { daemon }, params }: ContainerContext): EngineResponse {
   const manifest = daemon.images.resolve(parseReference(params.name ?? ''));
   const { platforms = allArchitectures } = manifest.definition;
+  const processor = processorOf(params.name ?? '');
+  const unsimulated = processor ? { architecture: processor, os: 'linux' } : { architecture: 'amd64', os: 'windows' };
   return jsonAnswer({
     Descriptor: { mediaType: 'application/vnd.oci.image.index.v1+json', digest: manifest.digest, size: indexSize },
-    Platforms: platforms.length > 0 ? platforms.map(manifestPlatform) : [{ architecture: 'amd64', os: 'windows' }],
+    Platforms: platforms.length > 0 ? platforms.map(manifestPlatform) : [unsimulated],
   });
 }
 

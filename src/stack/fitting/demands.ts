@@ -1,5 +1,6 @@
 import type { EnginePlugin } from '../../api';
-import { spansNodes } from '../../api';
+import { kernelName, spansNodes } from '../../api';
+import { platformsOf } from '../../daemon/images/processors';
 import type { Constraint } from '../../swarm/constraint';
 import { parseConstraints } from '../../swarm/constraint';
 import type { ComposeConfig, ComposeService } from '../compose/types';
@@ -37,7 +38,10 @@ const tasksOf = ({ deploy = {} }: ComposeService) => (deploy.mode?.startsWith('g
 /** What the services ask for. Constraints that cannot be read are left to the engine, which refuses them. */
 export function demandsOf(config: ComposeConfig): Demand[] {
   return Object.values(config.services).flatMap((service) => {
-    const { constraints = [], max_replicas_per_node: most } = service.deploy?.placement ?? {};
+    const { constraints: written = [], max_replicas_per_node: most } = service.deploy?.placement ?? {};
+    // An image for one processor limits the nodes as a constraint does.
+    const processors = (platformsOf(service.image ?? '') ?? []).map(kernelName);
+    const constraints = [...written, ...processors.map((name) => `node.platform.arch==${name}`)];
     const tasks = tasksOf(service);
     const isAlone = service.ports?.some(({ mode, published }) => mode === 'host' && published);
     const perMachine = isAlone ? 1 : most || Number.POSITIVE_INFINITY;

@@ -112,7 +112,7 @@ function* resultOf(container: Container, program: Program, source: string, proce
     asked.push([[host, port, request], statusOf(outcome)]);
     // Nobody knows the ports of a server that isn't simulated, nor the world outside.
     const isKnown = host.startsWith('127.')
-      ? !isAssumed(container) || container.site?.listens?.(port) === false
+      ? !isAssumed(container) || container.site?.listens?.(port, host) === false
       : /^(?:10|172|192)\./.test(host);
     if (outcome.kind === 'answer' && outcome.status === 404 && lacksFiles) isUnknown = true;
     else if (outcome.kind === 'answer') isRefused ||= outcome.status >= 400;

@@ -19,6 +19,7 @@ import { programFiles, wholeProgram } from '../python/files';
 import { Python } from '../python/micropython';
 import { failing, givenAnswer, noAnswer, programPath, pythonCommand, surroundings } from '../python/python';
 import { PythonWork } from '../python/work';
+import { isOpenTo } from '../runtime/bound-address';
 import type { Interpreter } from '../runtime/interpreter';
 import { ProgramError } from '../runtime/interpreter';
 import { interpreterLibrary } from '../runtime/library';
@@ -304,11 +305,10 @@ export class WebApp implements Server {
     return this.#probes < mostProbes;
   }
 
-  listens(port: number, client = '127.0.0.1'): boolean | undefined {
+  listens(port: number, client?: string): boolean | undefined {
     if (this.#isLost && !this.#serves && !this.#isLoading) return undefined;
-    return (
-      this.#ports.has(port) && (!/^(?:127\.|localhost$)/.test(this.#ports.get(port)!) || client.startsWith('127.'))
-    );
+    const address = this.#ports.get(port);
+    return address !== undefined && (client === undefined || isOpenTo(client, address, this.#host.process));
   }
 
   /** Go and Java take 0.0.0.0 for all addresses of both kinds. */

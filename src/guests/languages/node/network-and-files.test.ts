@@ -37,6 +37,15 @@ it('finds the tasks of a service, and its secrets', async () => {
   expect(await answerOf(expression)).toBe('[2,"getaddrinfo ENOTFOUND nobody",["key"],2,"later"]');
 });
 
+it('refuses 127.0.0.1 when it listens on the address of its host name', async () => {
+  const ask = `docker exec $(docker ps -q | head -1) sh -c 'for host in 127.0.0.1 $(hostname); do curl -s $host || echo $?; done'`;
+  const server = (host: string) => ({
+    'server.js': `require('http').createServer((_, response) => response.end('ok ')).listen(80, ${host});`,
+  });
+  expect(await served(server('process.env.HOSTNAME'), 'node server.js', ask)).toBe('7\nok ');
+  expect(await served(server("'0.0.0.0'"), 'node server.js', ask)).toBe('ok ok ');
+});
+
 it('tells both ends of a connection, in the form of the address that it listens on', async () => {
   const expression = "['remoteAddress', 'localAddress', 'localPort'].map((name) => request.socket[name])";
   expect(await answerOf(expression)).toMatch(/^\["::ffff:10\.0\.0\.\d","::ffff:10\.0\.0\.\d+",80]$/);
