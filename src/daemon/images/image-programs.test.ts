@@ -16,7 +16,7 @@ it('an image for Windows finds no node, and one of a mirror is the image that it
 });
 
 it('an image for one processor runs only on nodes that have it', async () => {
-  const images = 'arm64v8/nginx:1.27 docker.io/arm32v7/redis s390x/nginx acme/app:arm64v8-2 amd64/nginx acme/arm64v8';
+  const images = 'arm64v8/nginx:1.27 docker.io/aarch64/redis s390x/nginx acme/app:arm64v8-2 amd64/nginx acme/arm64v8';
   const { out } = await run(`for image in ${images}; do
       id=$(docker service create -qd $image); sleep 20; docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' $id
     done`);
