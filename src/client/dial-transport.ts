@@ -1,6 +1,6 @@
 import { messageOf } from '../api/errors';
 import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
-import { refusalOf } from './transport';
+import { BrokenAnswer, refusalOf, routeOf } from './transport';
 
 /** A request as bytes. */
 export interface DialRequest {
@@ -27,7 +27,7 @@ export interface Dialled {
 
 /** The way to an engine. A rejection means that it cannot be reached. */
 export interface Dialler {
-  /** As DOCKER_HOST has it. */
+  /** As DOCKER_HOST has it, without a password. */
   readonly address: string;
   dial(request: DialRequest): Promise<Dialled>;
   close(): void;
@@ -44,7 +44,7 @@ const pingPause = 3;
 const slowRoutes =
   /^(?:POST .*\/(?:wait|stop|restart|prune|commit|build|push|images\/(?:load|create)|plugins\/pull|exec\/[^/]+\/start|swarm\/leave|lab\/.*)|PUT .*\/archive|GET .*\/system\/df)$/;
 
-const isSlow = ({ method, path }: TransportRequest): boolean => slowRoutes.test(`${method} ${path.split('?')[0]}`);
+const isSlow = (request: TransportRequest): boolean => slowRoutes.test(routeOf(request));
 
 /** A transport over bytes: what turns requests into them and answers back. */
 export class DialTransport implements Transport {
@@ -132,19 +132,20 @@ export class DialTransport implements Transport {
     }
   }
 
-  #body(answer: Dialled, { signal }: TransportRequest): Promise<unknown> {
+  #body(answer: Dialled, request: TransportRequest): Promise<unknown> {
     return bodyOf(answer).catch((error: unknown) => {
-      if (signal?.aborted) throw error;
-      throw new Error(`the Docker daemon at ${this.dialler.address} broke off its answer: ${messageOf(error)}`);
+      if (request.signal?.aborted) throw error;
+      const why = `${messageOf(error)} (${routeOf(request)})`;
+      throw new BrokenAnswer(`the Docker daemon at ${this.dialler.address} broke off its answer: ${why}`);
     });
   }
 }
 
 class TimedOut extends Error {
-  constructor(address: string, { method, path }: TransportRequest) {
-    const doubt = method === 'GET' || method === 'HEAD' ? '' : '; it may still carry out the request';
+  constructor(address: string, request: TransportRequest) {
+    const doubt = request.method === 'GET' || request.method === 'HEAD' ? '' : '; it may still carry out the request';
     super(
-      `timed out: the Docker daemon at ${address} did not answer ${method} ${path.split('?')[0]} within ${timeLimit} s${doubt}`,
+      `timed out: the Docker daemon at ${address} did not answer ${routeOf(request)} within ${timeLimit} s${doubt}`,
     );
   }
 }

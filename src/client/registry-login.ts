@@ -1,4 +1,5 @@
 // Logins at registries, as the docker command keeps them in config.json and sends them to an engine.
+import { attempt } from '../api/errors';
 import { parseReference } from '../formats/reference';
 import { fromBase64, toBase64 } from '../sim/base64';
 
@@ -10,6 +11,8 @@ export interface Credentials {
   readonly password: string;
   /** Some registries give it at a login, to be used in place of the password. */
   readonly identitytoken?: string;
+  /** A bearer token that goes to the registry as it is. */
+  readonly registrytoken?: string;
 }
 
 /** The user's login at one registry. */
@@ -28,12 +31,27 @@ type Auths = Readonly<Record<string, Partial<Credentials> & { readonly auth?: st
 /** The login at a registry. Older settings name a registry by an address with a scheme and a path. */
 export function credentialsFor({ auths = {} }: { readonly auths?: Auths }, server: string): Credentials | undefined {
   const entry = auths[server] ?? Object.entries(auths).find(([name]) => hostOf(name) === server)?.[1];
-  const { auth, username, password = '', identitytoken } = entry ?? {};
+  const { auth, username, password = '', identitytoken, registrytoken } = entry ?? {};
   const text = auth ? new TextDecoder().decode(fromBase64(auth)) : username ? `${username}:${password}` : '';
   const colon = text.indexOf(':');
-  if (colon < 0 && !identitytoken) return undefined;
-  return { username: text.slice(0, colon), password: text.slice(colon + 1), ...(identitytoken && { identitytoken }) };
+  if (colon < 0 && !identitytoken && !registrytoken) return undefined;
+  const tokens = { ...(identitytoken && { identitytoken }), ...(registrytoken && { registrytoken }) };
+  return { username: text.slice(0, colon), password: text.slice(colon + 1), ...tokens };
 }
+
+/** The members of a parsed value that are texts. */
+export const textsOf = (value: unknown): Record<string, string> =>
+  Object.fromEntries(Object.entries(value ?? {}).filter(([, member]) => typeof member === 'string'));
+
+/** The logins of parsed settings. */
+export const authsOf = ({ auths }: { readonly auths?: object }): Auths =>
+  Object.fromEntries(Object.entries(auths ?? {}).map(([name, entry]) => [name, textsOf(entry)]));
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** The logins in DOCKER_AUTH_CONFIG, which come before the settings and their helpers. Docker ignores an invalid value, too. */
+export const authsOfEnvironment = ({ DOCKER_AUTH_CONFIG: text }: Environment): Auths =>
+  (text && attempt(() => authsOf(JSON.parse(text)))) || {};
 
 /** The name of an image's registry in the settings. */
 export const serverOf = (image: string): string =>

@@ -61,12 +61,25 @@ export class EngineApiError extends Error {
 export const isRefusal = (error: unknown): error is EngineApiError =>
   error instanceof Error && error.name === 'EngineApiError';
 
+/** An answer that was cut off, or that isn't an engine's. */
+export class BrokenAnswer extends Error {
+  override name = 'BrokenAnswer';
+}
+
+export const isBrokenAnswer = (error: unknown): error is BrokenAnswer =>
+  error instanceof Error && error.name === 'BrokenAnswer';
+
+/** Method and path without version and query: `GET /nodes`. */
+export const routeOf = ({ method, path }: TransportRequest): string =>
+  `${method} ${path.replace(/^\/v\d[\d.]*(?=\/)|\?.*/gs, '')}`;
+
 /** The refusal that an answer of 400 or more is: Docker's text from its body, or what can be said without one. */
 export function refusalOf(request: TransportRequest, status: number, body: unknown): EngineApiError {
   const message = (body as { message?: unknown } | undefined)?.message;
   if (typeof message === 'string') return new EngineApiError(status, message);
   const text = typeof body === 'string' ? body.trim() : '';
-  return new EngineApiError(status, text || `${request.method} ${request.path}: HTTP ${status}`);
+  // A proxy's page or a part of JSON isn't a message.
+  return new EngineApiError(status, /^[^<[{]/.test(text) ? text : `${routeOf(request)}: HTTP ${status}`);
 }
 
 /** The chunks of a streaming answer, asked for when they are first wanted. */

@@ -1,5 +1,26 @@
 import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 
+/** The minor number of the newest API whose shapes are known here. */
+const newestApi = 55;
+
+/** Asks once for the newest version that both sides speak. It is empty where a proxy doesn't pass the engine's version on. */
+export function negotiatedVersion(transport: Transport): () => Promise<string> {
+  let known: Promise<string> | undefined;
+  return () => {
+    known ??= transport.request({ method: 'GET', path: '/_ping' }).then(
+      ({ headers }) => {
+        const minor = /^1\.(\d+)$/.exec(headers['api-version'] ?? '')?.[1];
+        return minor ? `1.${Math.min(Number(minor), newestApi)}` : '';
+      },
+      (error: unknown) => {
+        known = undefined;
+        throw error;
+      },
+    );
+    return known;
+  };
+}
+
 /** A way to an engine that puts a version of the API into each path, as `/v1.50/info`. What asks for the version has none. */
 export class VersionedTransport implements Transport {
   constructor(

@@ -1,7 +1,6 @@
 import type { NetworkResource, Node, Service, Swarm, SystemInfo, Task } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import { refusalOf } from '../client/transport';
-import { isRecord } from '../formats/collections';
 import { say } from '../formats/message';
 import { quoted } from '../formats/words';
 import { sameSpec } from '../swarm/orchestrator/spec-equality';
@@ -9,7 +8,6 @@ import { verbatim } from './finding';
 import type { Observation, Unread } from './observation';
 import { byID, isDown, tasksByService } from './observation';
 import { inLanes, lanes, logOf, NoAnswer, within } from './requests';
-import { isInfo, isNetwork, isNode, isService, isTask, isVersion, listOf } from './shapes';
 import { diagnoseService } from './state';
 
 /** Milliseconds that a list may take. A log or a network may take a third of that. */
@@ -62,24 +60,23 @@ export async function read(
     return undefined;
   }
   const get =
-    <T>(path: string, fits: (body: unknown) => boolean) =>
+    <T>(path: string) =>
     async (signal: AbortSignal) => {
       const request = { method: 'GET', path, signal } as const;
       const { status, headers, body } = await client.transport.request(request);
       if (status >= 400) throw refusalOf(request, status, body);
-      if (!fits(body)) throw new Error(`the answer to GET ${path} isn't that of a Docker engine`);
       date ??= headers.date;
       return body as T;
     };
 
-  const [info, cluster, nodes, services, listed, version] = await Promise.all([
-    attempt('docker info', get<SystemInfo>('/info', isInfo)),
-    attempt('docker swarm ca', get<Swarm>('/swarm', isRecord)),
-    attempt('docker node ls', get<Node[]>('/nodes', listOf(isNode))),
-    attempt('docker service ls', get<Service[]>('/services', listOf(isService))),
-    attempt('docker network ls', get<NetworkResource[]>('/networks', listOf(isNetwork))),
-    // Without a quorum, all of the others can hang.
-    within(patience, get('/version', isVersion), signal).catch(() => undefined),
+  const [version, info, cluster, nodes, services, listed] = await Promise.all([
+    // Without a quorum, all of the others can hang, and over SSH they would hold this one up.
+    within(patience, get('/version'), signal).catch(() => undefined),
+    attempt('docker info', get<SystemInfo>('/info')),
+    attempt('docker swarm ca', get<Swarm>('/swarm')),
+    attempt('docker node ls', get<Node[]>('/nodes')),
+    attempt('docker service ls', get<Service[]>('/services')),
+    attempt('docker network ls', get<NetworkResource[]>('/networks')),
   ]);
   if (!info && !nodes && !services && !listed && !version) {
     const { label } = client.transport;
@@ -96,10 +93,10 @@ export async function read(
     .map(({ Peers: _, ...network }): NetworkResource => network);
   await inLanes(gossip && services && networks ? [...networks.entries()] : [], async ([index, network]) => {
     if (network.Driver !== 'overlay') return;
-    const request = get<NetworkResource>(`/networks/${encodeURIComponent(network.Id)}?verbose=true`, isNetwork);
+    const request = get<NetworkResource>(`/networks/${encodeURIComponent(network.Id)}?verbose=true`);
     networks![index] = (await detail(`docker network inspect -v ${quoted(network.Name)}`, request)) ?? network;
   });
-  const tasks = services && (await attempt('docker service ps SERVICE', get<Task[]>('/tasks', listOf(isTask))));
+  const tasks = services && (await attempt('docker service ps SERVICE', get<Task[]>('/tasks')));
 
   const logs = new Map<string, readonly string[]>();
   const trustRoot = cluster?.TLSInfo?.TrustRoot ?? self?.Cluster?.TLSInfo?.TrustRoot;

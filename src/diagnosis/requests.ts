@@ -30,7 +30,7 @@ export async function within<T>(
   }
 }
 
-/** Requests that run at once. An SSH server refuses more than ten new connections at a time. */
+/** Requests that run at once. */
 export const lanes = 6;
 
 export async function inLanes<T>(items: readonly T[], work: (item: T) => Promise<unknown>): Promise<void> {

@@ -33,7 +33,8 @@ export function withSwarm<T>(place: SwarmPlace, act: (client: EngineClient) => P
 /** The same with a client that can write. Only the doctor's probe takes one. */
 export async function withWritableSwarm<T>(place: SwarmPlace, act: (client: EngineClient) => Promise<T>): Promise<T> {
   const { host, tls } = await endpointOf(place);
-  const client = new EngineClient(await realTransport(host, tls));
+  const version = process.env.DOCKER_API_VERSION;
+  const client = new EngineClient(await realTransport(host, tls, { version, keepsLogins: true }));
   try {
     return await act(client);
   } finally {

@@ -2,7 +2,7 @@ import type { EngineClient } from '../../client/engine-client';
 import type { QueryValues } from '../../client/filters';
 import { queryString } from '../../client/filters';
 import type { RawLine, TransportRequest } from '../../client/transport';
-import { isRefusal } from '../../client/transport';
+import { isBrokenAnswer, isRefusal } from '../../client/transport';
 import { userAgent } from './cli-version';
 import { CliError } from './errors';
 import { defaultHost } from './paths';
@@ -121,6 +121,7 @@ export class Api {
       if (error instanceof CliError) throw error;
       if (isRefusal(error)) throw new DaemonError(error.status, error.message);
       if (this.signal.aborted) throw error;
+      if (isBrokenAnswer(error)) throw new CliError(error.message);
       throw new UnreachableError(
         `Cannot connect to the Docker daemon at ${this.address}. Is the docker daemon running?`,
       );

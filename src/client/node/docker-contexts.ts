@@ -3,6 +3,8 @@ import fs from 'node:fs/promises';
 import path from 'node:path';
 import { makeFolder } from '../../engine/listeners/make-folder';
 import { rename } from '../../engine/listeners/replace-file';
+import { plainTextOf } from '../../formats/text';
+import { textsOf } from '../registry-login';
 import type { EngineEndpoint, EngineTls } from './endpoint';
 import { homeFolder } from './home';
 
@@ -70,6 +72,12 @@ export async function configuredContext(place: DockerPlace = {}): Promise<string
   return typeof config?.currentContext === 'string' ? config.currentContext : undefined;
 }
 
+/** The headers that the docker command adds to each request, such as a proxy's API key. */
+export async function configuredHeaders(place: DockerPlace = {}): Promise<Record<string, string>> {
+  const config = (await readJson(path.join(dockerFolder(place), 'config.json'))) as { HttpHeaders?: unknown };
+  return textsOf(config?.HttpHeaders);
+}
+
 async function defaultContext(current: string, place: DockerPlace): Promise<DockerContext> {
   const { env = process.env, platform = process.platform } = place;
   const overTls = env.DOCKER_TLS_VERIFY || env.DOCKER_TLS;
@@ -113,7 +121,7 @@ async function readTls(folder: string, skipVerify: boolean): Promise<EngineTls |
 
 async function readJson(file: string): Promise<unknown> {
   try {
-    return JSON.parse(await fs.readFile(file, 'utf8'));
+    return JSON.parse(plainTextOf(await fs.readFile(file)));
   } catch {
     return undefined;
   }

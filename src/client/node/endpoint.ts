@@ -1,3 +1,5 @@
+import { hiddenValue } from '../../formats/credentials';
+
 /** Where an engine is, and what is needed to speak with it. */
 export interface EngineEndpoint {
   /**
@@ -40,6 +42,16 @@ export type ParsedHost =
 const plainPort = 2375;
 const tlsPort = 2376;
 
+/** An address without the password or token in it, also where the address is invalid. An SSH user stays. */
+export function shownHost(host: string): string {
+  if (/^\s*(?:unix|npipe):/.test(host)) return host;
+  return host
+    .replace(/^(\s*(?:\w+:\/+)?)([^:]*?:)?(.*)@/s, (all, scheme: string, user = '') =>
+      !user && /^\s*(?:ssh:|$)/.test(scheme) ? all : `${scheme}${user}${hiddenValue}@`,
+    )
+    .replace(/\?.*=.*/s, `?${hiddenValue}`);
+}
+
 /** Reads an engine's address as DOCKER_HOST has it. Throws a plain Error that says what is wrong. */
 export function parseHost({ host: text, tls }: EngineEndpoint): ParsedHost {
   if (tls?.missing)
@@ -58,15 +70,15 @@ export function parseHost({ host: text, tls }: EngineEndpoint): ParsedHost {
   const [, scheme = '', rest = ''] = /^(tcp|http|https|ssh):\/\/(.+)$/.exec(host) ?? [];
   // `URL` leaves out the port that a scheme has by itself, so one without such a port is read.
   const url = scheme === '' ? undefined : tryUrl(`x://${rest}`);
-  if (!url?.hostname) throw new Error(`${host}: give unix:///path/docker.sock, tcp://HOST:PORT or ssh://USER@HOST`);
+  if (!url?.hostname) throw new Error(`${shownHost(host)}: give unix:///path/docker.sock, tcp://HOST:PORT or ssh://USER@HOST`);
   const port = url.port === '' ? undefined : Number(url.port);
   if (scheme === 'ssh') {
     if (url.password) throw new Error('ssh: a password in the address is not taken; use a key');
-    if (url.hostname.startsWith('-')) throw new Error(`${host}: not a host name`);
+    if (url.hostname.startsWith('-')) throw new Error(`${shownHost(host)}: not a host name`);
     const user = decodeURIComponent(url.username);
     return {
       kind: 'ssh',
-      host: url.hostname,
+      host: url.hostname.replace(/^\[|\]$/g, ''),
       ...(user && { user }),
       ...(port !== undefined && { port }),
       ...(url.pathname.length > 1 && { path: url.pathname }),

@@ -2,14 +2,14 @@ import http from 'node:http';
 import type { Dialler } from '../dial-transport';
 import { DialTransport } from '../dial-transport';
 import { dial } from './dial';
-import { parseHost } from './endpoint';
+import { parseHost, shownHost } from './endpoint';
 
 /**
  * A transport over plain HTTP on a unix socket, named pipe or TCP port, with nothing but Node: for the programs of this
  * project on its own sockets. What real engines need besides is in `realEngine`.
  */
 export class HttpTransport extends DialTransport {
-  constructor(host: string, label = host) {
+  constructor(host: string, label = shownHost(host)) {
     super(label, httpDialler(host));
   }
 }
@@ -17,8 +17,8 @@ export class HttpTransport extends DialTransport {
 function httpDialler(host: string): Dialler {
   const to = parseHost({ host });
   if (to.kind === 'ssh' || (to.kind === 'tcp' && to.secure)) {
-    throw new Error(`${host}: give unix:///path/docker.sock or tcp://HOST:PORT`);
+    throw new Error(`${shownHost(host)}: give unix:///path/docker.sock or tcp://HOST:PORT`);
   }
   const agent = new http.Agent({ keepAlive: true });
-  return { address: host, dial: (request) => dial(to, agent, request), close: () => agent.destroy() };
+  return { address: shownHost(host), dial: (request) => dial(to, agent, request), close: () => agent.destroy() };
 }

@@ -6,7 +6,7 @@ import type { HttpListener } from '../../engine/listeners/http-listener';
 import { listenHttp } from '../../engine/listeners/http-listener';
 import { DialTransport } from '../dial-transport';
 import { contextOwner, listDockerContexts, ownContextHost, removeContext, writeContext } from './docker-contexts';
-import { parseHost } from './endpoint';
+import { parseHost, shownHost } from './endpoint';
 import { HttpTransport } from './http-transport';
 import { realEngine } from './real-engine';
 
@@ -131,6 +131,51 @@ describe('real engines', () => {
     expect((await transport.request({ method: 'GET', path: '/info' })).body).toBe('OK');
     transport.close();
   });
+
+  /** A stand-in for ssh that notes its logins. It never answers /silent, and ends at /drop. */
+  async function countingSsh() {
+    const [ssh, log] = [path.join(folder, 'ssh'), path.join(folder, 'logins')];
+    const script = String.raw`while read method url rest; do
+      while read line && [ ${'$'}{#line} -gt 1 ]; do :; done
+      case $url in /silent) continue;; /drop) echo Broken pipe >&2; exit 255;; /late) sleep 0.3;; esac
+      printf 'HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nOK'
+    done`;
+    await fs.writeFile(ssh, `#!/bin/sh\necho "$*" >>'${log}'\n${script}\n`, { mode: 0o755 });
+    const transport = new DialTransport('x', realEngine({ host: 'ssh://me@[::1]' }, { ssh }));
+    const get = (route: string, signal?: AbortSignal) => transport.request({ method: 'GET', path: route, signal });
+    return { transport, get, logins: async () => (await fs.readFile(log, 'utf8')).trim().split('\n') };
+  }
+
+  it('get three SSH logins at most, also for logs and for requests that the caller gives up', async () => {
+    const { transport, get, logins } = await countingSsh();
+    for (const route of ['/silent', '/late', '/late'])
+      await expect(get(route, AbortSignal.timeout(30))).rejects.toThrow();
+    const log = async () => textOf((await transport.open({ method: 'GET', path: '/tasks/a/logs?tail=50' })).chunks);
+    const info = async () => (await get('/info')).body;
+    const answers = await Promise.all(Array.from({ length: 20 }, (_, index) => (index % 2 ? log() : info())));
+    expect(answers).toEqual(Array(20).fill('OK'));
+    expect(await logins()).toEqual(Array(3).fill(expect.stringContaining('-- ::1 docker')));
+    transport.close();
+  });
+
+  it('get no fourth SSH login soon after three have failed', async () => {
+    const { transport, get, logins } = await countingSsh();
+    for (let count = 0; count < 5; count++) await expect(get('/drop')).rejects.toThrow('Broken pipe');
+    expect(await logins()).toHaveLength(3);
+    transport.close();
+  });
+
+  it.each([
+    ['http://bob:pw@there/api', 'http://bob:(hidden)@there/api'],
+    ['tcp://bob:p/w@#@there:2375', 'tcp://bob:(hidden)@there:2375'],
+    ['bob:pw@there:2375', 'bob:(hidden)@there:2375'],
+    ['https://token@there:443', 'https://(hidden)@there:443'],
+    ['https://there/api?key=pw', 'https://there/api?(hidden)'],
+    ['ssh://bob:pw@there', 'ssh://bob:(hidden)@there'],
+    ['ssh://bob@there:22', 'ssh://bob@there:22'],
+    ['ssh://bob@corp@there', 'ssh://bob@corp@there'],
+    ['unix:///run/a:b@c.sock', 'unix:///run/a:b@c.sock'],
+  ])('are named without a password: %s', (host, shown) => expect(shownHost(host)).toBe(shown));
 
   it('that do not answer are told in the words of the command line', async () => {
     const gone = new DialTransport('x', realEngine({ host: `unix://${folder}/none.sock` }));

@@ -1,37 +1,40 @@
 import http from 'node:http';
 import https from 'node:https';
-import type { Dialler } from '../dial-transport';
+import type { Dialler, DialRequest } from '../dial-transport';
 import { dial } from './dial';
+import { configuredHeaders } from './docker-contexts';
 import type { EngineEndpoint, ParsedHost } from './endpoint';
-import { parseHost } from './endpoint';
-import { SshAgent } from './ssh-agent';
-
-/** Short requests share this many ssh processes: a server drops logins when more than ten arrive at once. */
-const sshConnections = 8;
+import { parseHost, shownHost } from './endpoint';
+import { keptSshPool, SshPool } from './ssh-pool';
 
 /**
- * The way to a real engine over a unix socket, a named pipe, TCP, TLS or SSH. Made from the endpoint alone: DOCKER_HOST and
- * its relatives in the environment change nothing. Throws for an invalid address.
+ * The way to a real engine over a unix socket, a named pipe, TCP, TLS or SSH. DOCKER_HOST and its relatives in the
+ * environment change nothing. Each request has the `HttpHeaders` of Docker's config.json. Throws for an invalid address.
  */
-export function realEngine(endpoint: EngineEndpoint, options: { readonly ssh?: string } = {}): Dialler {
+export function realEngine(
+  endpoint: EngineEndpoint,
+  { ssh, keepsLogins }: { readonly ssh?: string; readonly keepsLogins?: boolean | undefined } = {},
+): Dialler {
   const to = parseHost(endpoint);
-  // Streams have their own connections, so that no other request waits for one to end.
-  const short = agentFor(endpoint, to, options.ssh);
-  const lasting = agentFor(endpoint, to, options.ssh);
-  if (to.kind === 'ssh') short.maxSockets = sshConnections;
+  const address = shownHost(endpoint.host);
+  const connections = to.kind !== 'ssh' ? direct(endpoint, to) : keepsLogins ? keptSshPool(to) : new SshPool(to, ssh);
+  const configured = configuredHeaders();
   return {
-    address: endpoint.host,
-    dial: (request) =>
-      dial(to, request.lasting ? lasting : short, request).catch((error) => Promise.reject(said(endpoint, error))),
-    close: () => {
-      short.destroy();
-      lasting.destroy();
-    },
+    address,
+    dial: async (request) =>
+      connections
+        .dial({ ...request, headers: { ...(await configured), ...request.headers } })
+        .catch((error) => Promise.reject(said(address, error))),
+    close: () => connections.close(),
   };
 }
 
-function agentFor({ tls }: EngineEndpoint, to: ParsedHost, ssh: string | undefined): http.Agent {
-  if (to.kind === 'ssh') return new SshAgent(to, ssh);
+function direct(endpoint: EngineEndpoint, to: Exclude<ParsedHost, { kind: 'ssh' }>) {
+  const agent = agentFor(endpoint, to);
+  return { dial: (request: DialRequest) => dial(to, agent, request), close: () => agent.destroy() };
+}
+
+function agentFor({ tls }: EngineEndpoint, to: Exclude<ParsedHost, { kind: 'ssh' }>): http.Agent {
   if (to.kind === 'socket' || !to.secure) return new http.Agent({ keepAlive: true });
   return new https.Agent({
     keepAlive: true,
@@ -43,7 +46,7 @@ function agentFor({ tls }: EngineEndpoint, to: ParsedHost, ssh: string | undefin
 }
 
 /** The command line's words for an engine that cannot be reached. */
-function said({ host }: EngineEndpoint, error: NodeJS.ErrnoException): Error {
+function said(host: string, error: NodeJS.ErrnoException): Error {
   if (error.name === 'AbortError') return error;
   const why = error.message || error.code || 'unknown';
   if (error.code === 'EACCES') {

@@ -1,9 +1,25 @@
+import { CheckedTransport } from '../checked-transport';
 import { DialTransport } from '../dial-transport';
 import type { Transport } from '../transport';
+import { negotiatedVersion, VersionedTransport } from '../versioned-transport';
 import type { EngineTls } from './endpoint';
+import { shownHost } from './endpoint';
 
-/** The way to a real engine by its address. What it takes to get there is loaded now. Rejects for an address that is none. */
-export async function realTransport(host: string, tls?: EngineTls): Promise<Transport> {
+export interface RealOptions {
+  /** The engine's name for people; by default its address. */
+  readonly label?: string;
+  /** The API's version, instead of the newest that both sides speak. */
+  readonly version?: string | undefined;
+  /** SSH connections outlive the transport, and serve the next one to this address until the process ends. */
+  readonly keepsLogins?: boolean;
+}
+
+/** Connects to a real engine, with the API's version in each path and a check of each answer. Rejects for an invalid address. */
+export async function realTransport(host: string, tls?: EngineTls, options: RealOptions = {}): Promise<Transport> {
+  const { label = host, version, keepsLogins } = options;
   const { realEngine } = await import('./real-engine');
-  return new DialTransport(host, realEngine({ host, ...(tls && { tls }) }));
+  const dialled = new DialTransport(shownHost(label), realEngine({ host, ...(tls && { tls }) }, { keepsLogins }));
+  return new CheckedTransport(
+    new VersionedTransport(dialled, version ? async () => version : negotiatedVersion(dialled)),
+  );
 }

@@ -1,8 +1,11 @@
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import http from 'node:http';
+import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import type { ParsedHost } from './endpoint';
+
+export type SshHost = Extract<ParsedHost, { kind: 'ssh' }>;
 
 /** How much of what ssh complains is kept for the error. */
 const complaintLimit = 2_000;
@@ -15,7 +18,7 @@ export class SshAgent extends http.Agent {
   readonly #args: readonly string[];
   readonly #program: string;
 
-  constructor(host: Extract<ParsedHost, { kind: 'ssh' }>, program = 'ssh') {
+  constructor(host: SshHost, program = 'ssh') {
     super({ keepAlive: true, maxFreeSockets: 8 });
     this.#program = program;
     this.#args = [
@@ -89,10 +92,18 @@ class ProcessStream extends Duplex {
   }
 
   ref(): this {
+    for (const handle of this.#handles()) handle.ref();
     return this;
   }
 
+  /** The agent calls it for an idle connection, which must not keep the process alive. */
   unref(): this {
+    for (const handle of this.#handles()) handle.unref();
     return this;
+  }
+
+  #handles(): Pick<Socket, 'ref' | 'unref'>[] {
+    const { stdin, stdout, stderr } = this.#child;
+    return [this.#child, stdin, stdout, stderr] as Socket[];
   }
 }

@@ -7,12 +7,12 @@ import { userLogins } from './user-logins';
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'logins-'));
 afterAll(() => fs.rmSync(folder, { recursive: true }));
 
-async function sent(settings: object | string, image: string): Promise<unknown> {
+async function sent(settings: object | string, image: string, env: object = {}): Promise<unknown> {
   fs.writeFileSync(
     path.join(folder, 'config.json'),
     typeof settings === 'string' ? settings : JSON.stringify(settings),
   );
-  const login = await userLogins({ env: { DOCKER_CONFIG: folder, PATH: folder } })(image);
+  const login = await userLogins({ env: { DOCKER_CONFIG: folder, PATH: folder, ...env } })(image);
   return login && JSON.parse(Buffer.from(login.auth, 'base64url').toString());
 }
 
@@ -27,6 +27,14 @@ it('gives a login of config.json for images of that registry alone', async () =>
   await expect(sent('{"auths": hunter2', 'nginx')).rejects.toThrow(
     /json can't be read: it isn't a valid settings file$/,
   );
+});
+
+it('takes DOCKER_AUTH_CONFIG first, and the settings for other registries or an invalid value', async () => {
+  const settings = { auths: { 'r.example': { registrytoken: 'r' }, 's.example': { registrytoken: 's' } } };
+  const env = { DOCKER_AUTH_CONFIG: JSON.stringify({ auths: { 'r.example': { auth: btoa('ci:pw') } } }) };
+  expect(await sent(settings, 'r.example/app', env)).toMatchObject({ username: 'ci', password: 'pw' });
+  expect(await sent(settings, 's.example/app', env)).toMatchObject({ registrytoken: 's' });
+  expect(await sent(settings, 'r.example/app', { DOCKER_AUTH_CONFIG: '{' })).toMatchObject({ registrytoken: 'r' });
 });
 
 it.skipIf(process.platform === 'win32')('asks the helper of a registry before the general one', async () => {

@@ -3,14 +3,14 @@ import fs from 'node:fs/promises';
 import path from 'node:path';
 import { plainTextOf } from '../../formats/text';
 import type { Credentials, Login, Logins } from '../registry-login';
-import { asHeader, credentialsFor, hub, serverOf } from '../registry-login';
+import { asHeader, authsOf, authsOfEnvironment, credentialsFor, hub, serverOf, textsOf } from '../registry-login';
 import type { DockerPlace } from './docker-contexts';
 import { dockerFolder } from './docker-contexts';
 
 /** A helper may ask the user to unlock a key ring. */
 const helperPatience = 60_000;
 
-/** Reads the user's logins as the docker command does: from a credential helper, or else from config.json. Asks once for each registry. */
+/** Reads the user's logins as the docker command does: from DOCKER_AUTH_CONFIG, a credential helper or config.json. Asks once for each registry. */
 export function userLogins(place: DockerPlace = {}): Logins {
   const known = new Map<string, Promise<Login | undefined>>();
   return async (image) => {
@@ -21,24 +21,28 @@ export function userLogins(place: DockerPlace = {}): Logins {
 }
 
 async function loginAt(server: string, place: DockerPlace): Promise<Login | undefined> {
+  const auths = authsOfEnvironment(place.env ?? process.env);
+  const found = credentialsFor({ auths }, server) ?? (await storedCredentials(server, place));
+  return (
+    found && { registry: server === hub ? 'docker.io' : server, auth: asHeader({ ...found, serveraddress: server }) }
+  );
+}
+
+async function storedCredentials(server: string, place: DockerPlace): Promise<Credentials | undefined> {
   const file = path.join(dockerFolder(place), 'config.json');
   let helper: string | undefined;
   let found: Credentials | undefined;
   try {
     const settings = JSON.parse(plainTextOf(await fs.readFile(file)).trim() || '{}');
     helper = textsOf(settings.credHelpers)[server] ?? textsOf(settings).credsStore;
-    const auths = Object.entries(settings.auths ?? {}).map(([name, entry]) => [name, textsOf(entry)]);
-    found = credentialsFor({ auths: Object.fromEntries(auths) }, server);
+    found = credentialsFor({ auths: authsOf(settings) }, server);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') return undefined;
     // The parser's own message quotes the file.
     throw new Error(`${file} can't be read: ${code ?? "it isn't a valid settings file"}`);
   }
-  if (helper) found = await askHelper(`docker-credential-${helper}`, server, place);
-  return (
-    found && { registry: server === hub ? 'docker.io' : server, auth: asHeader({ ...found, serveraddress: server }) }
-  );
+  return helper ? askHelper(`docker-credential-${helper}`, server, place) : found;
 }
 
 function askHelper(program: string, server: string, { env }: DockerPlace): Promise<Credentials | undefined> {
@@ -62,7 +66,3 @@ function askHelper(program: string, server: string, { env }: DockerPlace): Promi
     child.stdin?.on('error', () => {}).end(server);
   });
 }
-
-/** The members of a parsed value that are texts. */
-const textsOf = (value: unknown): Partial<Record<string, string>> =>
-  Object.fromEntries(Object.entries(value ?? {}).filter(([, one]) => typeof one === 'string'));

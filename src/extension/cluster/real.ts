@@ -1,6 +1,6 @@
 import type { RealNetwork } from '../../cli/internet/real-http';
-import { DialTransport } from '../../client/dial-transport';
 import type { EngineEndpoint } from '../../client/node/endpoint';
+import { realTransport } from '../../client/node/real-transport';
 import { ReadOnlyTransport } from '../../client/read-only-transport';
 import type { Transport } from '../../client/transport';
 import { EngineApiError, refusalOf } from '../../client/transport';
@@ -50,8 +50,7 @@ export async function openReal(
   { label, endpoint }: RealPlace,
   access: Access = { readOnly: true },
 ): Promise<OpenCluster> {
-  const { realEngine } = await import('../../client/node/real-engine');
-  const transport = withoutLab(withAccess(new DialTransport(label, realEngine(endpoint)), access));
+  const transport = withoutLab(withAccess(await realTransport(endpoint.host, endpoint.tls, { label }), access));
   return {
     nodeNames: () => [label],
     transportFor: () => transport,

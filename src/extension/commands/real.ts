@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { disk } from '../../client/node/disk';
 import { listDockerContexts } from '../../client/node/docker-contexts';
-import { parseHost } from '../../client/node/endpoint';
+import { parseHost, shownHost } from '../../client/node/endpoint';
 import { t } from '../../views/model/l10n';
 import { describe } from '../../views/model/rows';
 import type { App } from '../app';
@@ -38,7 +38,7 @@ async function placeOf(input: Input): Promise<RealPlace> {
   const host = input.text('host');
   if (host) {
     parseHost({ host });
-    return { label: host, endpoint: { host } };
+    return placeAt(host);
   }
   const name = input.text('context', 'id');
   const context = (await listDockerContexts()).find((candidate) => candidate.name === name);
@@ -53,7 +53,7 @@ interface Answers {
   readonly readOnly: boolean;
 }
 
-const placeAt = (host: string): RealPlace => ({ label: host, endpoint: { host } });
+const placeAt = (host: string): RealPlace => ({ label: shownHost(host), endpoint: { host } });
 
 async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
   const { globalState } = app.context;
@@ -79,7 +79,7 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
         items: () => [
           ...known.map(({ endpoint: { host }, ...item }, index) => {
             const problem = checkHost(host);
-            const detail = problem ?? (host === item.label ? '' : host);
+            const detail = problem ?? (host === item.label ? '' : shownHost(host));
             return { ...item, value: String(index), detail, ...(problem && { icon: 'warning' }) };
           }),
           {
@@ -131,8 +131,8 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
     async finish({ host, place = placeAt(host), readOnly }) {
       await app.connect(place, readOnly);
       const { label } = place;
-      const hasPassword = /\/\/[^/]*:[^/]*@/.test(label);
-      if (label === place.endpoint.host && !hasPassword)
+      // An address with a password has another label.
+      if (label === place.endpoint.host)
         await globalState.update(ADDRESSES, [...new Set([label, ...recent])].slice(0, mostAddresses));
       return { label };
     },

@@ -1,5 +1,6 @@
 import type { NetworkResource, Service, SystemInfo } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import { isBrokenAnswer } from '../../client/transport';
 import { withoutCredentials } from '../../formats/credentials';
 import { fromBase64 } from '../../sim/base64';
 import type { ClusterView } from '../checks';
@@ -25,8 +26,7 @@ export async function readCluster(client: EngineClient): Promise<ClusterView & R
     ask(client, 'secrets', client.secrets.list()),
     ask(client, 'configs', client.configs.list()),
     ask(client, 'tasks', client.tasks.list()),
-    // A proxy before the socket may let only the swarm's own lists pass.
-    client.volumes.list().catch(() => []),
+    ask(client, 'volumes', ifAllowed(client.volumes.list())),
     readManager(client, Swarm.NodeID),
   ]);
   const { DefaultAddrPool: ranges, SubnetSize: size } = Swarm.Cluster ?? {};
@@ -39,19 +39,19 @@ export async function readCluster(client: EngineClient): Promise<ClusterView & R
     configs,
     tasks,
     time: String(SystemTime),
-    volumes,
+    volumes: volumes ?? [],
     manager,
     ...(ranges?.length && size ? { addressPool: { ranges, size } } : {}),
   };
 }
 
 async function readManager(client: EngineClient, nodeID: string): Promise<ManagerView> {
-  const containers = await client.containers.list().catch(() => undefined);
+  const containers = await ask(client, 'containers', ifAllowed(client.containers.list()));
   const ports = containers
     ?.filter(({ Labels }) => !Labels?.['com.docker.swarm.task.id'])
     .flatMap(({ Id, Names, Ports }) =>
       (Ports ?? []).flatMap(({ PublicPort: port, Type: protocol }) =>
-        port ? [{ container: Names[0]?.slice(1) ?? Id, port, protocol }] : [],
+        port ? [{ container: Names?.[0]?.slice(1) ?? Id, port, protocol }] : [],
       ),
     );
   return { nodeID, ...(ports && { ports }) };
@@ -83,9 +83,13 @@ async function unlisted(
   const known = new Set(networks.flatMap(({ Id, Name }) => [Id, Name]));
   const used = services.flatMap(({ Spec }) => Spec.TaskTemplate.Networks ?? Spec.Networks ?? []);
   const missing = new Set(used.flatMap(({ Target }) => (Target && !known.has(Target) ? [Target] : [])));
-  const found = await Promise.all([...missing].map((id) => client.networks.inspect(id).catch(() => undefined)));
+  const found = await Promise.all([...missing].map((id) => ask(client, 'networks', ifAllowed(client.networks.inspect(id)))));
   return found.filter((network) => network !== undefined);
 }
+
+/** A proxy before the socket may let only the swarm's own lists pass. A broken answer is still an error. */
+const ifAllowed = <T>(question: Promise<T>): Promise<T | undefined> =>
+  question.catch((error: unknown) => (isBrokenAnswer(error) ? Promise.reject(error) : undefined));
 
 async function ask<T>({ transport }: EngineClient, kind: string, question: Promise<T>): Promise<T> {
   try {
@@ -97,7 +101,7 @@ async function ask<T>({ transport }: EngineClient, kind: string, question: Promi
 
 /** Node has its own words for an engine that went away in the middle of a request or an answer. */
 function whyOf({ message }: Error): string {
-  return /(\baborted|socket hang up|ECONNRESET)$/.test(message) ? 'the connection was lost' : message;
+  return message.replace(/^.*(?:\baborted|socket hang up|ECONNRESET)( \(.*\))?$/s, 'the connection was lost$1');
 }
 
 async function infoOfManager(client: EngineClient): Promise<SystemInfo> {

@@ -56,7 +56,7 @@ export async function prepareBuild(
   const request = {
     headers: {
       'Content-Type': 'application/x-tar',
-      ...(cli.process.isReal && { 'X-Registry-Config': allAuths(await cli.settings()) }),
+      ...(cli.process.isReal && { 'X-Registry-Config': allAuths(cli, await cli.settings()) }),
     },
   };
   return {

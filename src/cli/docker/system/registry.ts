@@ -1,5 +1,5 @@
 import type { Credentials } from '../../../client/registry-login';
-import { asHeader, credentialsFor, hostOf, hub, serverOf } from '../../../client/registry-login';
+import { asHeader, authsOfEnvironment, credentialsFor, hostOf, hub, serverOf } from '../../../client/registry-login';
 import { shortestHubPassword } from '../../../formats/reference';
 import { toBase64 } from '../../../sim/base64';
 import { madeUpPassword } from '../../../unix/programs/passwords';
@@ -31,16 +31,23 @@ function refuseHelper(about: string | undefined): void {
 
 /** What the engine gets to see an image that is not open to all (header `X-Registry-Auth`, in base 64 for addresses). */
 export async function registryAuth(cli: Cli, image: string): Promise<string> {
-  const settings = await cli.settings();
+  const settings = loginsFor(cli, await cli.settings(), image);
   const about = aboutHelper(cli, settings, serverOf(image));
   if (about) cli.warn(`${about}: trying without a login`);
   return authFor(settings, image);
 }
 
 /** The same for a service, which keeps it: an empty one would take the place of the login that its nodes need. */
-export function serviceAuth(cli: Cli, settings: Settings, image: string): string {
+export function serviceAuth(cli: Cli, stored: Settings, image: string): string {
+  const settings = loginsFor(cli, stored, image);
   refuseHelper(aboutHelper(cli, settings, serverOf(image)));
   return authFor(settings, image);
+}
+
+/** The settings that have the login for an image. */
+function loginsFor(cli: Cli, stored: Settings, image: string): Settings {
+  const given = { auths: authsOfEnvironment(cli.process.env) };
+  return credentialsFor(given, serverOf(image)) ? given : stored;
 }
 
 function authFor(settings: Settings, image: string): string {
@@ -50,8 +57,9 @@ function authFor(settings: Settings, image: string): string {
 }
 
 /** All logins, for the base images of a build (header `X-Registry-Config`). */
-export function allAuths(settings: Settings): string {
-  const all = Object.keys(settings.auths ?? {}).map((server) => [server, credentialsFor(settings, server)]);
+export function allAuths(cli: Cli, { auths }: Settings): string {
+  const settings = { auths: { ...auths, ...authsOfEnvironment(cli.process.env) } };
+  const all = Object.keys(settings.auths).map((server) => [server, credentialsFor(settings, server)]);
   return asHeader(Object.fromEntries(all));
 }
 

@@ -1,0 +1,52 @@
+import { fitsRoute } from './answer-shapes';
+import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
+import { BrokenAnswer, routeOf } from './transport';
+
+/** Throws `BrokenAnswer` for a successful answer that no Docker engine gives, so that callers can trust the shape of the others. */
+export class CheckedTransport implements Transport {
+  constructor(private readonly inner: Transport) {}
+
+  get label(): string {
+    return this.inner.label;
+  }
+
+  async request(request: TransportRequest): Promise<TransportResponse> {
+    const answer = await this.inner.request(request);
+    const { status, body } = answer;
+    refusePage(request, answer);
+    if (status >= 400 || fitsRoute(routeOf(request), body)) return answer;
+    throw foreign(request, typeof body === 'string' ? "it is cut off, or isn't JSON" : 'it has another shape');
+  }
+
+  async open(request: TransportRequest): Promise<StreamedAnswer> {
+    const refused = new AbortController();
+    const signal = AbortSignal.any([refused.signal, ...(request.signal ? [request.signal] : [])]);
+    const answer = await this.inner.open({ ...request, signal });
+    try {
+      refusePage(request, answer);
+    } catch (error) {
+      refused.abort();
+      throw error;
+    }
+    return answer;
+  }
+
+  hijack(request: TransportRequest): Promise<RawLine> {
+    return this.inner.hijack(request);
+  }
+
+  close(): void {
+    this.inner.close();
+  }
+}
+
+/** The message never quotes the answer, which may have credentials. */
+const foreign = (request: TransportRequest, why: string): BrokenAnswer =>
+  new BrokenAnswer(`the answer to ${routeOf(request)} isn't that of a Docker engine: ${why}`);
+
+function refusePage(request: TransportRequest, { status, headers }: Omit<TransportResponse, 'body'>): void {
+  const advice = 'A proxy may want a login: put its header into "HttpHeaders" of Docker\'s config.json';
+  if (status >= 300 && status < 400 && status !== 304) throw foreign(request, `it is a redirect. ${advice}`);
+  if (status < 300 && headers['content-type']?.startsWith('text/html'))
+    throw foreign(request, `it is a web page. ${advice}`);
+}

@@ -1,0 +1,68 @@
+import fs from 'node:fs';
+import http from 'node:http';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { EngineClient } from '../engine-client';
+import { realTransport } from './real-transport';
+
+let folder: string;
+let server: http.Server;
+let client: EngineClient;
+let asked: http.IncomingMessage[];
+
+beforeEach(() => {
+  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'checked-'));
+  vi.stubEnv('DOCKER_CONFIG', folder);
+});
+afterEach(() => {
+  client.transport.close();
+  server.close();
+  vi.unstubAllEnvs();
+  fs.rmSync(folder, { recursive: true });
+});
+
+async function engine(body: string, { status = 200, type = 'application/json', version = '1.47' } = {}) {
+  asked = [];
+  server = http.createServer((request, response) => {
+    asked.push(request);
+    if (request.url === '/_ping') response.writeHead(200, { 'api-version': version }).end('OK');
+    else response.writeHead(status, { 'content-type': type }).end(body);
+  });
+  const socket = path.join(folder, 'd.sock');
+  await new Promise<void>((resolve) => server.listen(socket, resolve));
+  client = new EngineClient(await realTransport(`unix://${socket}`));
+}
+
+const task = (Env: unknown) => JSON.stringify([{ ID: 'a', Spec: { ContainerSpec: { Env } }, Status: { State: 'new' } }]);
+
+it.each([
+  ['1.47', '/v1.47'],
+  ['1.99', '/v1.55'],
+  ['', ''],
+])('asks an engine of API %j below %j, with the headers of config.json', async (version, prefix) => {
+  fs.writeFileSync(path.join(folder, 'config.json'), '\ufeff{"HttpHeaders": {"X-Key": "made-up"}}');
+  await engine(task(['A=1']), { version });
+  expect(await Promise.all([client.tasks.list(), client.tasks.list()])).toMatchObject([[{ ID: 'a' }], [{ ID: 'a' }]]);
+  expect(asked.map(({ url }) => url)).toEqual(['/_ping', `${prefix}/tasks`, `${prefix}/tasks`]);
+  expect(asked.map(({ headers }) => headers['x-key'])).toEqual(Array(3).fill('made-up'));
+});
+
+it.each([
+  ['cut off', task(['A=hunter2']).slice(0, -9), {}],
+  ['another shape', task('A=hunter2'), {}],
+  ['another shape', 'null', {}],
+  ['a web page', '<html>hunter2</html>', { type: 'text/html' }],
+  ['a redirect', 'hunter2', { status: 302 }],
+  ['HTTP 401', '<html>hunter2</html>', { status: 401, type: 'text/html' }],
+])('names the route, and quotes nothing of a broken answer: %s', async (why, body, options) => {
+  await engine(body, options);
+  const message = await client.tasks.list().catch((error: Error) => error.message);
+  expect(message).toMatch(new RegExp(`GET /tasks\\b.*${why}`));
+  expect(message).not.toContain('hunter2');
+});
+
+it("doesn't take a login page for a log", async () => {
+  await engine('<html>Sign in</html>', { type: 'text/html' });
+  await expect(client.tasks.logs('a')[Symbol.asyncIterator]().next()).rejects.toThrow(/GET \/tasks\/a\/logs.*web page/);
+});
