@@ -63,5 +63,7 @@ export async function restore(args: readonly string[]): Promise<number> {
     const why = error ? `Can't restore ${name}: ${error}` : `Left ${name} alone: it was changed since the run`;
     print([original ? `${why}. Its original is ${original}` : why], process.stderr);
   }
-  return left.some(({ error }) => error) ? 1 : 0;
+  if (!left.some(({ error }) => error)) return 0;
+  print(['No file was changed. Remove the cause, and run this command again'], process.stderr);
+  return 1;
 }

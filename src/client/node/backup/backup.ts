@@ -47,7 +47,7 @@ export class Backup {
       const [sources, target] = [this.#removed(from), unfollowed(to)];
       // A folder can't take the place of a link, and the paths below that link are other files.
       const targets = disk.readLink(target) ? [target] : sources.map((one) => target + one.slice(sources[0]!.length));
-      this.#change([...sources, ...targets], () => disk.rename!(from, to));
+      this.#change([...sources, ...targets], () => disk.rename!(from, to), new Set(sources));
     },
   };
 
@@ -86,11 +86,12 @@ export class Backup {
     return new Error(`Operation not permitted: ${this.#store} keeps the originals of changed files`);
   }
 
-  #change<Result>(paths: readonly string[], act: () => Result): Result {
+  /** A pipe or a device has no original to keep, so only its move is noted. */
+  #change<Result>(paths: readonly string[], act: () => Result, moved?: ReadonlySet<string>): Result {
     if (paths.some((path) => isAtOrBelow(path, this.#store))) throw this.#storeError();
     const states = [...new Set(paths)]
       .map((path) => [path, stateOf(path)] as const)
-      .filter(([, { kind }]) => kind !== 'device');
+      .filter(([path, { kind }]) => kind !== 'device' || moved?.has(path));
     // Another program may have changed a file since this run did. Its version is the original then.
     const unknown = states.filter(([path, { fingerprint }]) => this.#changes.get(path)?.after !== fingerprint);
     let changes: readonly Change[];

@@ -22,6 +22,10 @@ export interface FileState {
   readonly uid?: number;
   readonly gid?: number;
   readonly target?: string;
+  /** Stays the same when a file or a pipe is moved. Journals of earlier releases lack it. */
+  readonly inode?: string;
+  /** The number of a file's hard links. */
+  readonly links?: number;
 }
 
 export const absent: FileState = { kind: 'none', fingerprint: 'none' };
@@ -33,7 +37,9 @@ export function stateOf(file: string): FileState {
   const { kind, mode, size, modified, target } = stat;
   if (kind === 'link') return { ...stat, kind, fingerprint: `link ${target}` };
   if (kind === 'folder') return { ...stat, kind, fingerprint: `folder ${mode}` };
-  if (kind !== 'file') return { kind: 'device', fingerprint: 'device' };
+  const { dev, ino, nlink } = fs.lstatSync(placeOf(file), { bigint: true });
+  const inode = `${dev}:${ino}`;
+  if (kind !== 'file') return { kind: 'device', fingerprint: `device ${inode}`, inode };
   const content =
     size > largestHashed || disk.denies?.(file, 4)
       ? Math.round(modified / 1_000)
@@ -41,7 +47,7 @@ export function stateOf(file: string): FileState {
           .update(fs.readFileSync(placeOf(file)))
           .digest('base64')
           .slice(0, 16);
-  return { ...stat, kind, fingerprint: `file ${mode} ${size} ${content}` };
+  return { ...stat, kind, fingerprint: `file ${mode} ${size} ${content}`, inode, links: Number(nlink) };
 }
 
 /** A path that a run has changed. */

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -28,6 +29,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.unstubAllEnvs();
+  vi.restoreAllMocks();
   fs.rmSync(top, { recursive: true });
 });
 
@@ -89,6 +91,67 @@ it('leaves files alone that have changed since, and keeps their originals', asyn
   expect([at('a'), at('n/b'), left[0]!.original!].map(disk.read)).toEqual(['mine', 'mine', 'first a']);
   expect(runs()[0]!.isRestored).toBe(true);
   expect(fs.statSync(runsFolder()).mode & 0o777).toBe(0o700);
+});
+
+async function undone(change: (files: Files) => void) {
+  const backup = new Backup(at(), 'test');
+  change(backup.files);
+  backup.end();
+  return restoreRun(runs()[0]!);
+}
+
+it('changes nothing when any step fails, and can be repeated', async () => {
+  fs.linkSync(at('d/d/a'), at('../linked'));
+  const first = treeOf(disk);
+  const backup = new Backup(at(), 'test');
+  backup.files.write(at('d/d/a'), 'through');
+  backup.files.write(at('a'), 'ours');
+  backup.files.rename!(at('d'), at('n'));
+  backup.files.remove(at('n/a'));
+  backup.files.remove(at('l'));
+  backup.end();
+  const changed = treeOf(disk);
+  let steps = 0;
+  for (const name of ['copyFileSync', 'renameSync', 'ftruncateSync', 'symlinkSync'] as const) {
+    const real = fs[name] as (...args: unknown[]) => void;
+    vi.spyOn(fs, name).mockImplementation((...args: unknown[]) => {
+      if (--steps === 0) throw new Error("ENOSPC: no space left on device, copyfile 'x' -> 'y'");
+      real(...args);
+    });
+  }
+  let failures = 0;
+  while (runs().length > 0) {
+    expect(treeOf(disk)).toEqual(changed);
+    steps = ++failures;
+    const { left } = await restoreRun(runs()[0]!);
+    expect(left.map(({ error }) => error)).toEqual(runs().map(() => 'no space left on device'));
+  }
+  expect(failures).toBeGreaterThan(10);
+  expect([treeOf(disk), disk.read(at('../linked'))]).toEqual([first, 'first d/d/a']);
+});
+
+it('writes through a hard link only where the run did', async () => {
+  const [outer, other] = [at('../outer'), at('../other')];
+  fs.linkSync(at('d/a'), outer);
+  fs.linkSync(at('d/d/a'), other);
+  const first = treeOf(disk);
+  await undone((files) => {
+    files.rename!(at('d/a'), at('a'));
+    files.write(at('d/d/a'), 'through');
+  });
+  expect([treeOf(disk), disk.read(outer), disk.read(other)]).toEqual([first, 'first d/a', 'first d/d/a']);
+  expect(fs.statSync(at('d/a')).ino).toBe(fs.statSync(outer).ino);
+});
+
+it.skipIf(process.platform === 'win32').each([
+  ['d/pipe', 'n'],
+  ['d/pipe', 'a'],
+  ['d', 'n'],
+])('moves a named pipe back after mv %s %s', async (from, to) => {
+  execFileSync('mkfifo', [at('d/pipe')]);
+  const first = treeOf(disk);
+  expect((await undone((files) => files.rename!(at(from), at(to)))).left).toEqual([]);
+  expect([treeOf(disk), fs.statSync(at('d/pipe')).isFIFO()]).toEqual([first, true]);
 });
 
 it('keeps a version that the user saved during the run, also where the run was killed within a write', async () => {

@@ -5,13 +5,14 @@ import { normalizePath, withoutLinks } from '../../../unix/files/paths';
 import { disk, placeOf } from '../disk';
 import type { Change, FileState, Run } from './journal';
 import { absent, fileOfRun, hasEffect, removeRun, stateOf, summaryOf } from './journal';
+import { Transaction } from './transaction';
 
 /** A file that stays as it is. */
 export interface LeftFile {
   readonly path: string;
   /** The copy of its original. */
   readonly original?: string;
-  /** The error of the disk. Without one, the file has changed since the run. */
+  /** The error that stopped the whole restore. Without one, the file has changed since the run. */
   readonly error?: string;
 }
 
@@ -34,77 +35,177 @@ function isUntouched({ id }: Run, { path, after }: Change, now: FileState): bool
   return now.kind === 'none' || fs.lstatSync(placeOf(path)).ctimeMs <= killed + lastWrite;
 }
 
-function bringBack({ id }: Run, { number, path, before }: Change): void {
-  if (isBehindLink(path)) throw new Error('a symbolic link has taken the place of its folder');
-  disk.makeFolder(before.kind === 'folder' ? path : normalizePath('..', path));
-  if (before.kind === 'link') disk.link(path, before.target!);
-  if (before.kind !== 'file') return;
-  // A copy into the same file reaches its other hard links, too.
-  if (disk.exists(path)) keepFacts(disk, path, { mode: 0o600 });
-  try {
-    fs.copyFileSync(fileOfRun(id, number), placeOf(path), fs.constants.COPYFILE_FICLONE);
-  } catch (error) {
-    // That copy sets the mode, which only the file's owner may do.
-    if ((error as NodeJS.ErrnoException).code !== 'EPERM') throw error;
-    disk.write(path, fs.readFileSync(fileOfRun(id, number)));
-  }
-  keepFacts(disk, path, before);
+const parentOf = (path: string): string => normalizePath('..', path);
+
+/** Such a folder is opened for the restore. */
+const isClosed = ({ kind, mode }: FileState): boolean => kind === 'folder' && (mode! & 0o700) !== 0o700;
+
+/** Whether a new file in the place of this one would lose its owner, or can't be made. */
+function isIrreplaceable(path: string, { uid }: FileState): boolean {
+  const user = process.getuid?.();
+  return (!!user && uid !== user) || disk.denies!(parentOf(path), 2);
 }
 
-/** Undoes a run: brings its originals back, and removes the files that it created. Files that have changed since stay. */
-export async function restoreRun(run: Run): Promise<Restored> {
-  const left: LeftFile[] = [];
-  const due = new Set<Change>();
-  const leave = (change: Change, error?: string): void => {
-    const { path, before, number } = change;
-    due.delete(change);
-    left.push({
-      path,
-      ...(before.kind === 'file' && { original: fileOfRun(run.id, number) }),
-      ...(error && { error }),
-    });
-  };
-  const each = async (changes: readonly Change[], act: (change: Change) => void): Promise<void> => {
-    for (const change of changes)
-      try {
-        act(change);
-        // The editor goes on meanwhile.
-        await new Promise(setImmediate);
-      } catch (error) {
-        leave(change, messageOf(error));
-      }
-  };
-  const fromTop = run.changes.toSorted((a, b) => (a.path < b.path ? -1 : 1));
-  /** Folders that are open for this work, with the modes that they had. */
-  const opened = new Map<Change, FileState>();
-  await each(fromTop, (change) => {
-    const now = presentState(change.path);
-    if (now.kind === 'folder' && (now.mode! & 0o700) !== 0o700) {
-      keepFacts(disk, change.path, { mode: now.mode! | 0o700 });
-      opened.set(change, now);
+/** One attempt to undo a run. It first copies the originals beside their places, and then renames. */
+class Restoration {
+  readonly #files = new Transaction();
+  /** The changes to undo by their paths, each folder before its content. */
+  readonly #due = new Map<string, Change>();
+  readonly #present = new Map<string, FileState>();
+  /** The present path of each file that comes back itself, and not as a copy. */
+  readonly #kept = new Map<Change, string>();
+  readonly #drafts = new Map<Change, string>();
+  /** The temporary names of the paths that were set aside. */
+  readonly #aside = new Map<string, string>();
+  readonly #left: LeftFile[] = [];
+  #current: Change | undefined;
+
+  constructor(private readonly run: Run) {}
+
+  async attempt(): Promise<Restored> {
+    const fromTop = this.run.changes.toSorted((a, b) => (a.path < b.path ? -1 : 1));
+    try {
+      await this.#each(fromTop, (change) => this.#examine(change));
+      await this.#each([...this.#due.values()].reverse(), (change) => this.#leaveFilledFolder(change));
+      this.#findKept();
+      await this.#each([...this.#due.values()], (change) => this.#prepare(change));
+      await this.#each([...this.#due.values()].reverse(), (change) => this.#clear(change));
+      await this.#each([...this.#due.values()], (change) => this.#bringBack(change));
+    } catch (error) {
+      this.#files.rollBack();
+      // Node's own message names the temporary files.
+      const why = messageOf(error).replace(/^E[A-Z]+: |, \w+(?: '.*)?$/gs, '');
+      return { restored: [], removed: [], left: [{ ...this.#leftFile(this.#current!), error: why }] };
     }
-    if (!hasEffect(change) || now.fingerprint === change.before.fingerprint) return;
-    if (change.before.kind === 'file') fs.accessSync(fileOfRun(run.id, change.number));
-    if (isUntouched(run, change, now)) due.add(change);
-    else leave(change);
-  });
-  await each([...due].reverse(), (change) => {
-    const { kind } = presentState(change.path);
-    if (kind === 'none' || (kind === change.before.kind && kind !== 'link')) return;
-    if (kind === 'folder' && disk.list(change.path).length > 0) leave(change);
-    else disk.remove(change.path);
-  });
-  await each(
-    [...due].filter(({ before }) => before.kind !== 'none'),
-    (change) => bringBack(run, change),
-  );
-  for (const change of fromTop.toReversed()) {
-    const state = due.has(change) ? change.before : opened.get(change);
-    if (state?.kind === 'folder') keepFacts(disk, change.path, state);
+    this.#files.commit();
+    for (const { path } of fromTop.toReversed()) {
+      const state = this.#due.get(path)?.before ?? this.#present.get(path)!;
+      if (state.kind === 'folder' && (this.#due.has(path) || isClosed(state))) keepFacts(disk, path, state);
+    }
+    const { changed, created } = summaryOf([...this.#due.values()]);
+    return { restored: changed, removed: created, left: this.#left };
   }
-  // After an error the run stays the last one, so that the user can try again.
-  if (left.every(({ error, original }) => !error && !original)) removeRun(run.id);
-  else if (left.every(({ error }) => !error)) fs.writeFileSync(fileOfRun(run.id, 'restored'), '', { mode: 0o600 });
-  const { changed, created } = summaryOf([...due]);
-  return { restored: changed, removed: created, left };
+
+  async #each(changes: readonly Change[], act: (change: Change) => void): Promise<void> {
+    for (const change of changes) {
+      this.#current = change;
+      act(change);
+      // The editor goes on meanwhile.
+      await new Promise(setImmediate);
+    }
+  }
+
+  #leftFile({ path, before, number }: Change): LeftFile {
+    return { path, ...(before.kind === 'file' && { original: fileOfRun(this.run.id, number) }) };
+  }
+
+  #leave(change: Change): void {
+    this.#due.delete(change.path);
+    this.#left.push(this.#leftFile(change));
+  }
+
+  #examine(change: Change): void {
+    const { path, before } = change;
+    const now = presentState(path);
+    this.#present.set(path, now);
+    if (isClosed(now)) this.#files.setMode(path, now.mode! | 0o700);
+    if (!hasEffect(change) || now.fingerprint === before.fingerprint) return;
+    if (isUntouched(this.run, change, now)) this.#due.set(path, change);
+    else this.#leave(change);
+  }
+
+  /** A folder of the run stays while it has other files. */
+  #leaveFilledFolder(change: Change): void {
+    const { path, before } = change;
+    if (before.kind === 'folder' || this.#present.get(path)!.kind !== 'folder') return;
+    if (disk.list(path).some((name) => !this.#due.has(`${path}/${name}`))) this.#leave(change);
+  }
+
+  /** Finds the files that the run has moved or written through a hard link, and the pipes that it has moved. */
+  #findKept(): void {
+    const unclaimed = new Set(this.#due.keys());
+    const pathByInode = new Map([...unclaimed].map((path) => [this.#present.get(path)!.inode, path]));
+    // Without inodes, a file counts as written in place only if the run has moved nothing.
+    const mayHaveMoved = this.run.changes.some((change) => change.after === absent.fingerprint && hasEffect(change));
+    for (const change of this.#due.values()) {
+      const { path, before } = change;
+      if (before.kind !== 'file' && before.kind !== 'device') continue;
+      const stayed = before.inode ? this.#present.get(path)!.inode === before.inode : !mayHaveMoved;
+      const place = stayed ? path : before.inode && pathByInode.get(before.inode);
+      if (!place || !unclaimed.has(place)) continue;
+      const now = this.#present.get(place)!;
+      const needsWriting = now.kind === 'file' && (now.links! > 1 || isIrreplaceable(place, now));
+      if (now.kind !== before.kind || (now.fingerprint !== before.fingerprint && !needsWriting)) continue;
+      this.#kept.set(change, place);
+      unclaimed.delete(place);
+    }
+    // No copy can bring a pipe back, so none is deleted.
+    for (const change of this.#due.values())
+      if (unclaimed.has(change.path) && this.#present.get(change.path)!.kind === 'device') this.#leave(change);
+  }
+
+  /** The nearest folder above a path that is there now and stays. */
+  #lastingFolder(path: string): string {
+    const folder = parentOf(path);
+    const goes = this.#due.has(folder) && this.#due.get(folder)!.before.kind !== 'folder';
+    return !goes && presentState(folder).kind === 'folder' ? folder : this.#lastingFolder(folder);
+  }
+
+  #prepare(change: Change): void {
+    const { path, before, number } = change;
+    if (before.kind === 'file' && !this.#kept.has(change))
+      this.#drafts.set(change, this.#files.draft(fileOfRun(this.run.id, number), this.#lastingFolder(path), before));
+  }
+
+  #clear(change: Change): void {
+    const { path, before, number } = change;
+    const { kind } = this.#present.get(path)!;
+    if (kind === 'none' || this.#kept.get(change) === path || (kind === 'folder' && before.kind === kind)) return;
+    try {
+      this.#aside.set(path, this.#files.setAside(path, this.#lastingFolder(path)));
+    } catch (error) {
+      // A file that is a mount point can't be renamed.
+      if ((error as NodeJS.ErrnoException).code !== 'EBUSY' || before.kind !== 'file') throw error;
+      this.#files.overwrite(path, fileOfRun(this.run.id, number), before);
+      this.#drafts.delete(change);
+    }
+    // The path is empty only for a moment.
+    if (kind === 'file' && this.#drafts.has(change)) {
+      this.#files.move(this.#drafts.get(change)!, path);
+      this.#drafts.delete(change);
+    }
+  }
+
+  #makeFolder(path: string): void {
+    if (disk.isFolder(path)) return;
+    this.#makeFolder(parentOf(path));
+    this.#files.create(path, () => disk.makeFolder(path));
+  }
+
+  #bringBack(change: Change): void {
+    const { path, before, number } = change;
+    const kept = this.#kept.get(change);
+    if (before.kind === 'none') return;
+    if (before.kind === 'device' && !kept) return this.#leave(change);
+    if (isBehindLink(path)) throw new Error('a symbolic link has taken the place of its folder');
+    this.#makeFolder(before.kind === 'folder' ? path : parentOf(path));
+    if (before.kind === 'link') this.#files.create(path, () => disk.link(path, before.target!));
+    const source = kept ? this.#aside.get(kept) : this.#drafts.get(change);
+    if (source) this.#files.move(source, path);
+    if (kept && this.#present.get(kept)!.fingerprint !== before.fingerprint)
+      this.#files.overwrite(path, fileOfRun(this.run.id, number), before);
+  }
+}
+
+/**
+ * Undoes a run: brings its originals back, and removes the files that it created. Files that have changed since stay. After an
+ * error nothing has changed, and the run can be restored again.
+ */
+export async function restoreRun(run: Run): Promise<Restored> {
+  const result = await new Restoration(run).attempt();
+  const { left } = result;
+  if (left.some(({ error }) => error)) return result;
+  if (left.some(({ original }) => original)) fs.writeFileSync(fileOfRun(run.id, 'restored'), '', { mode: 0o600 });
+  else removeRun(run.id);
+  return result;
 }

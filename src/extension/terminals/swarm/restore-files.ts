@@ -50,7 +50,7 @@ async function pick(runs: readonly Run[]): Promise<Run | undefined> {
 async function showLeft({ folder }: Run, left: readonly LeftFile[]): Promise<void> {
   const items = left.map((file) => ({
     label: pathFrom(folder, file.path),
-    description: file.error ?? t('changed since then'),
+    description: t('changed since then'),
     file,
   }));
   const picked = await vscode.window.showQuickPick(items, {
@@ -66,7 +66,11 @@ async function showLeft({ folder }: Run, left: readonly LeftFile[]): Promise<voi
 
 async function report(run: Run, { restored, removed, left }: Restored): Promise<void> {
   const done = t('Files restored: {0}. Removed: {1}.', restored.length, removed.length);
-  if (left.length === 0) await notify('information', done);
+  const failed = left.find(({ error }) => error);
+  if (failed) {
+    const name = pathFrom(run.folder, failed.path);
+    await notify('error', t('Can’t restore {0}: {1}. No file was changed, so you can try again.', name, failed.error!));
+  } else if (left.length === 0) await notify('information', done);
   else if (await notify('warning', `${done} ${t('Left alone: {0}.', left.length)}`, t('Show Files')))
     await showLeft(run, left);
 }

@@ -1,0 +1,80 @@
+import fs from 'node:fs';
+import { attempt } from '../../../api/errors';
+import { keepFacts } from '../../../unix/files';
+import { disk, placeOf } from '../disk';
+import type { FileState } from './journal';
+
+/** Changes of real files that can be taken back. Nothing is deleted before `commit`. */
+export class Transaction {
+  readonly #undo: (() => void)[] = [];
+  readonly #temporary: string[] = [];
+
+  /** Copies an original to a temporary name in a folder. */
+  draft(original: string, folder: string, facts: FileState): string {
+    const draft = this.#temporaryIn(folder);
+    this.#undo.push(() => disk.remove(draft));
+    fs.copyFileSync(original, placeOf(draft), fs.constants.COPYFILE_FICLONE);
+    keepFacts(disk, draft, facts);
+    return draft;
+  }
+
+  /** Moves a path to a temporary name in a folder. */
+  setAside(path: string, folder: string): string {
+    const aside = this.#temporaryIn(folder);
+    this.move(path, aside);
+    return aside;
+  }
+
+  move(from: string, to: string): void {
+    disk.rename!(from, to);
+    this.#undo.push(() => disk.rename!(to, from));
+  }
+
+  /** Makes a folder or a link at a free path. */
+  create(path: string, make: () => void): void {
+    make();
+    this.#undo.push(() => (disk.readLink(path) ? disk.remove(path) : fs.rmdirSync(placeOf(path))));
+  }
+
+  setMode(path: string, mode: number): void {
+    const old = disk.stat(path)!.mode;
+    keepFacts(disk, path, { mode });
+    this.#undo.push(() => keepFacts(disk, path, { mode: old }));
+  }
+
+  /** Writes an original into the file itself, which reaches its other hard links, too. */
+  overwrite(path: string, original: string, facts: FileState): void {
+    const { mode, modified, uid, gid } = disk.stat(path)!;
+    this.setMode(path, mode | 0o600);
+    const old = fs.readFileSync(placeOf(path));
+    this.#undo.push(() => writeInto(path, old, { mode, modified, uid, gid }));
+    writeInto(path, fs.readFileSync(original), facts);
+  }
+
+  commit(): void {
+    for (const path of this.#temporary) attempt(() => disk.remove(path));
+  }
+
+  /** A file that can't move back keeps its temporary name. */
+  rollBack(): void {
+    for (const step of this.#undo.toReversed()) attempt(step);
+  }
+
+  #temporaryIn(folder: string): string {
+    const path = `${folder.replace(/\/$/, '')}/.swarmscope-${crypto.randomUUID()}`;
+    this.#temporary.push(path);
+    return path;
+  }
+}
+
+/** Shortens the file last: its old content still has its room if the disk fills up. */
+function writeInto(path: string, content: Uint8Array, facts: Parameters<typeof keepFacts>[2]): void {
+  fs.writeFileSync(placeOf(path), content, { flag: 'r+' });
+  const descriptor = fs.openSync(placeOf(path), 'r+');
+  try {
+    fs.ftruncateSync(descriptor, content.length);
+  } finally {
+    fs.closeSync(descriptor);
+  }
+  keepFacts(disk, path, facts);
+}
