@@ -1,7 +1,8 @@
 import type { Task } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import { logLines } from '../client/log-lines';
-import { hiddenValue, shownText, withoutCredentials } from '../formats/credentials';
+import type { Known } from '../formats/credentials';
+import { knownFrom, shownOutput } from '../formats/credentials';
 
 export class NoAnswer extends Error {
   constructor(readonly seconds: number) {
@@ -55,17 +56,13 @@ export async function rawLogOf(client: EngineClient, task: Task, tail: number, s
   return lines;
 }
 
-/** The same without credentials. Programs print them without a name too, so those of the task's spec go wherever they stand. */
-export async function logOf(client: EngineClient, task: Task, tail: number, signal: AbortSignal): Promise<string[]> {
-  const known = new Set<string>();
-  const note = (credential: string): string => {
-    for (const line of credential.split('\n')) if (line.length >= 4) known.add(line);
-    return credential;
-  };
-  withoutCredentials(task.Spec, note);
-  // A hidden variable may be a URL, whose password can appear alone.
-  for (const value of [...known]) shownText(value, note);
-  const longestFirst = [...known].sort((a, b) => b.length - a.length);
-  const lines = await rawLogOf(client, task, tail, signal);
-  return lines.map((line) => shownText(longestFirst.reduce((text, one) => text.replaceAll(one, hiddenValue), line)));
+/** The same without credentials and colours. */
+export async function logOf(
+  client: EngineClient,
+  task: Task,
+  tail: number,
+  signal: AbortSignal,
+  known: Known = knownFrom(task.Spec),
+): Promise<string[]> {
+  return (await rawLogOf(client, task, tail, signal)).map((line) => shownOutput(line, known));
 }

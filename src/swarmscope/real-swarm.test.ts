@@ -199,7 +199,7 @@ describe('a running swarm', () => {
       const server = net.createServer((line) => line.once('data', () => line.end(answer)));
       await new Promise<void>((done) => server.listen(path.join(folder, 'cut.sock'), done));
       expect(await snapshot(['--host', `unix://${folder}/cut.sock`, '-o', path.join(folder, 'prod.json')])).toBe(2);
-      expect(err).toMatch(/cut\.sock: the connection was lost\n$/);
+      expect(err).toMatch(/cut\.sock: the connection was lost( \(GET \S+\))?\n$/);
       expect(fs.readdirSync(folder).filter((one) => one.startsWith('prod'))).toEqual([]);
       server.close();
     },

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { shownOption, shownText, shownVariable, shownWords, withoutCredentials } from '.';
+import { knownFrom, shownOption, shownOutput, shownText, shownVariable, shownWords, withoutCredentials } from '.';
 
 const lines = (text: string) => text.trim().split('\n');
 const filled = (text: string, value: string) => text.replaceAll('§', () => value);
@@ -8,7 +8,8 @@ it.each(
   `A= A=5 A=0.25 A=True A=512M A=1h30m A=production A=eu-west-1 A=v1.2.3 A=/var/lib/app/db.sqlite3 A=/bin:/usr/bin A=db1:5432
 A=10.0.0.1 A=tasks.shop_db A=k1:9092,k2:9092 A=https://api.example.com/v1/items A=redis://cache:6379/0 A={{.Node.Hostname}}
 DB_HOST=db1 DB_PASSWORD_FILE=/run/secrets/db ALLOW_EMPTY_PASSWORD=yes TOKEN_TTL=15m TLS_KEY=/certs/site.key
-POSTGRES_HOST_AUTH_METHOD=trust KEYCLOAK_URL=http://keycloak:8080 UNSET`.split(/\s/),
+POSTGRES_HOST_AUTH_METHOD=trust KEYCLOAK_URL=http://keycloak:8080 UNSET
+JAVA_OPTS=-Xmx512m LOG_FORMAT=JSON STORAGE=s3 SCHEDULE=@daily`.split(/\s/),
 )('shows the variable %s', (variable) => expect(shownVariable(variable)).toBe(variable));
 
 it.each(
@@ -39,6 +40,94 @@ mongod --auth --keyFile /keys/a --password-file /a --token $TOKEN --password "$(
 )('hides only the credentials of %s', (text) => {
   for (const password of ['word', 'p@ssW0rd!', '(hidden)'])
     expect(shownText(filled(text, password))).toBe(filled(text, '(hidden)'));
+});
+
+it.each(['A=*/5 * * * *', 'A=0 0 3 ? * MON-FRI', 'A=-Xms256m -Xmx1g -XX:+UseG1GC'])('shows %s', (variable) =>
+  expect(shownVariable(variable)).toBe(variable),
+);
+
+it.each(['DB_PASSWORD:§', 'DB_PASSWORD §', 'DB_PASSWORD =§'])('hides the mistyped variable %s', (text) =>
+  expect(shownVariable(filled(text, 'word='))).toBe(filled(text, '(hidden)')),
+);
+
+it.each(
+  lines(`
+config {Host:db Password:§ Name:shop} {Token:§}
+db.Config{Host:"db", Password:"§"}
+{:host=>"db", :password=>"§"} {"secret" => "§"} ['api_key'] = '§'
+map[Authorization:[Basic §]] {"token":["§"]}
+<user>me</user><password>§</password>
+password: § user: bob
+Login failed, password: §
+pwd=§ was refused
+DB_PASSWORD := §`),
+)('hides any value behind a name in %s', (text) => {
+  for (const password of ['swordfish', 'p@ssW0rd!']) expect(shownText(filled(text, password))).toBe(filled(text, '(hidden)'));
+});
+
+it.each(['bad password § for me', 'the token is §', 'set aws_secret_access_key §', 'password: § was refused'])(
+  'hides a word with digits in %s',
+  (text) => expect(shownText(filled(text, 'hunter2'))).toBe(filled(text, '(hidden)')),
+);
+
+it.each(
+  `Zq7xKv9w S3cr3tP4ss k3j5h2g8d9 aB3$dE6&gH9 Zq7x-Kv9w 9f86d081884c7d659a2feaa0c55ad015 123e4567-e89b-42d3-a456-426614174000
+dXNlcjpodW50ZXIyMg== qPzRtWxKbNmVcLdF mK3jalrXUtnFE/K7MD/bPx9fiCYq2`.split(/\s/),
+)('hides the generated word %s', (word) => {
+  for (const text of ['echo § | login', 'me:§:1001', "can't use '§'."])
+    expect(shownText(filled(text, word))).toBe(filled(text, '(hidden)'));
+});
+
+it.each(
+  lines(`
+KeyError: 'DATABASE_URL'
+cat: /run/secrets/db_password: Permission denied
+line 3: DB_PASSWORD: parameter not set
+NoCredentialsError: Unable to locate credentials
+failed to read secret: open /run/secrets/db: no such file
+missing key: STRIPE_API_KEY
+failed to fetch token: 401 Unauthorized
+api_key: required
+Unexpected token: '}'
+Access denied for user 'me'@'10.0.1.7' (using password: YES)
+dial tcp auth:8080: refused, pull acme/token:1.2
+secret shop_pw_v2 not found, token expired 5m ago
+org.apache.Log4j2Impl OAuth2Client IPv6Address getUserByIdOrNull XMLHttpRequest PBKDF2WithHmacSHA256 NoSuchBeanDefinitionException
+ECDHE-RSA-AES128-GCM-SHA256 TLS_AES_256_GCM_SHA384 utf8mb4_0900_ai_ci SQLSTATE[HY000] ERR_OSSL_EVP_UNSUPPORTED x86_64-linux-gnu
+2031-04-05T10:11:12.123456789Z 20310405T101112Z 1h30m15s pc=0x4a5f3c sp=0xc000a1f2b8 date +%Y%m%d%H%M%S
+/usr/lib/python3.11/site-packages/psycopg2/_psycopg.cpython-311-x86_64-linux-gnu.so libssl.so.1.1 -Xmx2048m
+web.1.k3j5h2g8d9k3j5h2g8d9k3j5h on 3f2a9c1b77de, veth1a2b3c4, gateway_3f2a9c1b77de, vx-001001-k3j5h
+nginx@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08`),
+)('shows %s', (text) => expect(shownText(text)).toBe(text));
+
+it('drops colours before it looks for names', () => {
+  expect(shownOutput('\x1b[31mpassword\x1b[0m=word \\u001b[1;32mok')).toBe('password=(hidden) ok');
+});
+
+const template = {
+  ContainerSpec: {
+    Image: 'postgres:k3j5h2g8d9',
+    Env: ['A_PASSWORD=open sesame/1', 'B_PASSWORD=postgres', 'C_PASSWORD=pass', 'URL=amqp://me:s%40fe@queue'],
+    Secrets: [{ SecretName: 'key_Zq7xKv9w' }],
+    Args: ['run', 'open sesame/1'],
+  },
+};
+
+it("hides a spec's own values in any text, and shows its names", () => {
+  const shown = (text: string) => shownOutput(text, knownFrom(template));
+  expect(shown('tried open sesame/1, open%20sesame%2F1, s@fe and pass')).toBe(filled('tried §, §, § and §', '(hidden)'));
+  const names = 'postgres:k3j5h2g8d9 has a bypass, and lacks key_Zq7xKv9w';
+  expect(shown(names)).toBe(names);
+  expect(shown('password=postgres')).toBe('password=(hidden)');
+});
+
+it("hides a service's values in its other members, and not in another service", () => {
+  const other = { ContainerSpec: { Args: ['open sesame/1'] } };
+  const task = { Spec: template, Status: { Err: 'exec: open sesame/1' } };
+  const shown = withoutCredentials({ Spec: { Labels: { note: 'open sesame/1' }, TaskTemplate: template }, task });
+  expect(JSON.stringify(shown)).not.toContain('sesame');
+  expect(shown.task.Spec).toEqual(shown.Spec.TaskTemplate);
+  expect(withoutCredentials([template, other])[1]).toEqual(other);
 });
 
 it('hides a whole word of a command that has no shell', () => {

@@ -7,6 +7,11 @@ const simple = [
   /^(?:|\*|y|n|yes|no|true|false|on|off|none|trace|debug|info|warn|warning|error|utc|utf-?8|production|development)$/i,
   /^(?:C|[a-z]{2}_[A-Z]{2})(?:\.(?:UTF-8|utf8))?$/,
   /^(?:Africa|America|Asia|Atlantic|Australia|Etc|Europe|Pacific)\/[A-Za-z_]{1,20}$/,
+  /^(?:json|text|xml|yaml|csv|logfmt|console|plain(?:text)?|std(?:out|err)|tcp|udp|https?|grpc|ssl|(?:start)?tls|fatal|critical|notice)$/i,
+  /^(?:s3|ec2|k8s|h2c?|ipv[46]|oauth2|sqlite3|utf8mb4|latin1|base64|md5|sha\d{1,3}|[hre]s(?:256|384|512)|a(?:md|rm)64|x86_64|ext4|tlsv1\.\d)$/i,
+  /^(?:[\d*?/,-]{1,20}|[A-Z]{3}(?:[-,][A-Z]{3})*)(?: (?:[\d*?/,LW#-]{1,20}|[A-Za-z]{3}(?:[-,][A-Za-z]{3})*)){4,6}$(?<=[*?].*)/,
+  /^@(?:hourly|daily|midnight|weekly|monthly|yearly|every (?:\d{1,4}[smh]){1,3})$/,
+  /^(?:(?:-Xm[snx]\d+[kmg]?|-Xss\d+[km]|-XX:[+-][A-Za-z]\w{2,40}|-XX:\w{3,40}=[\d.]{1,6}[kmg]?|-server|--max[-_]old[-_]space[-_]size=\d+)(?: +|$))+$/i,
   /^(?!.*(?:secret|passw|token))[a-z]{1,19}(?:[-_][a-z]{1,15}){0,2}(?:[-_]\d\d?)?$/,
 ];
 
@@ -31,7 +36,7 @@ function isPlainUrl(value: string): boolean {
   return host !== undefined && isHost(host) && isPath(path);
 }
 
-/** Whether a value is a number, boolean, size, duration, lower-case word, path, host and port, or URL without user, query or token. */
+/** Whether a value is a number, boolean, size, duration, schedule, lower-case or technical word, option for memory, path, host and port, or URL without user, query or token. */
 export const isHarmless = (value: string): boolean =>
   value.length <= 500 &&
   (simple.some((form) => form.test(value)) ||

@@ -1,9 +1,12 @@
 // Finds credentials in commands, labels, options and lines of logs. A NUL parts the words of a command that has no shell.
 
-import { isWordy } from './harmless';
+import { generatedWords } from './generated';
+import { isHarmless, isWordy } from './harmless';
+import type { Known } from './known';
+import { isInName, knownValues } from './known';
 import { isCredentialOption } from './names';
-
-export type Span = readonly [start: number, end: number];
+import type { Span } from './span';
+import { joined } from './span';
 
 /** The first group of each is a credential. */
 const shapes = [
@@ -34,11 +37,15 @@ const cues = [
   /\b(?:requirepass|masterauth|auth-pass [\w-]+) +/g,
 ];
 
-/** `name=`, `"name": `, `Header: Bearer ` and `--name `. */
+/** `name=`, `"name": `, `name:[`, `'name' => `, `<name>`, `Header: Bearer ` and `--name `. */
 const named =
-  /(?<![\w.-])(?:([\w.-]{1,200})(?:\\?["'])?(?:=| = |: +|(?<=["']|-[Kk]ey|-[Tt]oken|ization):)(?:(?:Bearer|Basic|[Tt]oken) )?|(--?(?!-|no-|skip-|enable-|disable-|with-)[\w.-]{2,200})(?: +|\0|", ?(?="))(?!"?--))/g;
+  /(?<![\w.-])(?:([\w.-]{1,200})(?:\\?["']\]?)?( ?=> ?| ?:= ?|=| = | ?: +|:(?![:/])|(?<=<[\w.-]+)>)(?:\[(?=\w+ |\\?["']))?(?:(?:Bearer|Basic|[Tt]oken) )?|(--?(?!-|no-|skip-|enable-|disable-|with-)[\w.-]{2,200})(?: +|\0|", ?(?="))(?!"?--))/g;
+
+/** `password x`, `password is x` and `api_key x`. Alone, `secret` and `key` stand before the names of things. */
+const spaced = /(?<![\w./-])(\w{0,60}(?:pass(?:w(?:or)?d|phrase)|token|_(?:key|secret)))(?: is| was)?[ \0]+/gi;
 
 const quoted = /\\"([^"\0]*)\\"|"((?:[^"\\\0]|\\.)*)"|'([^'\0]*)'/dy;
+const inElement = /[^<\0]*(?=<\/)|/y;
 const wholeWord = /[^\0]*/y;
 const listMember = /[^\s\0"',]*/y;
 const bare = /(?:(?![,;&|](?:[\s\0&|"']|$|[\w .-]{1,40}=))[^\s\0"'`])*/y;
@@ -50,8 +57,14 @@ function valueAt(text: string, start: number, form: RegExp): Span {
   if (inQuotes) return inQuotes;
   form.lastIndex = start;
   const [value] = form.exec(text)!;
-  const closes = form === bare && value.endsWith(')') && value.split(')').length > value.split('(').length;
-  return [start, start + value.length - Number(closes)];
+  return [start, start + (form === bare ? withoutClosers(value) : value).length];
+}
+
+/** Drops the brackets at the end that were opened before the value. */
+function withoutClosers(value: string): string {
+  const [closers] = /[)\]}]{0,20}$/.exec(value.slice(-20))!;
+  const open = value.split(/[([{]/).length - value.slice(0, value.length - closers.length).split(/[)\]}]/).length;
+  return value.slice(0, value.length - Math.max(0, closers.length - Math.max(0, open)));
 }
 
 /** Whether a value comes from a variable, a command or a template. */
@@ -60,18 +73,47 @@ export const isComputed = (value: string): boolean =>
     value,
   );
 
-function* namedValues(text: string): Generator<Span> {
+/** A word and more text that isn't the next pair, a state, or a status of HTTP: `permission denied`, `required`, `401 Unauthorized`. */
+const prose =
+  /(?:[A-Z]?[a-z']+|oauth2|x509)[:,]? (?![\w.-]+(?:=|:\S|: \S+$))[\w"'/(]|(?:required|missing|expired|invalid|empty|unset|undefined|denied|unauthorized|forbidden|null|<?nil>?|[Nn]one|EOF)(?![^\s.,)])|[45]\d\d [A-Z]/y;
+
+/** Whether the text behind a credential's name and a colon says something about it, instead of giving it. */
+function isAbout(text: string, name: string, span: Span, known: Known): boolean {
+  const value = text.slice(...span).replace(/[:.]$/, '');
+  if (/^\W{0,2}$/.test(value) || (value.startsWith('/') && isHarmless(value))) return true;
+  const isName = known.names.has(value) || /^[A-Z]+(?:_[A-Z]+)+$/.test(value) || /_(?:password|secret|token|key)$/.test(value);
+  if (isName && /^(?:secret|key|credential)s?$/i.test(name)) return true;
+  prose.lastIndex = span[0];
+  return text[span[0] - 1] === ' ' && prose.test(text);
+}
+
+function* namedValues(text: string, known: Known): Generator<Span> {
   let end = 0;
-  for (const { 0: all, 1: key, 2: flag, index } of text.matchAll(named)) {
+  for (const { 0: all, 1: key, 2: sign = '', 3: flag, index } of text.matchAll(named)) {
     const name = key ?? flag!;
     // The name alone decides first, so that a long text with many pairs is read once.
     if (index < end || !isCredentialOption(name, '?')) continue;
     const isWhole = all.endsWith('\0') || (text[index - 1] === '\0' && key?.startsWith('-'));
-    const span = valueAt(text, index + all.length, isWhole ? wholeWord : text[index - 1] === ',' ? listMember : bare);
+    const form = sign === '>' ? inElement : isWhole ? wholeWord : text[index - 1] === ',' ? listMember : bare;
+    const span = valueAt(text, index + all.length, form);
     const value = text.slice(...span);
     if (!isCredentialOption(name, value) || /^[{[]$/.test(value)) continue;
+    // `auth:8080` is an address, and `acme/token:1.2` an image.
+    const isPlace = all === `${key}:` && (text[index - 1] === '/' || /^(?:v?[\d.]{1,8}|latest)(?:[/:,]|$)/.test(value));
+    if (isPlace && !/pass|pwd/i.test(name)) continue;
+    if (/: *$/.test(all) && isAbout(text, name, span, known)) continue;
     end = span[1];
     yield span;
+  }
+}
+
+/** Without a sign behind the name, only a word with digits among its letters differs from prose. */
+function* spacedValues(text: string, known: Known): Generator<Span> {
+  for (const { 0: all, 1: name, index } of text.matchAll(spaced)) {
+    const span = valueAt(text, index + all.length, bare);
+    const value = text.slice(...span);
+    const isValue = /^[^-/(<[]/.test(value) && /\d/.test(value) && /[a-z]/i.test(value) && !/=.|:$/.test(value);
+    if (isValue && !isHarmless(value) && isCredentialOption(name!, value) && !isInName(text, span, known)) yield span;
   }
 }
 
@@ -83,18 +125,15 @@ function* urlTokens(text: string): Generator<Span> {
 }
 
 /** The places of the credentials in a text, in order and apart from each other. */
-export function credentialsIn(text: string): Span[] {
-  const found = [...namedValues(text), ...urlTokens(text)];
+export function credentialsIn(text: string, known: Known, findsGenerated = true): Span[] {
+  const found = [...namedValues(text, known), ...spacedValues(text, known), ...urlTokens(text)];
   for (const shape of shapes) for (const { indices } of text.matchAll(shape)) found.push(indices![1]!);
   for (const cue of cues)
     for (const { 0: all, index } of text.matchAll(cue))
       found.push(valueAt(text, index + all.length, /\0(?:-p)?$/.test(all) ? wholeWord : bare));
-  const spans: [number, number][] = [];
-  for (const [start, end] of found.sort((a, b) => a[0] - b[0])) {
-    if (start === end || isComputed(text.slice(start, end))) continue;
-    const last = spans.at(-1);
-    if (last && start <= last[1]) last[1] = Math.max(last[1], end);
-    else spans.push([start, end]);
-  }
-  return spans;
+  const unnamed = [...knownValues(text, known), ...(findsGenerated ? generatedWords(text) : [])];
+  return joined([
+    ...found.filter((span) => !isComputed(text.slice(...span))),
+    ...unnamed.filter((span) => !isInName(text, span, known)),
+  ]);
 }

@@ -2,7 +2,13 @@
 
 import { isHarmless, isWordy } from './harmless';
 import { credentialsIn } from './in-text';
+import type { Known } from './known';
+import { namesIn, nothingKnown, spellingsOf } from './known';
 import { isCredentialOption, isNamedCredential } from './names';
+import type { Span } from './span';
+
+export type { Known };
+export { namesIn };
 
 /** Stands in the place of a credential. */
 export const hiddenValue = '(hidden)';
@@ -22,10 +28,12 @@ export function isHiddenVariable(name: string, value: string): boolean {
   return isNamedCredential(name, value) || !(isHarmless(filled) || isNaming(name, filled));
 }
 
-/** `NAME=value`, without the value if that is hidden. */
-export const shownVariable = (variable: string, hide = hidden): string =>
-  variable.replace(/^([^=]*)=(.*)/s, (all, name, value) =>
-    isHiddenVariable(name, value) ? `${name}=${hide(value)}` : all,
+/** `NAME=value`, without the value if that is hidden. A typing mistake may have put another sign behind the name. */
+export const shownVariable = (variable: string, hide = hidden, known = nothingKnown): string =>
+  variable.replace(/^([^=:\s]*)(\s*[=:]|\s)(.*)/s, (all, name, sign, value) =>
+    isHiddenVariable(name, value) || (known.values.has(value) && !known.names.has(value))
+      ? name + sign + hide(value)
+      : all,
   );
 
 /** Values with parts that a program needs: URLs, options, JSON, settings, references to variables, schedules, lists of ports. */
@@ -47,28 +55,48 @@ export function runnableValue(name: string, value: string, hide: Hide): string {
   );
 }
 
-/** A command line, a message or a line of a log without its credentials. */
-export function shownText(text: string, hide = hidden): string {
+function without(text: string, credentials: readonly Span[], hide: Hide): string {
   let shown = '';
   let at = 0;
-  for (const [start, end] of credentialsIn(text)) {
+  for (const [start, end] of credentials) {
     shown += text.slice(at, start) + hide(text.slice(start, end), text[end] === '@');
     at = end;
   }
   return shown + text.slice(at);
 }
 
+/** A command line or a message without its credentials. */
+export const shownText = (text: string, hide = hidden, known = nothingKnown): string =>
+  without(text, credentialsIn(text, known), hide);
+
+/** A terminal's control sequences, also as JSON and Go spell them. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: these are the ones to drop
+const colours = /(?:\x1b|\\u001[bB]|\\x1[bB]|\\033)(?:\[[\d;:?]*[A-Za-z]|\(B)/g;
+
+/** A program's or an engine's output without credentials and colours. A colour may stand between a name and its value. */
+export const shownOutput = (text: string, known = nothingKnown): string =>
+  shownText(text.replace(colours, ''), hidden, known);
+
 /** The words of a command without their credentials. `program` has the words before them, as an entrypoint. */
-export const shownWords = (words: readonly string[], hide = hidden, program: readonly string[] = []): string[] =>
-  shownText(['', ...program, ...words].map((word) => word.replaceAll('\0', '')).join('\0'), hide)
+export function shownWords(
+  words: readonly string[],
+  hide = hidden,
+  program: readonly string[] = [],
+  known = nothingKnown,
+): string[] {
+  const line = ['', ...program, ...words].map((word) => word.replaceAll('\0', '')).join('\0');
+  return shownText(line, hide, known)
     .split('\0')
     .slice(program.length + 1);
+}
 
 /** The value of a label, or of an option of a driver, without its credentials. */
-export function shownOption(name: string, value: string, hide = hidden): string {
+export function shownOption(name: string, value: string, hide = hidden, known = nothingKnown): string {
   if (/(?:(?:basic|digest)_?auth|auth\.basic)(?:\.users)?$|\.users$/i.test(name) && value.includes(':'))
     return value.replace(/(?<=:)[^,]+/g, (password) => hide(password));
-  return isCredentialOption(name, value) ? hide(value) : shownText(value, hide);
+  if (isCredentialOption(name, value)) return hide(value);
+  const identifies = /^(?:com\.docker\.|image$)|(?:\b|_)(?:id|name|revision|commit|sha|hash|digest|checksum|version)$/i.test(name);
+  return without(value, credentialsIn(value, identifies ? nothingKnown : known, !identifies), hide);
 }
 
 const isWords = (value: unknown): value is string[] =>
@@ -77,30 +105,60 @@ const isWords = (value: unknown): value is string[] =>
 type Owner = Readonly<Record<string, unknown>>;
 
 /** A member of an object of the Engine API without its credentials; undefined if it isn't a command, labels or options. */
-export function shownMember(owner: Owner, key: string, hide = hidden): unknown {
+export function shownMember(owner: Owner, key: string, hide = hidden, known = nothingKnown): unknown {
   const value = owner[key];
   if (typeof value !== 'object' || value === null) return undefined;
   if (/^(?:args|cmd|command|entrypoint|test)$/i.test(key) && isWords(value)) {
     const program = /^(?:args|cmd)$/i.test(key) && (owner.Command ?? owner.Entrypoint);
-    return shownWords(value, hide, isWords(program) ? program : []);
+    return shownWords(value, hide, isWords(program) ? program : [], known);
   }
   if (!/^(?:labels|options|driverOpts|config)$/i.test(key) || Array.isArray(value) || !isWords(Object.values(value)))
     return undefined;
   // Constraints compare the labels of nodes.
   const isNode = 'Availability' in owner || 'EngineVersion' in owner;
+  const isCompared = (name: string, text: string) =>
+    isNode && (isHarmless(text) || (/^[\w.-]+$/.test(text) && !isCredentialOption(name, text)));
   return Object.fromEntries(
-    Object.entries(value).map(([name, one]) => [name, isNode && isHarmless(one) ? one : shownOption(name, one, hide)]),
+    Object.entries(value).map(([name, text]) => [
+      name,
+      isCompared(name, text) ? text : shownOption(name, text, hide, known),
+    ]),
   );
 }
 
-/** Objects of the Engine API without the credentials in their variables, commands, health checks, labels, options and errors. */
-export function withoutCredentials<T>(data: T, hide = hidden): T {
-  if (Array.isArray(data)) return data.map((one) => withoutCredentials(one, hide)) as T;
+/** `knownOf` gives the facts for an object and all below it, or undefined to keep those from above. */
+function mapped<T>(data: T, hide: Hide, outer: Known, knownOf?: (owner: Owner) => Known | undefined): T {
+  if (Array.isArray(data)) return data.map((item) => mapped(item, hide, outer, knownOf)) as T;
   if (typeof data !== 'object' || data === null) return data;
+  const known = knownOf?.(data as Owner) ?? outer;
   const shown = (key: string, value: unknown): unknown => {
-    if (key === 'Env' && isWords(value)) return value.map((one) => shownVariable(one, hide));
-    if (key === 'Err' && typeof value === 'string') return shownText(value, hide);
-    return shownMember(data as Owner, key, hide) ?? withoutCredentials(value, hide);
+    if (key === 'Env' && isWords(value)) return value.map((variable) => shownVariable(variable, hide, known));
+    if (key === 'Err' && typeof value === 'string') return shownText(value, hide, known);
+    return shownMember(data as Owner, key, hide, known) ?? mapped(value, hide, known, knownOf);
   };
   return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, shown(key, value)])) as T;
 }
+
+/** The hidden values and the names of some specs. `others` has further ones. */
+export function knownFrom(specs: unknown, others = nothingKnown): Known {
+  const found = new Set(others.values);
+  const note = (credential: string): string => {
+    found.add(credential);
+    return credential;
+  };
+  const names = namesIn(specs, new Set(others.names));
+  mapped(specs, note, { ...nothingKnown, names });
+  // A hidden variable may be a URL, whose password can appear alone.
+  for (const value of [...found]) shownText(value, note);
+  found.delete(hiddenValue);
+  return { values: new Set([...found].flatMap(spellingsOf)), names };
+}
+
+/** Objects of the Engine API without the credentials in their variables, commands, health checks, labels, options and errors. */
+export const withoutCredentials = <T>(data: T, hide = hidden): T =>
+  // A task's spec and its service's template are judged alone, so that equal ones stay equal.
+  mapped(data, hide, nothingKnown, (owner) =>
+    'ContainerSpec' in owner || 'TaskTemplate' in owner || (owner.Status as Owner | undefined)?.Err
+      ? knownFrom(owner)
+      : undefined,
+  );

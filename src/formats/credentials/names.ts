@@ -5,7 +5,7 @@ const credential =
 
 /** A name with such an end is about a credential, and doesn't hold it. */
 const about =
-  /(?:file|_(?:dir|path|stdin|name|user|username|host|port|endpoint|method|type|mode|algorithm|encryption|prefix|header|size)|token_ur[il])$/;
+  /(?:file|_(?:dir|path|stdin|name|user|username|host|port|endpoint|method|type|mode|algorithm|encryption|prefix|header|size)|token_ur[il]|error|exception|warning)$/;
 
 const isSwitch = (value: string): boolean => /^(?:yes|no|true|false|on|off|[01])$/i.test(value);
 

@@ -1,6 +1,7 @@
 // Keeps credentials out of a plan's messages, and gives a snapshot's services the values that it hides.
 import type { ServiceSpec } from '../../api';
-import { hiddenValue, shownText, withoutCredentials } from '../../formats/credentials';
+import type { Known } from '../../formats/credentials';
+import { hiddenValue, knownFrom, namesIn, shownOutput, shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { ClusterView } from '../checks';
@@ -51,27 +52,18 @@ export const shownRefusal = (refusal: string): string =>
     `$1${hiddenValue}`,
   );
 
-/** Shorter values would also be found in ordinary words. */
-const shortest = 4;
-
 /** Errors and the logs of programs may repeat a service's values or its secrets. */
 export function withoutQuotedValues(plan: Plan, options: PlanOptions, secrets: readonly string[]): Plan {
-  let values: string[] | undefined;
-  const collect = (): string[] => {
-    const found = new Set(secrets.flatMap((text) => text.split('\n').map((line) => line.trim())));
+  let known: Known | undefined;
+  const collect = (): Known => {
+    const { nodes, services, networks } = options.cluster ?? {};
     const specs = Object.keys(options.loaded.config.services).map((key) => specOf(key, options));
-    const present = options.cluster?.services?.filter(({ Spec }) =>
-      Spec.Name.startsWith(scopedName(options.stack, '')),
-    );
-    withoutCredentials([specs, present], (value) => {
-      found.add(value);
-      return value;
-    });
-    return [...found].filter(({ length }) => length >= shortest).sort((a, b) => b.length - a.length);
+    const present = services?.filter(({ Spec }) => Spec.Name.startsWith(scopedName(options.stack, '')));
+    return knownFrom([specs, present], { values: new Set(secrets), names: namesIn([nodes, services, networks]) });
   };
   const shown = (text: string): string => {
-    values ??= collect();
-    return shownText(values.reduce((rest, value) => rest.replaceAll(value, hiddenValue), text));
+    known ??= collect();
+    return shownOutput(text, known);
   };
   return {
     ...plan,

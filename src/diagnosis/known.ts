@@ -1,0 +1,14 @@
+import type { Task } from '../api';
+import type { Known } from '../formats/credentials';
+import { knownFrom, namesIn } from '../formats/credentials';
+import type { Observation } from './observation';
+import { byID } from './observation';
+
+const namesBySwarm = new WeakMap<Observation, Set<string>>();
+
+/** The values that a task's output must not show, and the swarm's names, which it may. */
+export function knownOf(task: Task, swarm: Observation): Known {
+  const names = namesBySwarm.get(swarm) ?? namesIn([swarm.nodes, swarm.services, swarm.networks]);
+  namesBySwarm.set(swarm, names);
+  return knownFrom([{ ...task, Status: task.Status.ContainerStatus }, byID(swarm.services, task.ServiceID)?.Spec], { names, values: new Set() });
+}

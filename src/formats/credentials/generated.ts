@@ -1,0 +1,53 @@
+// Finds words that look generated, as passwords and tokens do. They need no name before them.
+
+import { isWordy } from './harmless';
+import type { Span } from './span';
+
+/** Docker's IDs, short hashes, addresses in memory, durations, times and interfaces. */
+const technical =
+  /^(?:[a-z\d]{25}|[\da-f]{1,15}|[\dA-F]{1,15}|0x[\da-fA-F]+|(?:\d+(?:[mnu]?s|[mhd]))+|[\d_-]+T[\d_-]+Z?|veth[\da-f]+)$/;
+
+/** The hexadecimal word behind such a text is a hash or an ID. */
+const beforeHash =
+  /(?:sha\d*|md5|hash|digest|checksum|commit|revision|containers?|sandbox|endpoint|overlay2|moby|layer|id)\W{1,3}$/i;
+
+/** The parts of `Log4j2Impl` are `Log`, `4`, `j`, `2` and `Impl`. */
+const parts = /IPv|[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+/g;
+const meaningful = /^(?:(?=.*[aeiouy])[A-Za-z][a-z]{2,}|[A-Z]{3,}|\d{3,}|IPv|I[dDPnsO]|By|To|Of|On|D[bB]|[gs]et)$/;
+
+/** Whether a word changes between letters, cases and digits so often that few of its parts can mean something. */
+function looksGenerated(word: string): boolean {
+  const found = word.match(parts) ?? [];
+  const length = found.join('').length;
+  if (word.length < 8 || technical.test(word) || !/[a-z]/i.test(word)) return false;
+  if (/^(?=.*\d)[\da-f-]{16,}$/i.test(word)) return true;
+  const meant = found.filter((part) => meaningful.test(part)).join('').length;
+  if (!/\d/.test(word)) return found.length >= 5 && length / found.length < 3 && meant / length < 0.6;
+  if (length >= 20 && length / found.length < 3) return true;
+  return found.length >= 4 && meant / length < (found.length >= 5 ? 0.6 : 0.5);
+}
+
+const isPlain = (piece: string): boolean => isWordy(piece) || /^(?:\d+|[A-Z]+\d+|\d+[a-z]{1,2})$/.test(piece);
+
+/** Each generated word is one span, also where `-`, `_` or `/` part it as in Base64 and UUIDs. */
+export function* generatedWords(text: string): Generator<Span> {
+  for (const { 0: run, index } of text.matchAll(/[A-Za-z\d][\w+/!#$^&*~-]{7,}(?:={1,2}(?![\w"'=]))?/g)) {
+    const uuid = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i.exec(run);
+    const odd = [...run.matchAll(/[^/_-]+/g)].filter(([piece]) => !isPlain(piece));
+    const groups: [number, number][] = uuid ? [[uuid.index, uuid.index + 36]] : [];
+    for (const { 0: piece, index: start } of odd) {
+      const last = groups.at(-1);
+      if (uuid && start >= uuid.index && start < uuid.index + 36) continue;
+      // A short piece between two odd ones is plain by chance.
+      if (last && start > last[1] && start - last[1] <= 5) last[1] = start + piece.length;
+      else groups.push([start, start + piece.length]);
+    }
+    for (const [start, end] of groups) {
+      const word = run.slice(start, end);
+      const before = text.slice(Math.max(0, index + start - 16), index + start);
+      const isHash = /^[\da-f-]+$/.test(word) && beforeHash.test(before);
+      const isID = word.split(/[/_-]/).every((piece) => /^(?:[a-z\d]{25}|[\da-f]{12})$/.test(piece));
+      if (!isHash && !isID && looksGenerated(word)) yield [index + start, index + end];
+    }
+  }
+}

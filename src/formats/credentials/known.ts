@@ -1,0 +1,57 @@
+import type { Span } from './span';
+
+/** The facts about a service that decide what a text about it may show. */
+export interface Known {
+  /** The values that its spec hides. */
+  readonly values: ReadonlySet<string>;
+  /** Names of objects, images and variables, which stay readable. */
+  readonly names: ReadonlySet<string>;
+}
+
+export const nothingKnown: Known = { values: new Set(), names: new Set() };
+
+/** Shorter values would also be found in ordinary words. */
+const shortest = 4;
+
+/** The ways in which programs print a value: line by line, in a URL, in JSON. */
+export function spellingsOf(value: string): string[] {
+  const lines = value.split('\n').map((line) => line.trim());
+  const inUrl = value.replace(/[^\w.~-]/g, (sign) => (sign < '\x80' ? encodeURIComponent(sign) : sign));
+  const decoded = value.replace(/%([2-7][\dA-F])/gi, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
+  return [...lines, inUrl, decoded, JSON.stringify(value).slice(1, -1)].filter(({ length }) => length >= shortest);
+}
+
+/** The members of the Engine API's objects that hold a name or an ID. */
+const naming = /^(?:Name|Image|Hostname|Aliases|Source|(?:Secret|Config)Name|com\.docker\.stack\.namespace|\w*I[Dd])$/;
+
+/** The names in objects of the Engine API, with those of their variables and the parts of their images' names. */
+export function namesIn(data: unknown, names = new Set<string>(), key = ''): Set<string> {
+  if (typeof data === 'string') {
+    if (key === 'Env') names.add(/^[\w.-]*/.exec(data)![0]);
+    else if (naming.test(key)) for (const part of data.split(/[/:@]/)) names.add(part);
+  } else if (Array.isArray(data)) for (const item of data) namesIn(item, names, key);
+  else if (data && typeof data === 'object')
+    for (const [member, value] of Object.entries(data)) namesIn(value, names, member);
+  return names;
+}
+
+/** Whether a span is a name, or lies within one. */
+export function isInName(text: string, [start, end]: Span, { names }: Known): boolean {
+  const [before, after] = [text.slice(Math.max(0, start - 200), start), text.slice(end, end + 200)];
+  const part = text.slice(start, end);
+  return [
+    part,
+    /[\w-]*$/.exec(before)![0] + part + /^[\w-]*/.exec(after)![0],
+    /[\w.-]*$/.exec(before)![0] + part + /^(?:[\w.-]*\w)?/.exec(after)![0],
+  ].some((word) => names.has(word));
+}
+
+/** The places of the known values. A value of letters alone doesn't count inside a longer word. */
+export function* knownValues(text: string, { values }: Known): Generator<Span> {
+  for (const value of values)
+    for (let start = text.indexOf(value); start >= 0; start = text.indexOf(value, start + 1)) {
+      const end = start + value.length;
+      const isInWord = /^[a-z]{1,8}$/i.test(value) && /[a-z]/i.test((text[start - 1] ?? '') + (text[end] ?? ''));
+      if (!isInWord) yield [start, end];
+    }
+}

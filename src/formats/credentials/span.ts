@@ -1,0 +1,13 @@
+/** A part of a text. */
+export type Span = readonly [start: number, end: number];
+
+/** The spans in order, with those that touch each other joined. */
+export function joined(found: readonly Span[]): Span[] {
+  const spans: [number, number][] = [];
+  for (const [start, end] of found.toSorted((a, b) => a[0] - b[0])) {
+    const last = spans.at(-1);
+    if (last && start <= last[1]) last[1] = Math.max(last[1], end);
+    else if (start < end) spans.push([start, end]);
+  }
+  return spans;
+}
