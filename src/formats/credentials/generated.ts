@@ -13,27 +13,33 @@ const beforeHash =
 
 /** The parts of `Log4j2Impl` are `Log`, `4`, `j`, `2` and `Impl`. */
 const parts = /IPv|[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+/g;
-const meaningful = /^(?:(?=.*[aeiouy])[A-Za-z][a-z]{2,}|[A-Z]{3,}|\d{3,}|IPv|I[dDPnsO]|By|To|Of|On|D[bB]|[gs]et)$/;
+/** A short word of identifiers, an abbreviation, a number, or letters that can be spoken. */
+const meaningful =
+  /^(?:IPv|I[dDPnsO]|By|To|O[frn]|D[bB]|https?|xml|sql|ssl|tls|tcp|dns|g?rpc|jdbc|[A-Z]{3,5}|\d{3,}|(?=.*[aeiouy])(?!.*(?:[^aeiouy]{5}|q[^ul]|[jvz][^aeiouy]|[^aeiounb][jzx]))[a-z]{3,})$/;
+const isMeaningful = (part: string): boolean => meaningful.test(part) || meaningful.test(part.toLowerCase());
 
 /** Whether a word changes between letters, cases and digits so often that few of its parts can mean something. */
 function looksGenerated(word: string): boolean {
-  const found = word.match(parts) ?? [];
-  const length = found.join('').length;
-  if (word.length < 8 || technical.test(word) || !/[a-z]/i.test(word)) return false;
+  if (word.length < 8 || new Set(word).size < 5 || technical.test(word) || !/[a-z]/i.test(word)) return false;
   if (/^(?=.*\d)[\da-f-]{16,}$/i.test(word)) return true;
-  const meant = found.filter((part) => meaningful.test(part)).join('').length;
-  if (!/\d/.test(word)) return found.length >= 5 && length / found.length < 3 && meant / length < 0.6;
-  if (length >= 20 && length / found.length < 3) return true;
-  return found.length >= 4 && meant / length < (found.length >= 5 ? 0.6 : 0.5);
+  const found = word.match(parts) ?? [];
+  const { length } = found.join('');
+  const meant = found.filter(isMeaningful).join('').length / length;
+  const numbers = found.filter((part) => /\d/.test(part)).length;
+  if (numbers === 0) return found.length >= 5 && length / found.length < 3.2 && meant < 0.7;
+  if (numbers >= 4 || (numbers >= 2 && length >= 16 && meant < 0.75)) return true;
+  return found.length >= 5 ? meant < 0.65 : meant < (found.length === 4 ? 0.5 : length >= 12 ? 0.3 : 0);
 }
 
-const isPlain = (piece: string): boolean => isWordy(piece) || /^(?:\d+|[A-Z]+\d+|\d+[a-z]{1,2})$/.test(piece);
+/** Two hexadecimal digits may be the rest of `%2F`. */
+const isPlain = (piece: string): boolean =>
+  isWordy(piece.replace(/^[2-7][\dA-F]/, '')) || /^(?:\d+|[A-Z]+\d+|\d+[a-z]{1,2})$/.test(piece);
 
 /** Each generated word is one span, also where `-`, `_` or `/` part it as in Base64 and UUIDs. */
 export function* generatedWords(text: string): Generator<Span> {
-  for (const { 0: run, index } of text.matchAll(/[A-Za-z\d][\w+/!#$^&*~-]{7,}(?:={1,2}(?![\w"'=]))?/g)) {
+  for (const { 0: run, index } of text.matchAll(/[A-Za-z\d](?:[\w+/!#$%@^*~-]|&(?!\w{1,40}=)){7,}(?:={1,2}(?![\w=]))?/g)) {
     const uuid = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i.exec(run);
-    const odd = [...run.matchAll(/[^/_-]+/g)].filter(([piece]) => !isPlain(piece));
+    const odd = [...run.matchAll(/[^/_%@-]+/g)].filter(([piece]) => !isPlain(piece));
     const groups: [number, number][] = uuid ? [[uuid.index, uuid.index + 36]] : [];
     for (const { 0: piece, index: start } of odd) {
       const last = groups.at(-1);
@@ -46,7 +52,7 @@ export function* generatedWords(text: string): Generator<Span> {
       const word = run.slice(start, end);
       const before = text.slice(Math.max(0, index + start - 16), index + start);
       const isHash = /^[\da-f-]+$/.test(word) && beforeHash.test(before);
-      const isID = word.split(/[/_-]/).every((piece) => /^(?:[a-z\d]{25}|[\da-f]{12})$/.test(piece));
+      const isID = word.split(/[/_@-]/).every((piece) => /^(?:[a-z\d]{25}|[\da-f]{12})$/.test(piece));
       if (!isHash && !isID && looksGenerated(word)) yield [index + start, index + end];
     }
   }

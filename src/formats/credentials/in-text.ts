@@ -75,7 +75,7 @@ export const isComputed = (value: string): boolean =>
 
 /** A word and more text that isn't the next pair, a state, or a status of HTTP: `permission denied`, `required`, `401 Unauthorized`. */
 const prose =
-  /(?:[A-Z]?[a-z']+|oauth2|x509)[:,]? (?![\w.-]+(?:=|:\S|: \S+$))[\w"'/(]|(?:required|missing|expired|invalid|empty|unset|undefined|denied|unauthorized|forbidden|null|<?nil>?|[Nn]one|EOF)(?![^\s.,)])|[45]\d\d [A-Z]/y;
+  /(?:[A-Z]?[a-z]+(?:n't)?|oauth2|x509)[:,]? (?![\w.-]+(?:=|:\S|: \S+$))[\w"'/(]|(?:required|missing|expired|invalid|empty|unset|undefined|denied|unauthorized|forbidden|null|<?nil>?|[Nn]one|EOF)(?![^\s.,)])|[45]\d\d [A-Z]/y;
 
 /** Whether the text behind a credential's name and a colon says something about it, instead of giving it. */
 function isAbout(text: string, name: string, span: Span, known: Known): boolean {
