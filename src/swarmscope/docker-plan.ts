@@ -20,12 +20,12 @@ interface Flag {
 
 /** In the order of their names, as Docker's commands print them. */
 const flags: readonly Flag[] = [
-  { name: 'compose-file', short: 'c', value: 'strings', text: 'Path to a Compose file, or "-" to read from stdin' },
+  { name: 'compose-file', short: 'c', value: 'strings', text: 'Stack file; "-" is the input' },
   { name: 'detach', short: 'd', text: 'Accepted as by docker stack deploy; no effect', isIgnored: true },
   { name: 'detailed-exitcode', text: 'End with 2 if the deployment would change something' },
   { name: 'env-file', value: 'string', text: 'Former name of --variables' },
   { name: 'format', value: 'string', text: 'Format of the output ("text"|"json"|"markdown") (default "text")' },
-  { name: 'prune', text: 'Prune services that are no longer referenced' },
+  { name: 'prune', text: "Plan to delete the stack's services that the files lack" },
   { name: 'quiet', short: 'q', text: 'Accepted as by docker stack deploy; no effect', isIgnored: true },
   {
     name: 'resolve-image',

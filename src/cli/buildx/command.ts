@@ -7,7 +7,7 @@ const tree = `
   --builder string | Name of the builder to use
 buildx |  |  | Build images with BuildKit
   +builder
-buildx bake | 0+ | [OPTIONS] [TARGET...] | Build from a file
+buildx bake | 0+ | [OPTIONS] [TARGET...] | Make the targets that a file describes
   +builder
   -f --file stringArray | File with the targets
   --load | Add the images to the engine
@@ -15,19 +15,19 @@ buildx bake | 0+ | [OPTIONS] [TARGET...] | Build from a file
   --print | Print the targets without building
   --pull | Look for newer images at the registry
   --push | Push the images to their registries
-buildx build | 1 | [OPTIONS] PATH | URL | - | Start a build
+buildx build | 1 | [OPTIONS] PATH | URL | - | Follow a Dockerfile to make an image
   = docker build, docker builder build, docker image build, docker buildx b
   +builder
   --add-host list | Add a host and its address ("host:ip")
   --allow stringArray | Allow what builds may not do otherwise
-  --annotation stringArray | Add an annotation to the image
+  --annotation stringArray | Note for the manifest, as key=value
   --attest stringArray | Attestations of the image
   --build-arg list | Set a variable of the build
   --build-context stringArray | More folders to build from ("name=path")
   --cache-from strings | Where cached steps come from
   --cache-to stringArray | Where cached steps go
   --cgroup-parent string | Control group of the commands
-  -f --file string | Name of the Dockerfile (default "PATH/Dockerfile")
+  -f --file string | Dockerfile to follow (default "PATH/Dockerfile")
   --iidfile string | Write the ID of the image to a file
   --label list | Set metadata of the image
   --load | Add the image to the engine
@@ -58,12 +58,12 @@ buildx build | 1 | [OPTIONS] PATH | URL | - | Start a build
   --disable-content-trust {hidden} | Skip the check of signatures
   --force-rm {hidden} | Remove containers always
   --isolation string {hidden} | Isolation of containers
-  -m --memory bytes {hidden} | Memory limit
+  -m --memory bytes {hidden} | Most memory
   --memory-swap bytes {hidden} | Swap limit
   --rm {hidden} | Remove containers after a success
-  --security-opt strings {hidden} | Security options
+  --security-opt strings {hidden} | Setting for seccomp or AppArmor
   --squash {hidden} | Make one layer
-buildx create | 0-1 | [OPTIONS] [CONTEXT|ENDPOINT] | Create a builder
+buildx create | 0-1 | [OPTIONS] [CONTEXT|ENDPOINT] | Set up a builder
   --bootstrap | Start it at once
   --buildkitd-config string | File with its settings
   --buildkitd-flags string | Flags of its daemon

@@ -8,7 +8,7 @@ import { systemTree } from './tree/system';
 import { commonCommands, globalFlags, shortNames } from './tree/top-level';
 
 /**
- * The docker command as data: parsing, help and completion all come from it. Texts, types and conditions are those of
+ * The docker command as data: parsing, help and completion all come from it. Flags, types and conditions are those of
  * CLI 28.2.2. What needs an API up to 1.41 has no condition: engines before 20.10 are not spoken with.
  */
 export interface Command {
@@ -109,7 +109,7 @@ function build(): Command {
   return {
     ...groups,
     usage: '[OPTIONS] COMMAND [ARG...]',
-    short: 'A self-sufficient runtime for containers',
+    short: 'Run containers, on one engine or on a swarm',
     flags: parseFlags(globalFlags),
     commands: [...groups.commands, ...short].sort((a, b) => (a.name < b.name ? -1 : 1)),
   };

@@ -5,8 +5,9 @@ import type { Command } from './command';
 import { dockerCommand, findCommand } from './command';
 import type { EngineKind } from './engine-kind';
 import { helpText } from './help';
+import { helpLayout } from './testing/help-layout';
 
-/** What `docker COMMAND --help` of version 28.2.2 printed, with 80 columns, on a manager of an experimental engine. */
+/** The layout of `docker COMMAND --help` in version 28.2.2, with 80 columns, on a manager of an experimental engine. */
 const recorded = JSON.parse(fs.readFileSync('test/conformance/docker-cli/help.json', 'utf8')) as Record<string, string>;
 
 const engine: EngineKind = {
@@ -25,7 +26,17 @@ function help(path: string, over: Partial<EngineKind> = {}, width = 80): string 
 
 describe('help', () => {
   it.each(Object.entries(recorded))('docker %s --help', (path, text) => {
-    expect(help(path)).toBe(text);
+    expect(helpLayout(help(path))).toBe(text);
+  });
+
+  it.each([
+    ['--update-delay duration', '--update-delay string  '],
+    ['(default 5s)', '(default 6s)'],
+    ['"on-failure"', '"always"'],
+    ['--cap-add list ', '--cap-add list'],
+  ])('differs from the recording without %j', (from, to) => {
+    expect(helpLayout(help('service create', {}, 200))).toBe(recorded['service create']);
+    expect(helpLayout(help('service create', {}, 200).replace(from, to))).not.toBe(recorded['service create']);
   });
 
   it('leaves out what the engine does not have', () => {
@@ -33,14 +44,15 @@ describe('help', () => {
     expect(help('service create', { api: 41 })).not.toContain('--oom-score-adj');
     expect(help('')).toContain('checkpoint ');
     expect(help('', { experimental: false })).not.toContain('checkpoint ');
-    expect(help('', { swarm: { state: 'active', manager: false } })).not.toContain('Manage Swarm services');
+    expect(help('')).toContain('  service ');
+    expect(help('', { swarm: { state: 'active', manager: false } })).not.toContain('  service ');
     expect(help('swarm', { swarm: { state: 'inactive', manager: false } })).not.toContain('leave');
     expect(help('run', { os: 'windows' })).toContain('--cpu-count');
   });
 
   it('wraps to the terminal', () => {
-    expect(help('swarm leave', {}, 200)).toContain('Force this node to leave the swarm, ignoring warnings\n');
-    expect(help('swarm leave', {}, 60)).toContain('Force this node to leave the swarm,\n                ignoring');
-    expect(help('swarm leave', {}, 30)).toContain('--force   Force this node to leave the swarm, ignoring warnings\n');
+    expect(help('swarm leave', {}, 200)).toContain('Go even if the swarm loses a manager\n');
+    expect(help('swarm leave', {}, 50)).toContain('Go even if the swarm loses\n                a manager');
+    expect(help('swarm leave', {}, 30)).toContain('--force   Go even if the swarm loses a manager\n');
   });
 });

@@ -16,7 +16,7 @@ export interface HelpOptions {
   readonly plugins?: readonly Command[];
 }
 
-const guides = 'For more help on how to use Docker, head to https://docs.docker.com/go/guides/';
+const guides = 'Docker's own guides: https://docs.docker.com/go/guides/';
 
 /** What `--help` prints. */
 export function helpText(command: Command, options: HelpOptions): string {
@@ -48,11 +48,7 @@ function about({ path, short, alsoKnownAs }: Command): string {
 
 function experimental(command: Command): string {
   return `EXPERIMENTAL:
-  ${commandLine(command)} is an experimental feature.
-  Experimental features provide early access to product functionality. These
-  features may change between releases without warning, or can be removed from a
-  future release. Learn more about experimental features in our documentation:
-  https://docs.docker.com/go/experimental/`;
+  ${commandLine(command)} may change or go away in a later release.`;
 }
 
 function sections(group: Command, engine: EngineKind, plugins: readonly Command[]): string[] {

@@ -62,8 +62,9 @@ fi`);
 it("other projects' stack files aren't simulated, and the user's copy stands for one", async () => {
   const { out } = await run(`url=https://raw.githubusercontent.com/docker/example-voting-app/main/docker-stack.yml
     curl -fs dockerswarm.rocks/traefik.yml; echo $?; curl -fs $url; echo $?
+    curl -fs downloads.portainer.io/ce-lts/portainer-agent-stack.yml; echo $?
     echo mine > docker-stack.yml; curl -fs $url; rm docker-stack.yml`);
-  expect(out).toBe('6\n22\nmine\n');
+  expect(out).toBe('6\n22\n6\nmine\n');
 });
 
 it('docker start --attach and docker wait see the end of an unknown program', async () => {

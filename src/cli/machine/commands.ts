@@ -1,28 +1,28 @@
 import { optionValue } from '../../unix/option-value';
 
-/** What docker-machine 0.16.2 can do here, with its own words. `undefined`: the real one can, the simulation cannot. */
+/** The commands of docker-machine 0.16.2 that are simulated. */
 export const machineCommands: Readonly<Record<string, string>> = {
-  active: 'Print which machine is active',
-  config: 'Print the connection config for machine',
-  create: 'Create a machine',
-  env: 'Display the commands to set up the environment for the Docker client',
-  inspect: 'Inspect information about a machine',
-  ip: 'Get the IP address of a machine',
-  kill: 'Kill a machine',
-  ls: 'List machines',
-  provision: 'Re-provision existing machines',
-  'regenerate-certs': 'Regenerate TLS Certificates for a machine',
-  restart: 'Restart a machine',
-  rm: 'Remove a machine',
-  scp: 'Copy files between machines',
-  ssh: 'Log into or run a command on a machine with SSH.',
-  start: 'Start a machine',
-  status: 'Get the status of a machine',
-  stop: 'Stop a machine',
-  upgrade: 'Upgrade a machine to the latest version of Docker',
-  url: 'Get the URL of a machine',
-  version: 'Show the Docker Machine version or a machine docker version',
-  help: 'Shows a list of commands or help for one command',
+  active: 'Name the machine that DOCKER_HOST leads to',
+  config: "Print docker's flags for a machine",
+  create: 'Add a machine with an engine',
+  env: 'Print the variables that point docker at a machine',
+  inspect: "Print a machine's full record",
+  ip: "Print a machine's address",
+  kill: "Cut a machine's power",
+  ls: 'Show each machine with its state',
+  provision: "Set a machine's engine up again",
+  'regenerate-certs': 'Give a machine new certificates',
+  restart: 'Reboot a machine',
+  rm: 'Delete a machine with its disk',
+  scp: 'Carry files to or from a machine',
+  ssh: 'Open a shell on a machine, or run one line there',
+  start: 'Switch a machine on',
+  status: 'Say whether a machine runs',
+  stop: 'Shut a machine down',
+  upgrade: 'Give a machine the newest engine',
+  url: "Print the address of a machine's engine",
+  version: "Print this program's release, or that of a machine's engine",
+  help: 'Show this text',
 };
 
 /** Commands of the real one that are about machines which are not simulated. */
@@ -34,7 +34,7 @@ const lines = Object.entries(machineCommands)
 
 export const machineHelp = `Usage: docker-machine [OPTIONS] COMMAND [arg...]
 
-Create and manage machines running Docker.
+Work with machines that have an engine.
 
 Commands:
 ${lines}

@@ -4,6 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { docker } from '../../../src/cli/docker';
+import { helpLayout } from '../../../src/cli/docker/testing/help-layout';
 import type { HostClock } from '../../../src/cli/host-process';
 import { HttpTransport } from '../../../src/client/node/http-transport';
 import type { Transport } from '../../../src/client/transport';
@@ -94,11 +95,11 @@ async function play({ running: live, steps }: Scenario, run: Run): Promise<Outco
 
 /**
  * The command's own clock is in warnings, and runtimes come in an order that changes; where time goes on by itself, times are
- * never the same.
+ * never the same. The descriptions in our help are our own.
  */
 function masked({ folder }: Place, { exit, out, err }: Outcome, running: boolean): Outcome {
   const mask = (text: string) => {
-    const placed = text.replaceAll(folder, '/PLACE').replaceAll(files, '/FILES');
+    const placed = helpLayout(text).replaceAll(folder, '/PLACE').replaceAll(files, '/FILES');
     const plain = placed.replace(/time="[^"]*"/g, 'time=""').replace(/( Runtimes:).*/g, '$1');
     return running ? plain.replace(/\d{4}-\d\d-\d\d[T ][\d:.]+/g, 'TIME') : plain;
   };

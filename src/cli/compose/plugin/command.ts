@@ -10,10 +10,5 @@ export const version = '2.36.2';
 
 /** What help tells of a command in place of its short text. */
 export const longTexts: Readonly<Record<string, string>> = {
-  'compose rm': `Removes stopped service containers
-
-By default, anonymous volumes attached to containers will not be removed. You
-can override this with -v. To list all volumes, use "docker volume ls".
-
-Any data which is not in a volume will be lost.`,
+  'compose rm': 'Delete the containers that have ended\n\nTheir files are lost, except those in volumes.',
 };

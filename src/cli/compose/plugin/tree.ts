@@ -1,269 +1,269 @@
 /** The commands of Compose 2.36.2, in the form of the docker command's own (`docker/tree/parse.ts`). */
 export const composeTree = `
 +all
-  --dry-run | Execute command in dry run mode
-compose |  |  | Define and run multi-container applications with Docker
-  --all-resources | Include all resources, even those not used by services
-  --ansi string | Control when to print ANSI control characters ("never"|"always"|"auto") (default "auto")
-  --compatibility | Run compose in backward compatibility mode
-  --dry-run | Execute command in dry run mode
-  --env-file stringArray | Specify an alternate environment file
-  -f --file stringArray | Compose configuration files
-  --no-ansi {hidden} | Do not print ANSI control characters (DEPRECATED)
-  --parallel int | Control max parallelism, -1 for unlimited (default -1)
-  --profile stringArray | Specify a profile to enable
-  --progress string | Set type of progress output (auto, tty, plain, json, quiet) (default "auto")
-  --project-directory string | Specify an alternate working directory\\n(default: the path of the, first specified, Compose file)
-  -p --project-name string | Project name
-  --verbose {hidden} | Show more output
-  -v --version {hidden} | Show the Docker Compose version information
-  --workdir string {hidden} | DEPRECATED! USE --project-directory INSTEAD.\\nSpecify an alternate working directory\\n(default: the path of the, first specified, Compose file)
-compose attach | 1 | [OPTIONS] SERVICE | Attach local standard input, output, and error streams to a service's running container
+  --dry-run | Only say what would happen
+compose |  |  | Run the services of a Compose file on one engine
+  --all-resources | Also networks and volumes that no service names
+  --ansi string | When the output has colours ("never"|"always"|"auto") (default "auto")
+  --compatibility | Name containers as version 1 did
+  --dry-run | Only say what would happen
+  --env-file stringArray | File with variables, instead of .env
+  -f --file stringArray | File of the project; later ones override
+  --no-ansi {hidden} | Older form of --ansi never
+  --parallel int | Most engine calls at one time; -1 has no limit (default -1)
+  --profile stringArray | Also the services of this profile
+  --progress string | Look of the progress: auto, tty, plain, json or quiet (default "auto")
+  --project-directory string | Folder that paths start from; else that of the first file
+  -p --project-name string | Prefix of the containers' names
+  --verbose {hidden} | Say more about the work
+  -v --version {hidden} | Print the release of Compose
+  --workdir string {hidden} | Older name of --project-directory
+compose attach | 1 | [OPTIONS] SERVICE | Join your terminal to a service's main process
   +all
-  --detach-keys string | Override the key sequence for detaching from a container.
-  --index int | index of the container if service has multiple replicas.
-  --no-stdin | Do not attach STDIN
-  --sig-proxy | Proxy all received signals to the process (default true)
-compose build | 0+ | [OPTIONS] [SERVICE...] | Build or rebuild services
+  --detach-keys string | Keys that let go of it, instead of Ctrl-P Ctrl-Q
+  --index int | Which replica, counted from 1
+  --no-stdin | Watch without passing your input
+  --sig-proxy | Hand signals such as Ctrl-C on (default true)
+compose build | 0+ | [OPTIONS] [SERVICE...] | Make the images of services that have a build
   +all
-  --build-arg stringArray | Set build-time variables for services
-  --builder string | Set builder to use
-  --check | Check build configuration
-  --compress {hidden} | Compress the build context using gzip. DEPRECATED (default true)
-  --force-rm {hidden} | Always remove intermediate containers. DEPRECATED (default true)
-  -m --memory bytes | Set memory limit for the build container. Not supported by BuildKit.
-  --no-cache | Do not use cache when building the image
-  --no-rm {hidden} | Do not remove intermediate containers after a successful build. DEPRECATED
-  --parallel {hidden} | Build images in parallel. DEPRECATED (default true)
-  --print | Print equivalent bake file
-  --progress string {hidden} | Set type of ui output (auto, tty, plain, json, quiet) (default "auto")
-  --pull | Always attempt to pull a newer version of the image
-  --push | Push service images
-  -q --quiet | Don't print anything to STDOUT
-  --ssh string | Set SSH authentications used when building service images. (use 'default' for using your default SSH Agent)
-  --with-dependencies | Also build dependencies (transitively)
-compose commit | 1-2 | [OPTIONS] SERVICE [REPOSITORY[:TAG]] | Create a new image from a service container's changes
+  --build-arg stringArray | Value for an ARG, as NAME=value
+  --builder string | Which builder does the work
+  --check | Only look for mistakes
+  --compress {hidden} | Pack the folder before it is sent (default true)
+  --force-rm {hidden} | Delete the steps' containers after a failure, too (default true)
+  -m --memory bytes | Most memory; beyond it a process is killed
+  --no-cache | Run each step again
+  --no-rm {hidden} | Keep the steps' containers
+  --parallel {hidden} | Several images at one time (default true)
+  --print | Write the plan for "buildx bake" instead
+  --progress string {hidden} | Look of the progress: auto, tty, plain, json or quiet (default "auto")
+  --pull | Look for a newer base image
+  --push | Send the images to their registries afterwards
+  -q --quiet | Show no progress
+  --ssh string | Agent or key for the RUN steps; "default" is your agent
+  --with-dependencies | Also the services that they need
+compose commit | 1-2 | [OPTIONS] SERVICE [REPOSITORY[:TAG]] | Save the files of a service's container as an image
   +all
-  -a --author string | Author (e.g., "John Hannibal Smith <hannibal@a-team.com>")
-  -c --change list | Apply Dockerfile instruction to the created image
-  --index int | index of the container if service has multiple replicas.
-  -m --message string | Commit message
-  -p --pause | Pause container during commit (default true)
-compose config | 0+ | [OPTIONS] [SERVICE...] | Parse, resolve and render compose file in canonical format
+  -a --author string | Name to record as the image's maker
+  -c --change list | Dockerfile line for the new image, as CMD or ENV
+  --index int | Which replica, counted from 1
+  -m --message string | Comment for the image's history
+  -p --pause | Freeze it while its files are read (default true)
+compose config | 0+ | [OPTIONS] [SERVICE...] | Print the files as one, with variables filled in
   +all
-  --environment | Print environment used for interpolation.
-  --format string | Format the output. Values: [yaml | json]
-  --hash string | Print the service config hash, one per line.
-  --images | Print the image names, one per line.
-  --lock-image-digests | Produces an override file with image digests
-  --no-consistency | Don't check model consistency - warning: may produce invalid Compose output
-  --no-env-resolution | Don't resolve service env files
-  --no-interpolate | Don't interpolate environment variables
-  --no-normalize | Don't normalize compose model
-  --no-path-resolution | Don't resolve file paths
-  -o --output string | Save to file (default to stdout)
-  --profiles | Print the profile names, one per line.
-  -q --quiet | Only validate the configuration, don't print anything
-  --resolve-image-digests | Pin image tags to digests
-  --services | Print the service names, one per line.
-  --variables | Print model variables and default values.
-  --volumes | Print the volume names, one per line.
-compose cp | 2 | [OPTIONS] SERVICE:SRC_PATH DEST_PATH|-\\n\\tdocker compose cp [OPTIONS] SRC_PATH|- SERVICE:DEST_PATH | Copy files/folders between a service container and the local filesystem
+  --environment | Only the variables that fill the files in
+  --format string | yaml or json
+  --hash string | Only the checksums of these services; "*" means all
+  --images | Only the names of the images
+  --lock-image-digests | Write a second file that pins each image
+  --no-consistency | Accept references that lead nowhere
+  --no-env-resolution | Leave env_file unread
+  --no-interpolate | Leave the variables as they are written
+  --no-normalize | Add no implied values
+  --no-path-resolution | Leave relative paths as they are
+  -o --output string | File to write; else the standard output
+  --profiles | Only the names of the profiles
+  -q --quiet | Print mistakes alone
+  --resolve-image-digests | Ask the registries for each tag's digest
+  --services | Only the names of the services
+  --variables | Only the variables that the files use
+  --volumes | Only the names of the volumes
+compose cp | 2 | [OPTIONS] SERVICE:SRC_PATH DEST_PATH|-\\n\\tdocker compose cp [OPTIONS] SRC_PATH|- SERVICE:DEST_PATH | Carry files into or out of a service's container
   +all
-  --all | Include containers created by the run command
-  -a --archive | Archive mode (copy all uid/gid information)
-  -L --follow-link | Always follow symbol link in SRC_PATH
-  --index int | Index of the container if service has multiple replicas
-compose create | 0+ | [OPTIONS] [SERVICE...] | Creates containers for a service
+  --all | Also the containers of "run"
+  -a --archive | Keep the owners of the files
+  -L --follow-link | Take what a link at the source leads to
+  --index int | Which replica, counted from 1
+compose create | 0+ | [OPTIONS] [SERVICE...] | Prepare the containers without starting them
   +all
-  --build | Build images before starting containers
-  --force-recreate | Recreate containers even if their configuration and image haven't changed
-  --no-build | Don't build an image, even if it's policy
-  --no-recreate | If containers already exist, don't recreate them. Incompatible with --force-recreate.
-  --pull string | Pull image before running ("always"|"missing"|"never"|"build") (default "policy")
-  --quiet-pull | Pull without printing progress information
-  --remove-orphans | Remove containers for services not defined in the Compose file
-  --scale stringArray | Scale SERVICE to NUM instances. Overrides the \`scale\` setting in the Compose file if present.
-  -y --yes | Assume "yes" as answer to all prompts and run non-interactively
-compose down | 0+ | [OPTIONS] [SERVICES] | Stop and remove containers, networks
+  --build | Make the images first
+  --force-recreate | Replace containers although nothing differs
+  --no-build | Never make an image
+  --no-recreate | Keep containers although they differ
+  --pull string | When the image is fetched ("always"|"missing"|"never"|"build") (default "policy")
+  --quiet-pull | Fetch images silently
+  --remove-orphans | Delete containers whose service left the files
+  --scale stringArray | SERVICE=NUM, instead of the file's \`scale\`
+  -y --yes | Skip the questions
+compose down | 0+ | [OPTIONS] [SERVICES] | Take the project's containers and networks away
   +all
-  --remove-orphans | Remove containers for services not defined in the Compose file
-  --rmi string | Remove images used by services. "local" remove only images that don't have a custom tag ("local"|"all")
-  -t --timeout int | Specify a shutdown timeout in seconds
-  -v --volumes | Remove named volumes declared in the "volumes" section of the Compose file and anonymous volumes attached to containers
-compose events | 0+ | [OPTIONS] [SERVICE...] | Receive real time events from containers
+  --remove-orphans | Delete containers whose service left the files
+  --rmi string | Delete images, too; local spares those that the files name ("local"|"all")
+  -t --timeout int | Seconds between the stop signal and SIGKILL
+  -v --volumes | Delete the volumes and their data, too
+compose events | 0+ | [OPTIONS] [SERVICE...] | Watch what happens to the project's containers
   +all
-  --json | Output events as a stream of json objects
-compose exec | 2+ verbatim | [OPTIONS] SERVICE COMMAND [ARGS...] | Execute a command in a running container
+  --json | One JSON object for each line
+compose exec | 2+ verbatim | [OPTIONS] SERVICE COMMAND [ARGS...] | Start another process inside a service's container
   +all
-  -d --detach | Detached mode: Run command in the background
-  -e --env stringArray | Set environment variables
-  --index int | Index of the container if service has multiple replicas
-  -i --interactive {hidden} | Keep STDIN open even if not attached (default true)
-  -T --no-TTY | Disable pseudo-TTY allocation. By default \`docker compose exec\` allocates a TTY.
-  --privileged | Give extended privileges to the process
-  -t --tty {hidden} | Allocate a pseudo-TTY (default true)
-  -u --user string | Run the command as this user
-  -w --workdir string | Path to workdir directory for this command
-compose export | 1 | [OPTIONS] SERVICE | Export a service container's filesystem as a tar archive
+  -d --detach | Return at once, and leave it running
+  -e --env stringArray | Variable for the process, as NAME=value
+  --index int | Which replica, counted from 1
+  -i --interactive {hidden} | Pass your input to the process (default true)
+  -T --no-TTY | Run \`docker compose exec\` without a terminal
+  --privileged | Lift the restrictions, and grant all capabilities
+  -t --tty {hidden} | Give the process a terminal (default true)
+  -u --user string | Account to run as: user[:group], by name or number
+  -w --workdir string | Folder that the process starts in
+compose export | 1 | [OPTIONS] SERVICE | Pack the files of a service's container with tar
   +all
-  --index int | index of the container if service has multiple replicas.
-  -o --output string | Write to a file, instead of STDOUT
-compose images | 0+ | [OPTIONS] [SERVICE...] | List images used by the created containers
+  --index int | Which replica, counted from 1
+  -o --output string | File to write; else the standard output
+compose images | 0+ | [OPTIONS] [SERVICE...] | Show the image of each container
   +all
-  --format string | Format the output. Values: [table | json] (default "table")
-  -q --quiet | Only display IDs
-compose kill | 0+ | [OPTIONS] [SERVICE...] | Force stop service containers
+  --format string | table or json (default "table")
+  -q --quiet | Print IDs alone
+compose kill | 0+ | [OPTIONS] [SERVICE...] | Signal the containers, by default with SIGKILL
   +all
-  --remove-orphans | Remove containers for services not defined in the Compose file
-  -s --signal string | SIGNAL to send to the container (default "SIGKILL")
-compose logs | 0+ | [OPTIONS] [SERVICE...] | View output from containers
+  --remove-orphans | Delete containers whose service left the files
+  -s --signal string | Which signal, by name or number (default "SIGKILL")
+compose logs | 0+ | [OPTIONS] [SERVICE...] | Print what the containers wrote
   +all
-  -f --follow | Follow log output
-  --index int | index of the container if service has multiple replicas
-  --no-color | Produce monochrome output
-  --no-log-prefix | Don't print prefix in logs
-  --since string | Show logs since timestamp (e.g. 2013-01-02T13:23:37Z) or relative (e.g. 42m for 42 minutes)
-  -n --tail string | Number of lines to show from the end of the logs for each container (default "all")
-  -t --timestamps | Show timestamps
-  --until string | Show logs before a timestamp (e.g. 2013-01-02T13:23:37Z) or relative (e.g. 42m for 42 minutes)
-compose ls | 0 | [OPTIONS] | List running compose projects
+  -f --follow | Keep printing new lines
+  --index int | Which replica, counted from 1
+  --no-color | Leave the colours out
+  --no-log-prefix | Leave the container's name out of each line
+  --since string | Begin at this time, or so long ago, as 10m
+  -n --tail string | Only so many of the last lines (default "all")
+  -t --timestamps | Put the time before each line
+  --until string | End at this time, or so long ago, as 10m
+compose ls | 0 | [OPTIONS] | Show the projects on this engine
   +all
-  -a --all | Show all stopped Compose projects
-  --filter filter | Filter output based on conditions provided
-  --format string | Format the output. Values: [table | json] (default "table")
-  -q --quiet | Only display project names
-compose pause | 0+ | [SERVICE...] | Pause services
+  -a --all | Also those that have ended
+  --filter filter | Only those that match, as key=value
+  --format string | table or json (default "table")
+  -q --quiet | Print names alone
+compose pause | 0+ | [SERVICE...] | Freeze the containers
   +all
-compose port | 2+ | [OPTIONS] SERVICE PRIVATE_PORT | Print the public port for a port binding
+compose port | 2+ | [OPTIONS] SERVICE PRIVATE_PORT | Show the host port that leads to a service's port
   +all
-  --index int | Index of the container if service has multiple replicas
-  --protocol string | tcp or udp (default "tcp")
-compose ps | 0+ | [OPTIONS] [SERVICE...] | List containers
+  --index int | Which replica, counted from 1
+  --protocol string | Protocol of the port (default "tcp")
+compose ps | 0+ | [OPTIONS] [SERVICE...] | Show the project's containers
   +all
-  -a --all | Show all stopped containers (including those created by the run command)
-  --filter string | Filter services by a property (supported filters: status)
-  --format string | FORMAT (default "table")
-  --no-trunc | Don't truncate output
-  --orphans | Include orphaned services (not declared by project) (default true)
-  -q --quiet | Only display IDs
-  --services | Display services
-  --status stringArray | Filter services by status. Values: [paused | restarting | removing | running | dead | created | exited]
-compose publish | 1 | [OPTIONS] REPOSITORY[:TAG] | Publish compose application
+  -a --all | Also ended ones, and those of "run"
+  --filter string | Only those that match, as key=value
+  --format string | table, json or a Go template (default "table")
+  --no-trunc | Keep long values whole
+  --orphans | Also containers whose service left the files (default true)
+  -q --quiet | Print IDs alone
+  --services | Only the names of the services
+  --status stringArray | Only in this state: created, running, paused, restarting, removing, exited or dead
+compose publish | 1 | [OPTIONS] REPOSITORY[:TAG] | Store the project in a registry
   +all
-  --oci-version string | OCI image/artifact specification version (automatically determined by default)
-  --resolve-image-digests | Pin image tags to digests
-  --with-env | Include environment variables in the published OCI artifact
-  -y --yes | Assume "yes" as answer to all prompts
-compose pull | 0+ | [OPTIONS] [SERVICE...] | Pull service images
+  --oci-version string | Release of the OCI format; else the registry decides
+  --resolve-image-digests | Ask the registries for each tag's digest
+  --with-env | Store the variables, too
+  -y --yes | Skip the questions
+compose pull | 0+ | [OPTIONS] [SERVICE...] | Fetch the images from their registries
   +all
-  --ignore-buildable | Ignore images that can be built
-  --ignore-pull-failures | Pull what it can and ignores images with pull failures
-  --include-deps | Also pull services declared as dependencies
-  --no-parallel {hidden} | DEPRECATED disable parallel pulling (default true)
-  --parallel {hidden} | DEPRECATED pull multiple images in parallel (default true)
-  --policy string | Apply pull policy ("missing"|"always")
-  -q --quiet | Pull without printing progress information
-compose push | 0+ | [OPTIONS] [SERVICE...] | Push service images
+  --ignore-buildable | Skip services that have a build
+  --ignore-pull-failures | Go on after an error
+  --include-deps | Also the services that they need
+  --no-parallel {hidden} | One image after the other (default true)
+  --parallel {hidden} | Several images at one time (default true)
+  --policy string | When an image is fetched ("missing"|"always")
+  -q --quiet | Show no progress
+compose push | 0+ | [OPTIONS] [SERVICE...] | Send the images to their registries
   +all
-  --ignore-push-failures | Push what it can and ignores images with push failures
-  --include-deps | Also push images of services declared as dependencies
-  -q --quiet | Push without printing progress information
-compose restart | 0+ | [OPTIONS] [SERVICE...] | Restart service containers
+  --ignore-push-failures | Go on after an error
+  --include-deps | Also the services that they need
+  -q --quiet | Show no progress
+compose restart | 0+ | [OPTIONS] [SERVICE...] | Stop the containers and start them again
   +all
-  --no-deps | Don't restart dependent services
-  -t --timeout int | Specify a shutdown timeout in seconds
-compose rm | 0+ | [OPTIONS] [SERVICE...] | Removes stopped service containers
+  --no-deps | Leave the services that they need alone
+  -t --timeout int | Seconds between the stop signal and SIGKILL
+compose rm | 0+ | [OPTIONS] [SERVICE...] | Delete the containers that have ended
   +all
-  -a --all {hidden} | Deprecated - no effect
-  -f --force | Don't ask to confirm removal
-  -s --stop | Stop the containers, if required, before removing
-  -v --volumes | Remove any anonymous volumes attached to containers
-compose run | 1+ verbatim | [OPTIONS] SERVICE [COMMAND] [ARGS...] | Run a one-off command on a service
+  -a --all {hidden} | Does nothing any more
+  -f --force | Skip the question
+  -s --stop | End those that still run first
+  -v --volumes | Delete their anonymous volumes, too
+compose run | 1+ verbatim | [OPTIONS] SERVICE [COMMAND] [ARGS...] | Start an extra container of a service for one job
   +all
-  --build | Build image before starting container
-  --cap-add list | Add Linux capabilities
-  --cap-drop list | Drop Linux capabilities
-  -d --detach | Run container in background and print container ID
-  --entrypoint string | Override the entrypoint of the image
-  -e --env stringArray | Set environment variables
-  --env-from-file stringArray | Set environment variables from file
-  -i --interactive | Keep STDIN open even if not attached (default true)
-  -l --label stringArray | Add or override a label
-  --name string | Assign a name to the container
-  -T --no-TTY | Disable pseudo-TTY allocation (default: auto-detected)
-  --no-deps | Don't start linked services
-  -p --publish stringArray | Publish a container's port(s) to the host
-  --pull string | Pull image before running ("always"|"missing"|"never") (default "policy")
-  -q --quiet | Don't print anything to STDOUT
-  --quiet-build | Suppress progress output from the build process
-  --quiet-pull | Pull without printing progress information
-  --remove-orphans | Remove containers for services not defined in the Compose file
-  --rm | Automatically remove the container when it exits
-  -P --service-ports | Run command with all service's ports enabled and mapped to the host
-  -t --tty {hidden} | Allocate a pseudo-TTY (default true)
-  --use-aliases | Use the service's network useAliases in the network(s) the container connects to
-  -u --user string | Run as specified username or uid
-  -v --volume stringArray | Bind mount a volume
-  -w --workdir string | Working directory inside the container
-compose scale | 1+ | [SERVICE=REPLICAS...] | Scale services
+  --build | Make the images first
+  --cap-add list | Kernel capability to grant
+  --cap-drop list | Kernel capability to withhold
+  -d --detach | Return at once, and leave it running
+  --entrypoint string | Program to run instead of the image's
+  -e --env stringArray | Variable for the process, as NAME=value
+  --env-from-file stringArray | File with NAME=value lines for the process
+  -i --interactive | Pass your input to the process (default true)
+  -l --label stringArray | Label to set, as key=value
+  --name string | What to call it
+  -T --no-TTY | Give the process no terminal (default: auto-detected)
+  --no-deps | Leave the services that they need alone
+  -p --publish stringArray | Port to open on the host, as outer:inner
+  --pull string | When the image is fetched ("always"|"missing"|"never") (default "policy")
+  -q --quiet | Show no progress
+  --quiet-build | Build silently
+  --quiet-pull | Fetch images silently
+  --remove-orphans | Delete containers whose service left the files
+  --rm | Delete it when it ends
+  -P --service-ports | Open the ports that the file names
+  -t --tty {hidden} | Give the process a terminal (default true)
+  --use-aliases | Answer to the service's DNS names
+  -u --user string | Account to run as: user[:group], by name or number
+  -v --volume stringArray | Volume or host path, as source:target[:options]
+  -w --workdir string | Folder that the process starts in
+compose scale | 1+ | [SERVICE=REPLICAS...] | Change how many containers services have
   +all
-  --no-deps | Don't start linked services
-compose start | 0+ | [SERVICE...] | Start services
+  --no-deps | Leave the services that they need alone
+compose start | 0+ | [SERVICE...] | Run the containers that exist already
   +all
-compose stats | 0+ | [OPTIONS] [SERVICE] | Display a live stream of container(s) resource usage statistics
+compose stats | 0+ | [OPTIONS] [SERVICE] | Watch the CPU, memory and traffic of the containers
   +all
-  -a --all | Show all containers (default shows just running)
-  --format string | Format output using a custom template:\\n'table':            Print output in table format with column headers (default)\\n'table TEMPLATE':   Print output in table format using the given Go template\\n'json':             Print in JSON format\\n'TEMPLATE':         Print output using the given Go template.\\nRefer to https://docs.docker.com/engine/cli/formatting/ for more information about formatting output with templates
-  --no-stream | Disable streaming stats and only pull the first result
-  --no-trunc | Do not truncate output
-compose stop | 0+ | [OPTIONS] [SERVICE...] | Stop services
+  -a --all | Also those that have ended
+  --format string | FORMAT
+  --no-stream | Print one sample and end
+  --no-trunc | Keep long values whole
+compose stop | 0+ | [OPTIONS] [SERVICE...] | End the containers, but keep them
   +all
-  -t --timeout int | Specify a shutdown timeout in seconds
-compose top | 0+ | [SERVICES...] | Display the running processes
+  -t --timeout int | Seconds between the stop signal and SIGKILL
+compose top | 0+ | [SERVICES...] | Show what runs inside the containers
   +all
-compose unpause | 0+ | [SERVICE...] | Unpause services
+compose unpause | 0+ | [SERVICE...] | Let frozen containers go on
   +all
-compose up | 0+ | [OPTIONS] [SERVICE...] | Create and start containers
+compose up | 0+ | [OPTIONS] [SERVICE...] | Make the engine match the project's files
   +all
-  --abort-on-container-exit | Stops all containers if any container was stopped. Incompatible with -d
-  --abort-on-container-failure | Stops all containers if any container exited with failure. Incompatible with -d
-  --always-recreate-deps | Recreate dependent containers. Incompatible with --no-recreate.
-  --attach stringArray | Restrict attaching to the specified services. Incompatible with --attach-dependencies.
-  --attach-dependencies | Automatically attach to log output of dependent services
-  --build | Build images before starting containers
-  -d --detach | Detached mode: Run containers in the background
-  --exit-code-from string | Return the exit code of the selected service container. Implies --abort-on-container-exit
-  --force-recreate | Recreate containers even if their configuration and image haven't changed
-  --menu | Enable interactive shortcuts when running attached. Incompatible with --detach. Can also be enable/disable by setting COMPOSE_MENU environment var.
-  --no-attach stringArray | Do not attach (stream logs) to the specified services
-  --no-build | Don't build an image, even if it's policy
-  --no-color | Produce monochrome output
-  --no-deps | Don't start linked services
-  --no-log-prefix | Don't print prefix in logs
-  --no-recreate | If containers already exist, don't recreate them. Incompatible with --force-recreate.
-  --no-start | Don't start the services after creating them
-  --pull string | Pull image before running ("always"|"missing"|"never") (default "policy")
-  --quiet-pull | Pull without printing progress information
-  --remove-orphans | Remove containers for services not defined in the Compose file
-  -V --renew-anon-volumes | Recreate anonymous volumes instead of retrieving data from the previous containers
-  --scale stringArray | Scale SERVICE to NUM instances. Overrides the \`scale\` setting in the Compose file if present.
-  -t --timeout int | Use this timeout in seconds for container shutdown when attached or when containers are already running
-  --timestamps | Show timestamps
-  --wait | Wait for services to be running|healthy. Implies detached mode.
-  --wait-timeout int | Maximum duration in seconds to wait for the project to be running|healthy
-  -w --watch | Watch source code and rebuild/refresh containers when files are updated.
-  -y --yes | Assume "yes" as answer to all prompts and run non-interactively
-compose version | 0 | [OPTIONS] | Show the Docker Compose version information
+  --abort-on-container-exit | End everything once one container ends; not with -d
+  --abort-on-container-failure | End everything once one container fails; not with -d
+  --always-recreate-deps | Also replace the containers that they need
+  --attach stringArray | Show the output of these services alone
+  --attach-dependencies | Also show the output of the services that they need
+  --build | Make the images first
+  -d --detach | Return at once, and leave them running
+  --exit-code-from string | End with this service, and with its status
+  --force-recreate | Replace containers although nothing differs
+  --menu | Offer keys for actions below the output
+  --no-attach stringArray | Hide the output of these services
+  --no-build | Never make an image
+  --no-color | Leave the colours out
+  --no-deps | Leave the services that they need alone
+  --no-log-prefix | Leave the container's name out of each line
+  --no-recreate | Keep containers although they differ
+  --no-start | Only prepare the containers
+  --pull string | When the image is fetched ("always"|"missing"|"never") (default "policy")
+  --quiet-pull | Fetch images silently
+  --remove-orphans | Delete containers whose service left the files
+  -V --renew-anon-volumes | Give replaced containers empty anonymous volumes
+  --scale stringArray | SERVICE=NUM, instead of the file's \`scale\`
+  -t --timeout int | Seconds between the stop signal and SIGKILL
+  --timestamps | Put the time before each line
+  --wait | Return when all run and are healthy
+  --wait-timeout int | Seconds after which --wait gives up
+  -w --watch | Also bring edits of the source in
+  -y --yes | Skip the questions
+compose version | 0 | [OPTIONS] | Print the release of Compose
   +all
-  -f --format string | Format the output. Values: [pretty | json]. (Default: pretty)
-  --short | Shows only Compose's version number
-compose wait | 1+ | SERVICE [SERVICE...] [OPTIONS] | Block until containers of all (or specified) services stop.
+  -f --format string | pretty or json (Default: pretty)
+  --short | Print the bare number
+compose wait | 1+ | SERVICE [SERVICE...] [OPTIONS] | Return when the containers have ended
   +all
-  --down-project | Drops project when the first container stops
-compose watch | 0+ | [SERVICE...] | Watch build context for service and rebuild/refresh containers when files are updated
+  --down-project | Then take the whole project away
+compose watch | 0+ | [SERVICE...] | Bring edits of the source into the containers
   +all
-  --no-up | Do not build & start services before watching
-  --prune | Prune dangling images on rebuild (default true)
-  --quiet | hide build output
+  --no-up | Expect that the services run already
+  --prune | Delete the images that a build replaces (default true)
+  --quiet | Build silently
 `;

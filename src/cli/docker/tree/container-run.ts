@@ -1,118 +1,118 @@
 /** The two commands that make containers. */
 export const containerRunTree = `
 +container
-  --dns-opt list {hidden} | Set DNS options
-  --net network {hidden} | Connect a container to a network
-  --net-alias list {hidden} | Add network-scoped alias for the container
-  --add-host list | Add a custom host-to-IP mapping (host:ip)
-  --annotation map {1.43} | Add an annotation to the container (passed through to the OCI runtime) (default map[])
-  -a --attach list | Attach to STDIN, STDOUT or STDERR
-  --blkio-weight uint16 | Block IO (relative weight), between 10 and 1000, or 0 to disable (default 0)
-  --blkio-weight-device list | Block IO weight (relative device weight) (default [])
-  --cap-add list | Add Linux capabilities
-  --cap-drop list | Drop Linux capabilities
-  --cgroup-parent string | Optional parent cgroup for the container
-  --cgroupns string | Cgroup namespace to use (host|private)\\n'host':    Run the container in the Docker host's cgroup namespace\\n'private': Run the container in its own private cgroup namespace\\n'':        Use the cgroup namespace as configured by the\\n           default-cgroupns-mode option on the daemon (default)
-  --cidfile string | Write the container ID to the file
-  --cpu-count int {windows} | CPU count (Windows only)
-  --cpu-percent int {windows} | CPU percent (Windows only)
-  --cpu-period int | Limit CPU CFS (Completely Fair Scheduler) period
-  --cpu-quota int | Limit CPU CFS (Completely Fair Scheduler) quota
-  --cpu-rt-period int | Limit CPU real-time period in microseconds
-  --cpu-rt-runtime int | Limit CPU real-time runtime in microseconds
-  -c --cpu-shares int | CPU shares (relative weight)
-  --cpus decimal | Number of CPUs
-  --cpuset-cpus string | CPUs in which to allow execution (0-3, 0,1)
-  --cpuset-mems string | MEMs in which to allow execution (0-3, 0,1)
-  --device list | Add a host device to the container
-  --device-cgroup-rule list | Add a rule to the cgroup allowed devices list
-  --device-read-bps list | Limit read rate (bytes per second) from a device (default [])
-  --device-read-iops list | Limit read rate (IO per second) from a device (default [])
-  --device-write-bps list | Limit write rate (bytes per second) to a device (default [])
-  --device-write-iops list | Limit write rate (IO per second) to a device (default [])
-  --disable-content-trust | Skip image verification (default true)
-  --dns list | Set custom DNS servers
-  --dns-option list | Set DNS options
-  --dns-search list | Set custom DNS search domains
-  --domainname string | Container NIS domain name
-  --entrypoint string | Overwrite the default ENTRYPOINT of the image
-  -e --env list | Set environment variables
-  --env-file list | Read in a file of environment variables
-  --expose list | Expose a port or a range of ports
-  --gpus gpu-request | GPU devices to add to the container ('all' to pass all GPUs)
-  --group-add list | Add additional groups to join
-  --health-cmd string | Command to run to check health
-  --health-interval duration | Time between running the check (ms|s|m|h) (default 0s)
-  --health-retries int | Consecutive failures needed to report unhealthy
-  --health-start-interval duration {1.44} | Time between running the check during the start period (ms|s|m|h) (default 0s)
-  --health-start-period duration | Start period for the container to initialize before starting health-retries countdown (ms|s|m|h) (default 0s)
-  --health-timeout duration | Maximum time to allow one check to run (ms|s|m|h) (default 0s)
-  --help | Print usage
-  -h --hostname string | Container host name
-  --init | Run an init inside the container that forwards signals and reaps processes
-  -i --interactive | Keep STDIN open even if not attached
-  --io-maxbandwidth bytes {windows} | Maximum IO bandwidth limit for the system drive (Windows only)
-  --io-maxiops uint {windows} | Maximum IOps limit for the system drive (Windows only)
-  --ip string | IPv4 address (e.g., 172.30.100.104)
-  --ip6 string | IPv6 address (e.g., 2001:db8::33)
-  --ipc string | IPC mode to use
-  --isolation string | Container isolation technology
-  --kernel-memory bytes | Kernel memory limit
-  -l --label list | Set meta data on a container
-  --label-file list | Read in a line delimited file of labels
-  --link list | Add link to another container
-  --link-local-ip list | Container IPv4/IPv6 link-local addresses
-  --log-driver string | Logging driver for the container
-  --log-opt list | Log driver options
-  --mac-address string | Container MAC address (e.g., 92:d0:c6:0a:29:33)
-  -m --memory bytes | Memory limit
-  --memory-reservation bytes | Memory soft limit
-  --memory-swap bytes | Swap limit equal to memory plus swap: '-1' to enable unlimited swap
-  --memory-swappiness int | Tune container memory swappiness (0 to 100) (default -1)
-  --mount mount | Attach a filesystem mount to the container
-  --name string | Assign a name to the container
-  --network network | Connect a container to a network
-  --network-alias list | Add network-scoped alias for the container
-  --no-healthcheck | Disable any container-specified HEALTHCHECK
-  --oom-kill-disable | Disable OOM Killer
-  --oom-score-adj int | Tune host's OOM preferences (-1000 to 1000)
-  --pid string | PID namespace to use
-  --pids-limit int | Tune container pids limit (set -1 for unlimited)
-  --platform string | Set platform if server is multi-platform capable
-  --privileged | Give extended privileges to this container
-  -p --publish list | Publish a container's port(s) to the host
-  -P --publish-all | Publish all exposed ports to random ports
-  -q --quiet | Suppress the pull output
-  --read-only | Mount the container's root filesystem as read only
-  --restart string | Restart policy to apply when a container exits (default "no")
-  --rm | Automatically remove the container and its associated anonymous volumes when it exits
-  --runtime string | Runtime to use for this container
-  --security-opt list | Security Options
-  --shm-size bytes | Size of /dev/shm
-  --stop-signal string | Signal to stop the container
-  --stop-timeout int | Timeout (in seconds) to stop a container
-  --storage-opt list | Storage driver options for the container
-  --sysctl map | Sysctl options (default map[])
-  --tmpfs list | Mount a tmpfs directory
-  -t --tty | Allocate a pseudo-TTY
-  --ulimit ulimit | Ulimit options (default [])
-  --use-api-socket | Bind mount Docker API socket and required auth
-  -u --user string | Username or UID (format: <name|uid>[:<group|gid>])
-  --userns string | User namespace to use
-  --uts string | UTS namespace to use
-  -v --volume list | Bind mount a volume
-  --volume-driver string | Optional volume driver for the container
-  --volumes-from list | Mount volumes from the specified container(s)
-  -w --workdir string | Working directory inside the container
-container run | 1+ verbatim | [OPTIONS] IMAGE [COMMAND] [ARG...] | Create and run a new container from an image
+  --dns-opt list {hidden} | Older name of --dns-option
+  --net network {hidden} | Older name of --network
+  --net-alias list {hidden} | Older name of --network-alias
+  --add-host list | Entry for /etc/hosts, as name:address
+  --annotation map {1.43} | Note for the runtime, as key=value (default map[])
+  -a --attach list | Stream to join: stdin, stdout or stderr
+  --blkio-weight uint16 | Share of disk time, from 10 to 1000; 0 sets none (default 0)
+  --blkio-weight-device list | Share of one disk's time, as path:weight (default [])
+  --cap-add list | Kernel capability to grant
+  --cap-drop list | Kernel capability to withhold
+  --cgroup-parent string | Control group to run below
+  --cgroupns string | View of the control groups: host or private; else the engine decides
+  --cidfile string | File that gets the new ID
+  --cpu-count int {windows} | Windows: how many processors
+  --cpu-percent int {windows} | Windows: share of the processors
+  --cpu-period int | Microseconds that --cpu-quota refers to
+  --cpu-quota int | Microseconds of CPU time in each period
+  --cpu-rt-period int | Microseconds that --cpu-rt-runtime refers to
+  --cpu-rt-runtime int | Microseconds at real-time priority in each period
+  -c --cpu-shares int | Weight when containers compete for cores
+  --cpus decimal | Most cores, as 1.5
+  --cpuset-cpus string | Pin it to these cores, as 0-2 or 1,3
+  --cpuset-mems string | Pin it to these NUMA nodes, as 0-2 or 1,3
+  --device list | Path below /dev to pass in
+  --device-cgroup-rule list | Permit devices by type and numbers
+  --device-read-bps list | Most bytes read in a second, as path:rate (default [])
+  --device-read-iops list | Most reads in a second, as path:rate (default [])
+  --device-write-bps list | Most bytes written in a second, as path:rate (default [])
+  --device-write-iops list | Most writes in a second, as path:rate (default [])
+  --disable-content-trust | Work without signatures (default true)
+  --dns list | Name server for outside names
+  --dns-option list | Entry for the options line of resolv.conf
+  --dns-search list | Domain to try behind short names
+  --domainname string | Domain behind the host name
+  --entrypoint string | Program to run instead of the image's
+  -e --env list | Variable for the process, as NAME=value
+  --env-file list | File with NAME=value lines for the process
+  --expose list | Declare inner ports without opening them
+  --gpus gpu-request | Graphics cards to pass in, or all
+  --group-add list | Put the process into this group, too
+  --health-cmd string | Shell line that tests the container
+  --health-interval duration | Pause between two tests (ms|s|m|h) (default 0s)
+  --health-retries int | Failed tests in a row that mean unhealthy
+  --health-start-interval duration {1.44} | Pause between two tests while it starts (ms|s|m|h) (default 0s)
+  --health-start-period duration | First period, in which failed tests don't count (ms|s|m|h) (default 0s)
+  --health-timeout duration | A slower test has failed (ms|s|m|h) (default 0s)
+  --help | Show this text
+  -h --hostname string | Name that the container calls itself
+  --init | Put a small init at PID 1
+  -i --interactive | Pass your input to the process
+  --io-maxbandwidth bytes {windows} | Windows: most bytes in a second on the system disk
+  --io-maxiops uint {windows} | Windows: most operations in a second on the system disk
+  --ip string | Fixed IPv4 address on the network
+  --ip6 string | Fixed IPv6 address on the network
+  --ipc string | Whose shared memory it sees
+  --isolation string | Windows: process or hyperv
+  --kernel-memory bytes | Most memory for the kernel's own data
+  -l --label list | Label to set, as key=value
+  --label-file list | File with key=value lines for labels
+  --link list | Reach another container by an alias, as name:alias
+  --link-local-ip list | Further address that is valid on the link alone
+  --log-driver string | Where the output goes
+  --log-opt list | Setting of the log driver, as key=value
+  --mac-address string | Fixed hardware address
+  -m --memory bytes | Most memory; beyond it a process is killed
+  --memory-reservation bytes | Memory that it keeps when the host runs short
+  --memory-swap bytes | Most memory and swap together; -1 has no limit
+  --memory-swappiness int | Readiness to swap, from 0 to 100 (default -1)
+  --mount mount | Volume, host path or tmpfs, as key=value pairs
+  --name string | What to call it
+  --network network | Network to join
+  --network-alias list | Further DNS name on the network
+  --no-healthcheck | Never test, whatever the image says
+  --oom-kill-disable | At the memory limit, stall instead of being killed
+  --oom-score-adj int | From -1000 to 1000; higher is killed first without memory
+  --pid string | Whose processes it sees
+  --pids-limit int | Most processes; -1 has no limit
+  --platform string | System and processor, as linux/arm64
+  --privileged | Lift the restrictions, and grant all capabilities
+  -p --publish list | Port to open on the host, as outer:inner
+  -P --publish-all | Open a free host port for each declared port
+  -q --quiet | Fetch the image silently
+  --read-only | Forbid writing outside of mounts
+  --restart string | When the engine starts it again (default "no")
+  --rm | Delete it when it ends, with its anonymous volumes
+  --runtime string | OCI program that starts it, as runc
+  --security-opt list | Setting for seccomp, AppArmor or SELinux
+  --shm-size bytes | Room for shared memory
+  --stop-signal string | The program ends on this signal
+  --stop-timeout int | Seconds between the stop signal and SIGKILL
+  --storage-opt list | Setting of the writable layer, as size=10G
+  --sysctl map | Kernel parameter, as name=value (default map[])
+  --tmpfs list | Path whose files live in memory
+  -t --tty | Give the process a terminal
+  --ulimit ulimit | Limit of the process, as name=soft[:hard] (default [])
+  --use-api-socket | Let it use this engine and your logins
+  -u --user string | Account to run as: user[:group], by name or number
+  --userns string | "host" switches the mapping of users off
+  --uts string | "host" shares the machine's name
+  -v --volume list | Volume or host path, as source:target[:options]
+  --volume-driver string | Plugin that makes its new volumes
+  --volumes-from list | Share the mounts of another container
+  -w --workdir string | Folder that the process starts in
+container run | 1+ verbatim | [OPTIONS] IMAGE [COMMAND] [ARG...] | Start an image in a fresh container
   = docker container run, docker run
   +container
-  -d --detach | Run container in background and print container ID
-  --detach-keys string | Override the key sequence for detaching a container
-  --pull string | Pull image before running ("always", "missing", "never") (default "missing")
-  --sig-proxy | Proxy received signals to the process (default true)
-container create | 1+ verbatim | [OPTIONS] IMAGE [COMMAND] [ARG...] | Create a new container
+  -d --detach | Return at once, and leave it running
+  --detach-keys string | Keys that let go of it, instead of Ctrl-P Ctrl-Q
+  --pull string | When the image is fetched ("always", "missing", "never") (default "missing")
+  --sig-proxy | Hand signals such as Ctrl-C on (default true)
+container create | 1+ verbatim | [OPTIONS] IMAGE [COMMAND] [ARG...] | Prepare a container without starting it
   = docker container create, docker create
   +container
-  --pull string | Pull image before creating ("always", "|missing", "never") (default "missing")
+  --pull string | When the image is fetched (default "missing")
 `;

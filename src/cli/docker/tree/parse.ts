@@ -11,16 +11,9 @@ import type { Command, Flag, FlagType, Needs } from '../command';
  * Operands are a number, `1+` or `0-1`; `verbatim` after them means that flags end at the first one. A line `+set` at the
  * margin begins a set of flags that several commands have. `\n` is a new line.
  */
-const formatFor = (table: string) => `Format output using a custom template:
-${table}'json':             Print in JSON format
-'TEMPLATE':         Print output using the given Go template.
-Refer to https://docs.docker.com/go/formatting/ for more information about formatting output with templates`;
-
 const sharedUsage: Readonly<Record<string, string>> = {
-  FORMAT: formatFor(`'table':            Print output in table format with column headers (default)
-'table TEMPLATE':   Print output in table format using the given Go template
-`),
-  'FORMAT INSPECT': formatFor(''),
+  FORMAT: 'table, json, or a Go template; "table TEMPLATE" adds a heading',
+  'FORMAT INSPECT': 'json, or a Go template',
 };
 
 interface Growing extends Omit<Command, 'flags' | 'commands'> {

@@ -1,171 +1,171 @@
 /** The service commands. */
 export const serviceTree = `
 +service
-  --cap-add list | Add Linux capabilities
-  --cap-drop list | Drop Linux capabilities
-  --credential-spec credential-spec | Credential spec for managed service account (Windows only)
-  -d --detach | Exit immediately instead of waiting for the service to converge
-  --entrypoint command | Overwrite the default ENTRYPOINT of the image
-  --health-cmd string | Command to run to check health
-  --health-interval duration | Time between running the check (ms|s|m|h)
-  --health-retries int | Consecutive failures needed to report unhealthy
-  --health-start-interval duration {1.44} | Time between running the check during the start period (ms|s|m|h)
-  --health-start-period duration | Start period for the container to initialize before counting retries towards unstable (ms|s|m|h)
-  --health-timeout duration | Maximum time to allow one check to run (ms|s|m|h)
-  --hostname string | Container hostname
-  --init | Use an init inside each service container to forward signals and reap processes
-  --isolation string | Service container isolation mode
-  --limit-cpu decimal | Limit CPUs
-  --limit-memory bytes | Limit Memory
-  --limit-pids int | Limit maximum number of processes (default 0 = unlimited)
-  --log-driver string | Logging driver for service
-  --log-opt list | Logging driver options
-  --max-concurrent uint | Number of job tasks to run concurrently (default equal to --replicas)
-  --memory-swap bytes {1.52} | Swap Bytes (-1 for unlimited)
-  --memory-swappiness int {1.52} | Tune memory swappiness (0-100), -1 to reset to default (default -1)
-  --no-healthcheck | Disable any container-specified HEALTHCHECK
-  --no-resolve-image | Do not query the registry to resolve image digest and supported platforms
-  --oom-score-adj int {1.46} | Tune host's OOM preferences (-1000 to 1000)\u0020
-  -q --quiet | Suppress progress output
-  --read-only | Mount the container's root filesystem as read only
-  --replicas uint | Number of tasks
-  --replicas-max-per-node uint | Maximum number of tasks per node (default 0 = unlimited)
-  --reserve-cpu decimal | Reserve CPUs
-  --reserve-memory bytes | Reserve Memory
-  --restart-max-attempts uint | Maximum number of restarts before giving up
-  --restart-window duration | Window used to evaluate the restart policy (ns|us|ms|s|m|h)
-  --stop-signal string | Signal to stop the container
-  -t --tty | Allocate a pseudo-TTY
-  -u --user string | Username or UID (format: <name|uid>[:<group|gid>])
-  --with-registry-auth | Send registry authentication details to swarm agents
-  -w --workdir string | Working directory inside the container
-service {manager} |  |  | Manage Swarm services
-service create | 1+ verbatim | [OPTIONS] IMAGE [COMMAND] [ARG...] | Create a new service
+  --cap-add list | Kernel capability to grant
+  --cap-drop list | Kernel capability to withhold
+  --credential-spec credential-spec | Windows: source of the gMSA account
+  -d --detach | Return before the tasks run
+  --entrypoint command | Program to run instead of the image's
+  --health-cmd string | Shell line that tests the container
+  --health-interval duration | Pause between two tests (ms|s|m|h)
+  --health-retries int | Failed tests in a row that mean unhealthy
+  --health-start-interval duration {1.44} | Pause between two tests while it starts (ms|s|m|h)
+  --health-start-period duration | First period, in which failed tests don't count (ms|s|m|h)
+  --health-timeout duration | A slower test has failed (ms|s|m|h)
+  --hostname string | Name that the container calls itself
+  --init | Put a small init at PID 1
+  --isolation string | Windows: process or hyperv
+  --limit-cpu decimal | Most cores for each task
+  --limit-memory bytes | Most memory for each task
+  --limit-pids int | Most processes for each task (default 0 = unlimited)
+  --log-driver string | Where the output goes
+  --log-opt list | Setting of the log driver, as key=value
+  --max-concurrent uint | Most tasks of a job at one time (default equal to --replicas)
+  --memory-swap bytes {1.52} | Most swap for each task; -1 has no limit
+  --memory-swappiness int {1.52} | Readiness to swap, from 0 to 100 (default -1)
+  --no-healthcheck | Never test, whatever the image says
+  --no-resolve-image | Keep the tag instead of pinning a digest
+  --oom-score-adj int {1.46} | From -1000 to 1000; higher is killed first without memory
+  -q --quiet | Wait without progress bars
+  --read-only | Forbid writing outside of mounts
+  --replicas uint | How many copies run
+  --replicas-max-per-node uint | Most copies on one node (default 0 = unlimited)
+  --reserve-cpu decimal | Cores that a node must have free
+  --reserve-memory bytes | Memory that a node must have free
+  --restart-max-attempts uint | Stop replacing a task after so many tries
+  --restart-window duration | Only tries within this period count (ns|us|ms|s|m|h)
+  --stop-signal string | The program ends on this signal
+  -t --tty | Give the process a terminal
+  -u --user string | Account to run as: user[:group], by name or number
+  --with-registry-auth | Hand your registry login to the nodes
+  -w --workdir string | Folder that the process starts in
+service {manager} |  |  | Work with a swarm's services
+service create | 1+ verbatim | [OPTIONS] IMAGE [COMMAND] [ARG...] | Start a service whose tasks run an image
   +service
-  --config config | Specify configurations to expose to the service
-  --constraint list | Placement constraints
-  --container-label list | Container labels
-  --dns list | Set custom DNS servers
-  --dns-option list | Set DNS options
-  --dns-search list | Set custom DNS search domains
-  --endpoint-mode string | Endpoint mode (vip or dnsrr) (default "vip")
-  -e --env list | Set environment variables
-  --env-file list | Read in a file of environment variables
-  --generic-resource list | User defined resources
-  --group list | Set one or more supplementary user groups for the container
-  --host list | Set one or more custom host-to-IP mappings (host:ip)
-  -l --label list | Service labels
-  --mode string | Service mode ("replicated", "global", "replicated-job", "global-job") (default "replicated")
-  --mount mount | Attach a filesystem mount to the service
-  --name string | Service name
-  --network network | Network attachments
-  --placement-pref pref | Add a placement preference
-  -p --publish port | Publish a port as a node port
-  --restart-condition string | Restart when condition is met ("none", "on-failure", "any") (default "any")
-  --restart-delay duration | Delay between restart attempts (ns|us|ms|s|m|h) (default 5s)
-  --rollback-delay duration | Delay between task rollbacks (ns|us|ms|s|m|h) (default 0s)
-  --rollback-failure-action string | Action on rollback failure ("pause", "continue") (default "pause")
-  --rollback-max-failure-ratio float | Failure rate to tolerate during a rollback (default 0)
-  --rollback-monitor duration | Duration after each task rollback to monitor for failure (ns|us|ms|s|m|h) (default 5s)
-  --rollback-order string | Rollback order ("start-first", "stop-first") (default "stop-first")
-  --rollback-parallelism uint | Maximum number of tasks rolled back simultaneously (0 to roll back all at once) (default 1)
-  --secret secret | Specify secrets to expose to the service
-  --stop-grace-period duration | Time to wait before force killing a container (ns|us|ms|s|m|h) (default 10s)
-  --sysctl list | Sysctl options
-  --ulimit ulimit | Ulimit options (default [])
-  --update-delay duration | Delay between updates (ns|us|ms|s|m|h) (default 0s)
-  --update-failure-action string | Action on update failure ("pause", "continue", "rollback") (default "pause")
-  --update-max-failure-ratio float | Failure rate to tolerate during an update (default 0)
-  --update-monitor duration | Duration after each task update to monitor for failure (ns|us|ms|s|m|h) (default 5s)
-  --update-order string | Update order ("start-first", "stop-first") (default "stop-first")
-  --update-parallelism uint | Maximum number of tasks updated simultaneously (0 to update all at once) (default 1)
-service inspect | 1+ | [OPTIONS] SERVICE [SERVICE...] | Display detailed information on one or more services
+  --config config | Config to put into the containers as a file
+  --constraint list | Condition that a task's node must meet
+  --container-label list | Label for each container, as key=value
+  --dns list | Name server for outside names
+  --dns-option list | Entry for the options line of resolv.conf
+  --dns-search list | Domain to try behind short names
+  --endpoint-mode string | The name gives one address (vip) or the tasks' (dnsrr) (default "vip")
+  -e --env list | Variable for the process, as NAME=value
+  --env-file list | File with NAME=value lines for the process
+  --generic-resource list | Special resource that a node must have free
+  --group list | Further group of the process
+  --host list | Entry for /etc/hosts, as name:address
+  -l --label list | Label to set, as key=value
+  --mode string | How tasks are counted ("replicated", "global", "replicated-job", "global-job") (default "replicated")
+  --mount mount | Volume, host path or tmpfs, as key=value pairs
+  --name string | What to call it
+  --network network | Network to join
+  --placement-pref pref | Label to spread the tasks over
+  -p --publish port | Port to open on the nodes, as outer:inner
+  --restart-condition string | Which ended tasks are replaced ("none", "on-failure", "any") (default "any")
+  --restart-delay duration | Pause before a task is replaced (ns|us|ms|s|m|h) (default 5s)
+  --rollback-delay duration | Pause between the batches of a rollback (ns|us|ms|s|m|h) (default 0s)
+  --rollback-failure-action string | What a failing rollback does ("pause", "continue") (default "pause")
+  --rollback-max-failure-ratio float | Share of tasks that may fail in a rollback (default 0)
+  --rollback-monitor duration | A task that ends sooner fails the rollback (ns|us|ms|s|m|h) (default 5s)
+  --rollback-order string | Whether tasks overlap in a rollback ("start-first", "stop-first") (default "stop-first")
+  --rollback-parallelism uint | Tasks in each batch of a rollback; 0 takes all (default 1)
+  --secret secret | Secret to put below /run/secrets
+  --stop-grace-period duration | Time between the stop signal and SIGKILL (ns|us|ms|s|m|h) (default 10s)
+  --sysctl list | Kernel parameter, as name=value
+  --ulimit ulimit | Limit of the process, as name=soft[:hard] (default [])
+  --update-delay duration | Pause between the batches of an update (ns|us|ms|s|m|h) (default 0s)
+  --update-failure-action string | What a failing update does ("pause", "continue", "rollback") (default "pause")
+  --update-max-failure-ratio float | Share of tasks that may fail in an update (default 0)
+  --update-monitor duration | A task that ends sooner fails the update (ns|us|ms|s|m|h) (default 5s)
+  --update-order string | Whether old and new tasks overlap ("start-first", "stop-first") (default "stop-first")
+  --update-parallelism uint | Tasks in each batch of an update; 0 takes all (default 1)
+service inspect | 1+ | [OPTIONS] SERVICE [SERVICE...] | Print the full record of services
   -f --format string | FORMAT INSPECT
-  --pretty | Print the information in a human friendly format
-service logs | 1 | [OPTIONS] SERVICE|TASK | Fetch the logs of a service or task
-  --details | Show extra details provided to logs
-  -f --follow | Follow log output
-  --no-resolve | Do not map IDs to Names in output
-  --no-task-ids | Do not include task IDs in output
-  --no-trunc | Do not truncate output
-  --raw | Do not neatly format logs
-  --since string | Show logs since timestamp (e.g. "2013-01-02T13:23:37Z") or relative (e.g. "42m" for 42 minutes)
-  -n --tail string | Number of lines to show from the end of the logs (default "all")
-  -t --timestamps | Show timestamps
-service ls | 0 | [OPTIONS] | List services
+  --pretty | Print text instead of JSON
+service logs | 1 | [OPTIONS] SERVICE|TASK | Print what a service's tasks wrote
+  --details | Add the attributes of each line
+  -f --follow | Keep printing new lines
+  --no-resolve | Print IDs in the place of names
+  --no-task-ids | Leave the task's ID out of each line
+  --no-trunc | Keep long values whole
+  --raw | Print the bare lines
+  --since string | Begin at this time, or so long ago, as 10m
+  -n --tail string | Only so many of the last lines (default "all")
+  -t --timestamps | Put the time before each line
+service ls | 0 | [OPTIONS] | Show each service with its replicas
   = docker service ls, docker service list
-  -f --filter filter | Filter output based on conditions provided
+  -f --filter filter | Only those that match, as key=value
   --format string | FORMAT
-  -q --quiet | Only display IDs
-service ps | 1+ | [OPTIONS] SERVICE [SERVICE...] | List the tasks of one or more services
-  -f --filter filter | Filter output based on conditions provided
-  --format string | Pretty-print tasks using a Go template
-  --no-resolve | Do not map IDs to Names
-  --no-trunc | Do not truncate output
-  -q --quiet | Only display task IDs
-service rm | 1+ | SERVICE [SERVICE...] | Remove one or more services
+  -q --quiet | Print IDs alone
+service ps | 1+ | [OPTIONS] SERVICE [SERVICE...] | Show where the tasks of services run
+  -f --filter filter | Only those that match, as key=value
+  --format string | Go template for each row
+  --no-resolve | Print IDs in the place of names
+  --no-trunc | Keep long values whole
+  -q --quiet | Print IDs alone
+service rm | 1+ | SERVICE [SERVICE...] | Delete services and stop their tasks
   = docker service rm, docker service remove
-service rollback | 1 | [OPTIONS] SERVICE | Revert changes to a service's configuration
-  -d --detach | Exit immediately instead of waiting for the service to converge
-  -q --quiet | Suppress progress output
-service scale | 1+ | SERVICE=REPLICAS [SERVICE=REPLICAS...] | Scale one or multiple replicated services
-  -d --detach | Exit immediately instead of waiting for the service to converge
-service update | 1 | [OPTIONS] SERVICE | Update a service
+service rollback | 1 | [OPTIONS] SERVICE | Go back to a service's previous spec
+  -d --detach | Return before the tasks run
+  -q --quiet | Wait without progress bars
+service scale | 1+ | SERVICE=REPLICAS [SERVICE=REPLICAS...] | Change how many tasks services have
+  -d --detach | Return before the tasks run
+service update | 1 | [OPTIONS] SERVICE | Change a service's spec and roll it out
   +service
-  --args command | Service command args
-  --config-add config | Add or update a config file on a service
-  --config-rm list | Remove a configuration file
-  --constraint-add list | Add or update a placement constraint
-  --constraint-rm list | Remove a constraint
-  --container-label-add list | Add or update a container label
-  --container-label-rm list | Remove a container label by its key
-  --dns-add list | Add or update a custom DNS server
-  --dns-option-add list | Add or update a DNS option
-  --dns-option-rm list | Remove a DNS option
-  --dns-rm list | Remove a custom DNS server
-  --dns-search-add list | Add or update a custom DNS search domain
-  --dns-search-rm list | Remove a DNS search domain
-  --endpoint-mode string | Endpoint mode (vip or dnsrr)
-  --env-add list | Add or update an environment variable
-  --env-rm list | Remove an environment variable
-  --force | Force update even if no changes require it
-  --generic-resource-add list | Add a Generic resource
-  --generic-resource-rm list | Remove a Generic resource
-  --group-add list | Add an additional supplementary user group to the container
-  --group-rm list | Remove a previously added supplementary user group from the container
-  --host-add list | Add a custom host-to-IP mapping ("host:ip")
-  --host-rm list | Remove a custom host-to-IP mapping ("host:ip")
-  --image string | Service image tag
-  --label-add list | Add or update a service label
-  --label-rm list | Remove a label by its key
-  --mount-add mount | Add or update a mount on a service
-  --mount-rm list | Remove a mount by its target path
-  --network-add network | Add a network
-  --network-rm list | Remove a network
-  --placement-pref-add pref | Add a placement preference
-  --placement-pref-rm pref | Remove a placement preference
-  --publish-add port | Add or update a published port
-  --publish-rm port | Remove a published port by its target port
-  --restart-condition string | Restart when condition is met ("none", "on-failure", "any")
-  --restart-delay duration | Delay between restart attempts (ns|us|ms|s|m|h)
-  --rollback | Rollback to previous specification
-  --rollback-delay duration | Delay between task rollbacks (ns|us|ms|s|m|h)
-  --rollback-failure-action string | Action on rollback failure ("pause", "continue")
-  --rollback-max-failure-ratio float | Failure rate to tolerate during a rollback
-  --rollback-monitor duration | Duration after each task rollback to monitor for failure (ns|us|ms|s|m|h)
-  --rollback-order string | Rollback order ("start-first", "stop-first")
-  --rollback-parallelism uint | Maximum number of tasks rolled back simultaneously (0 to roll back all at once)
-  --secret-add secret | Add or update a secret on a service
-  --secret-rm list | Remove a secret
-  --stop-grace-period duration | Time to wait before force killing a container (ns|us|ms|s|m|h)
-  --sysctl-add list | Add or update a Sysctl option
-  --sysctl-rm list | Remove a Sysctl option
-  --ulimit-add ulimit | Add or update a ulimit option (default [])
-  --ulimit-rm list | Remove a ulimit option
-  --update-delay duration | Delay between updates (ns|us|ms|s|m|h)
-  --update-failure-action string | Action on update failure ("pause", "continue", "rollback")
-  --update-max-failure-ratio float | Failure rate to tolerate during an update
-  --update-monitor duration | Duration after each task update to monitor for failure (ns|us|ms|s|m|h)
-  --update-order string | Update order ("start-first", "stop-first")
-  --update-parallelism uint | Maximum number of tasks updated simultaneously (0 to update all at once)
+  --args command | New arguments of the program
+  --config-add config | Give the containers this config
+  --config-rm list | Take this config away
+  --constraint-add list | New condition for the nodes
+  --constraint-rm list | Drop this condition
+  --container-label-add list | Set this label on the containers
+  --container-label-rm list | Drop the containers' label with this key
+  --dns-add list | Also ask this name server
+  --dns-option-add list | Put this option into resolv.conf
+  --dns-option-rm list | Take this option out of resolv.conf
+  --dns-rm list | Stop asking this name server
+  --dns-search-add list | Also try this domain
+  --dns-search-rm list | Stop trying this domain
+  --endpoint-mode string | The name gives one address (vip) or the tasks' (dnsrr)
+  --env-add list | Set NAME=value
+  --env-rm list | Unset this variable
+  --force | Replace the tasks although nothing differs
+  --generic-resource-add list | Also require this special resource
+  --generic-resource-rm list | Stop requiring this special resource
+  --group-add list | Put the process into this group, too
+  --group-rm list | Take the process out of this group
+  --host-add list | Put name:address into /etc/hosts
+  --host-rm list | Take this entry out of /etc/hosts
+  --image string | Run this image from now on
+  --label-add list | Set this label, as key=value
+  --label-rm list | Drop the label with this key
+  --mount-add mount | Mount this, replacing a mount at its target
+  --mount-rm list | Unmount the path in the container
+  --network-add network | Join this network
+  --network-rm list | Leave this network
+  --placement-pref-add pref | Also spread the tasks over this label
+  --placement-pref-rm pref | Stop spreading over this label
+  --publish-add port | Open this port on the nodes
+  --publish-rm port | Close the ports that lead to this inner port
+  --restart-condition string | Which ended tasks are replaced ("none", "on-failure", "any")
+  --restart-delay duration | Pause before a task is replaced (ns|us|ms|s|m|h)
+  --rollback | Go back to the spec before this one
+  --rollback-delay duration | Pause between the batches of a rollback (ns|us|ms|s|m|h)
+  --rollback-failure-action string | What a failing rollback does ("pause", "continue")
+  --rollback-max-failure-ratio float | Share of tasks that may fail in a rollback
+  --rollback-monitor duration | A task that ends sooner fails the rollback (ns|us|ms|s|m|h)
+  --rollback-order string | Whether tasks overlap in a rollback ("start-first", "stop-first")
+  --rollback-parallelism uint | Tasks in each batch of a rollback; 0 takes all
+  --secret-add secret | Give the containers this secret
+  --secret-rm list | Take this secret away
+  --stop-grace-period duration | Time between the stop signal and SIGKILL (ns|us|ms|s|m|h)
+  --sysctl-add list | Set this kernel parameter
+  --sysctl-rm list | Unset this kernel parameter
+  --ulimit-add ulimit | Set this limit of the process (default [])
+  --ulimit-rm list | Unset this limit of the process
+  --update-delay duration | Pause between the batches of an update (ns|us|ms|s|m|h)
+  --update-failure-action string | What a failing update does ("pause", "continue", "rollback")
+  --update-max-failure-ratio float | Share of tasks that may fail in an update
+  --update-monitor duration | A task that ends sooner fails the update (ns|us|ms|s|m|h)
+  --update-order string | Whether old and new tasks overlap ("start-first", "stop-first")
+  --update-parallelism uint | Tasks in each batch of an update; 0 takes all
 `;

@@ -1,140 +1,140 @@
 /** The commands about the swarm, its nodes, and what it keeps. */
 export const swarmTree = `
-swarm |  |  | Manage Swarm
-swarm ca {manager} | 0 | [OPTIONS] | Display and rotate the root CA
-  --ca-cert pem-file | Path to the PEM-formatted root CA certificate to use for the new cluster
-  --ca-key pem-file | Path to the PEM-formatted root CA key to use for the new cluster
-  --cert-expiry duration | Validity period for node certificates (ns|us|ms|s|m|h) (default 2160h0m0s)
-  -d --detach | Exit immediately instead of waiting for the root rotation to converge
-  --external-ca external-ca | Specifications of one or more certificate signing endpoints
-  -q --quiet | Suppress progress output
-  --rotate | Rotate the swarm CA - if no certificate or key are provided, new ones will be generated
-swarm init | 0 | [OPTIONS] | Initialize a swarm
-  --advertise-addr string | Advertised address (format: "<ip|interface>[:port]")
-  --autolock | Enable manager autolocking (requiring an unlock key to start a stopped manager)
-  --availability string | Availability of the node ("active", "pause", "drain") (default "active")
-  --cert-expiry duration | Validity period for node certificates (ns|us|ms|s|m|h) (default 2160h0m0s)
-  --data-path-addr string | Address or interface to use for data path traffic (format: "<ip|interface>")
-  --data-path-port uint32 | Port number to use for data path traffic (1024 - 49151). If no value is set or is set to 0, the default port (4789) is used.
-  --default-addr-pool ipNetSlice | default address pool in CIDR format (default [])
-  --default-addr-pool-mask-length uint32 | default address pool subnet mask length (default 24)
-  --dispatcher-heartbeat duration | Dispatcher heartbeat period (ns|us|ms|s|m|h) (default 5s)
-  --external-ca external-ca | Specifications of one or more certificate signing endpoints
-  --force-new-cluster | Force create a new cluster from current state
-  --listen-addr node-addr | Listen address (format: "<ip|interface>[:port]") (default 0.0.0.0:2377)
-  --max-snapshots uint | Number of additional Raft snapshots to retain
-  --snapshot-interval uint | Number of log entries between Raft snapshots (default 10000)
-  --task-history-limit int | Task history retention limit (default 5)
-swarm join | 1 | [OPTIONS] HOST:PORT | Join a swarm as a node and/or manager
-  --advertise-addr string | Advertised address (format: "<ip|interface>[:port]")
-  --availability string | Availability of the node ("active", "pause", "drain") (default "active")
-  --data-path-addr string | Address or interface to use for data path traffic (format: "<ip|interface>")
-  --listen-addr node-addr | Listen address (format: "<ip|interface>[:port]") (default 0.0.0.0:2377)
-  --token string | Token for entry into the swarm
-swarm join-token {manager} | 1 | [OPTIONS] (worker|manager) | Manage join tokens
-  -q --quiet | Only display token
-  --rotate | Rotate join token
-swarm leave {active} | 0 | [OPTIONS] | Leave the swarm
-  -f --force | Force this node to leave the swarm, ignoring warnings
-swarm unlock {manager} | 0 |  | Unlock swarm
-swarm unlock-key {manager} | 0 | [OPTIONS] | Manage the unlock key
-  -q --quiet | Only display token
-  --rotate | Rotate unlock key
-swarm update {manager} | 0 | [OPTIONS] | Update the swarm
-  --autolock | Change manager autolocking setting (true|false)
-  --cert-expiry duration | Validity period for node certificates (ns|us|ms|s|m|h) (default 2160h0m0s)
-  --dispatcher-heartbeat duration | Dispatcher heartbeat period (ns|us|ms|s|m|h) (default 5s)
-  --external-ca external-ca | Specifications of one or more certificate signing endpoints
-  --max-snapshots uint | Number of additional Raft snapshots to retain
-  --snapshot-interval uint | Number of log entries between Raft snapshots (default 10000)
-  --task-history-limit int | Task history retention limit (default 5)
-node {manager} |  |  | Manage Swarm nodes
-node demote | 1+ | NODE [NODE...] | Demote one or more nodes from manager in the swarm
-node inspect | 1+ | [OPTIONS] self|NODE [NODE...] | Display detailed information on one or more nodes
+swarm |  |  | Form, join or leave a swarm
+swarm ca {manager} | 0 | [OPTIONS] | Print or replace the root certificate
+  --ca-cert pem-file | PEM file with the next root certificate
+  --ca-key pem-file | PEM file with the next root key
+  --cert-expiry duration | Lifetime of each node's certificate (ns|us|ms|s|m|h) (default 2160h0m0s)
+  -d --detach | Return before all nodes have the new root
+  --external-ca external-ca | Outside authority that signs for the nodes
+  -q --quiet | Wait without progress bars
+  --rotate | Change to the given root, or to a fresh one
+swarm init | 0 | [OPTIONS] | Make this engine the first manager
+  --advertise-addr string | Where other nodes reach this one: address or interface[:port]
+  --autolock | Managers need a key after each restart
+  --availability string | Whether the node takes and keeps tasks ("active", "pause", "drain") (default "active")
+  --cert-expiry duration | Lifetime of each node's certificate (ns|us|ms|s|m|h) (default 2160h0m0s)
+  --data-path-addr string | Address or interface that carries the overlays
+  --data-path-port uint32 | UDP port of the overlays, from 1024 to 49151; 0 means 4789
+  --default-addr-pool ipNetSlice | Ranges that the subnets of overlays come from (default [])
+  --default-addr-pool-mask-length uint32 | Prefix length of each such subnet (default 24)
+  --dispatcher-heartbeat duration | How often nodes report to a manager (ns|us|ms|s|m|h) (default 5s)
+  --external-ca external-ca | Outside authority that signs for the nodes
+  --force-new-cluster | Go on as the only manager, with the stored state
+  --listen-addr node-addr | Where the manager binds: address or interface[:port] (default 0.0.0.0:2377)
+  --max-snapshots uint | Older copies of the Raft state that stay
+  --snapshot-interval uint | Raft entries until the next copy of the state (default 10000)
+  --task-history-limit int | Tasks that each slot remembers (default 5)
+swarm join | 1 | [OPTIONS] HOST:PORT | Make this engine a member of a swarm
+  --advertise-addr string | Where other nodes reach this one: address or interface[:port]
+  --availability string | Whether the node takes and keeps tasks ("active", "pause", "drain") (default "active")
+  --data-path-addr string | Address or interface that carries the overlays
+  --listen-addr node-addr | Where the manager binds: address or interface[:port] (default 0.0.0.0:2377)
+  --token string | Value from "docker swarm join-token"
+swarm join-token {manager} | 1 | [OPTIONS] (worker|manager) | Print the command that new nodes join with
+  -q --quiet | Print the bare value
+  --rotate | Replace it, so that the old one stops working
+swarm leave {active} | 0 | [OPTIONS] | Take this engine out of its swarm
+  -f --force | Go even if the swarm loses a manager
+swarm unlock {manager} | 0 |  | Give a locked manager its key
+swarm unlock-key {manager} | 0 | [OPTIONS] | Print the key that locked managers need
+  -q --quiet | Print the bare value
+  --rotate | Replace it, so that the old one stops working
+swarm update {manager} | 0 | [OPTIONS] | Change the settings of the whole swarm
+  --autolock | Managers need a key after each restart
+  --cert-expiry duration | Lifetime of each node's certificate (ns|us|ms|s|m|h) (default 2160h0m0s)
+  --dispatcher-heartbeat duration | How often nodes report to a manager (ns|us|ms|s|m|h) (default 5s)
+  --external-ca external-ca | Outside authority that signs for the nodes
+  --max-snapshots uint | Older copies of the Raft state that stay
+  --snapshot-interval uint | Raft entries until the next copy of the state (default 10000)
+  --task-history-limit int | Tasks that each slot remembers (default 5)
+node {manager} |  |  | Work with a swarm's machines
+node demote | 1+ | NODE [NODE...] | Turn managers into workers
+node inspect | 1+ | [OPTIONS] self|NODE [NODE...] | Print the full record of nodes
   -f --format string | FORMAT INSPECT
-  --pretty | Print the information in a human friendly format
-node ls | 0 | [OPTIONS] | List nodes in the swarm
+  --pretty | Print text instead of JSON
+node ls | 0 | [OPTIONS] | Show each node with its state and role
   = docker node ls, docker node list
-  -f --filter filter | Filter output based on conditions provided
+  -f --filter filter | Only those that match, as key=value
   --format string | FORMAT
-  -q --quiet | Only display IDs
-node promote | 1+ | NODE [NODE...] | Promote one or more nodes to manager in the swarm
-node ps | 0+ | [OPTIONS] [NODE...] | List tasks running on one or more nodes, defaults to current node
-  -f --filter filter | Filter output based on conditions provided
-  --format string | Pretty-print tasks using a Go template
-  --no-resolve | Do not map IDs to Names
-  --no-trunc | Do not truncate output
-  -q --quiet | Only display task IDs
-node rm | 1+ | [OPTIONS] NODE [NODE...] | Remove one or more nodes from the swarm
+  -q --quiet | Print IDs alone
+node promote | 1+ | NODE [NODE...] | Turn workers into managers
+node ps | 0+ | [OPTIONS] [NODE...] | Show the tasks of this node, or of others
+  -f --filter filter | Only those that match, as key=value
+  --format string | Go template for each row
+  --no-resolve | Print IDs in the place of names
+  --no-trunc | Keep long values whole
+  -q --quiet | Print IDs alone
+node rm | 1+ | [OPTIONS] NODE [NODE...] | Strike nodes from the member list
   = docker node rm, docker node remove
-  -f --force | Force remove a node from the swarm
-node update | 1 | [OPTIONS] NODE | Update a node
-  --availability string | Availability of the node ("active", "pause", "drain")
-  --label-add list | Add or update a node label ("key=value")
-  --label-rm list | Remove a node label if exists
-  --role string | Role of the node ("worker", "manager")
-stack {manager} |  | [OPTIONS] | Manage Swarm stacks
+  -f --force | Also a node that is still up
+node update | 1 | [OPTIONS] NODE | Change a node's role, labels or availability
+  --availability string | Whether the node takes and keeps tasks ("active", "pause", "drain")
+  --label-add list | Set this label, as key=value
+  --label-rm list | Drop the label with this key
+  --role string | What the node is ("worker", "manager")
+stack {manager} |  | [OPTIONS] | Work with services that a file describes
   --orchestrator string {deprecated} | option will be ignored
-stack config | 0 | [OPTIONS] | Outputs the final config file, after doing merges and interpolations
+stack config | 0 | [OPTIONS] | Print the files as one, with variables filled in
   --orchestrator string {deprecated} | option will be ignored
-  -c --compose-file strings | Path to a Compose file, or "-" to read from stdin
-  --skip-interpolation | Skip interpolation and output only merged config
-stack deploy | 1 | [OPTIONS] STACK | Deploy a new stack or update an existing stack
+  -c --compose-file strings | Stack file; "-" is the input
+  --skip-interpolation | Leave the variables as they are written
+stack deploy | 1 | [OPTIONS] STACK | Make the swarm match a stack's files
   = docker stack deploy, docker stack up
   --orchestrator string {deprecated} | option will be ignored
-  -c --compose-file strings | Path to a Compose file, or "-" to read from stdin
-  -d --detach | Exit immediately instead of waiting for the stack services to converge (default true)
-  --prune | Prune services that are no longer referenced
-  -q --quiet | Suppress progress output
-  --resolve-image string | Query the registry to resolve image digest and supported platforms ("always", "changed", "never") (default "always")
-  --with-registry-auth | Send registry authentication details to Swarm agents
-stack ls | 0 | [OPTIONS] | List stacks
+  -c --compose-file strings | Stack file; "-" is the input
+  -d --detach | Return before the tasks run (default true)
+  --prune | Delete the stack's services that the files lack
+  -q --quiet | Wait without progress bars
+  --resolve-image string | When tags are pinned to digests ("always", "changed", "never") (default "always")
+  --with-registry-auth | Hand your registry login to the nodes
+stack ls | 0 | [OPTIONS] | Show each stack with its number of services
   = docker stack ls, docker stack list
   --orchestrator string {deprecated} | option will be ignored
   --format string | FORMAT
-stack ps | 1 | [OPTIONS] STACK | List the tasks in the stack
+stack ps | 1 | [OPTIONS] STACK | Show where a stack's tasks run
   --orchestrator string {deprecated} | option will be ignored
-  -f --filter filter | Filter output based on conditions provided
+  -f --filter filter | Only those that match, as key=value
   --format string | FORMAT
-  --no-resolve | Do not map IDs to Names
-  --no-trunc | Do not truncate output
-  -q --quiet | Only display task IDs
-stack rm | 1+ | [OPTIONS] STACK [STACK...] | Remove one or more stacks
+  --no-resolve | Print IDs in the place of names
+  --no-trunc | Keep long values whole
+  -q --quiet | Print IDs alone
+stack rm | 1+ | [OPTIONS] STACK [STACK...] | Delete stacks with their services and networks
   = docker stack rm, docker stack remove, docker stack down
   --orchestrator string {deprecated} | option will be ignored
-  -d --detach | Do not wait for stack removal (default true)
-stack services | 1 | [OPTIONS] STACK | List the services in the stack
+  -d --detach | Return before the tasks are gone (default true)
+stack services | 1 | [OPTIONS] STACK | Show a stack's services with their replicas
   --orchestrator string {deprecated} | option will be ignored
-  -f --filter filter | Filter output based on conditions provided
+  -f --filter filter | Only those that match, as key=value
   --format string | FORMAT
-  -q --quiet | Only display IDs
-secret {manager 1.25} |  |  | Manage Swarm secrets
-secret create | 1-2 | [OPTIONS] SECRET [file|-] | Create a secret from a file or STDIN as content
-  -d --driver string | Secret driver
-  -l --label list | Secret labels
-  --template-driver string | Template driver
-secret inspect | 1+ | [OPTIONS] SECRET [SECRET...] | Display detailed information on one or more secrets
+  -q --quiet | Print IDs alone
+secret {manager 1.25} |  |  | Work with confidential files for services
+secret create | 1-2 | [OPTIONS] SECRET [file|-] | Store a file or the input as a secret
+  -d --driver string | Plugin that supplies the content
+  -l --label list | Label to set, as key=value
+  --template-driver string | Fill the content in for each task: golang
+secret inspect | 1+ | [OPTIONS] SECRET [SECRET...] | Print the record of secrets, without content
   -f --format string | FORMAT INSPECT
-  --pretty | Print the information in a human friendly format
-secret ls | 0 | [OPTIONS] | List secrets
+  --pretty | Print text instead of JSON
+secret ls | 0 | [OPTIONS] | Show the names of the stored secrets
   = docker secret ls, docker secret list
-  -f --filter filter | Filter output based on conditions provided
+  -f --filter filter | Only those that match, as key=value
   --format string | FORMAT
-  -q --quiet | Only display IDs
-secret rm | 1+ | SECRET [SECRET...] | Remove one or more secrets
+  -q --quiet | Print IDs alone
+secret rm | 1+ | SECRET [SECRET...] | Delete secrets that no service uses
   = docker secret rm, docker secret remove
-config {manager 1.30} |  |  | Manage Swarm configs
-config create | 2 | [OPTIONS] CONFIG file|- | Create a config from a file or STDIN
-  -l --label list | Config labels
-  --template-driver string | Template driver
-config inspect | 1+ | [OPTIONS] CONFIG [CONFIG...] | Display detailed information on one or more configs
+config {manager 1.30} |  |  | Work with plain files for services
+config create | 2 | [OPTIONS] CONFIG file|- | Store a file or the input as a config
+  -l --label list | Label to set, as key=value
+  --template-driver string | Fill the content in for each task: golang
+config inspect | 1+ | [OPTIONS] CONFIG [CONFIG...] | Print the full record of configs
   -f --format string | FORMAT INSPECT
-  --pretty | Print the information in a human friendly format
-config ls | 0 | [OPTIONS] | List configs
+  --pretty | Print text instead of JSON
+config ls | 0 | [OPTIONS] | Show the names of the stored configs
   = docker config ls, docker config list
-  -f --filter filter | Filter output based on conditions provided
+  -f --filter filter | Only those that match, as key=value
   --format string | FORMAT
-  -q --quiet | Only display IDs
-config rm | 1+ | CONFIG [CONFIG...] | Remove one or more configs
+  -q --quiet | Print IDs alone
+config rm | 1+ | CONFIG [CONFIG...] | Delete configs that no service uses
   = docker config rm, docker config remove
 `;

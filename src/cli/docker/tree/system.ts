@@ -1,166 +1,166 @@
 /** Networks, volumes, contexts, plugins, and the engine itself. */
 export const systemTree = `
-network |  |  | Manage networks
-network connect | 2 | [OPTIONS] NETWORK CONTAINER | Connect a container to a network
-  --alias strings | Add network-scoped alias for the container
-  --driver-opt strings | driver options for the network
-  --gw-priority int | Highest gw-priority provides the default gateway. Accepts positive and negative values.
-  --ip string | IPv4 address (e.g., "172.30.100.104")
-  --ip6 string | IPv6 address (e.g., "2001:db8::33")
-  --link list | Add link to another container
-  --link-local-ip strings | Add a link-local address for the container
-network create | 1 | [OPTIONS] NETWORK | Create a network
-  --attachable | Enable manual container attachment
-  --aux-address map | Auxiliary IPv4 or IPv6 addresses used by Network driver (default map[])
-  --config-from string | The network from which to copy the configuration
-  --config-only | Create a configuration only network
-  -d --driver string | Driver to manage the Network (default "bridge")
-  --gateway strings | IPv4 or IPv6 Gateway for the master subnet
-  --ingress | Create swarm routing-mesh network
-  --internal | Restrict external access to the network
-  --ip-range strings | Allocate container ip from a sub-range
-  --ipam-driver string | IP Address Management Driver (default "default")
-  --ipam-opt map | Set IPAM driver specific options (default map[])
-  --ipv4 | Enable or disable IPv4 address assignment (default true)
-  --ipv6 | Enable or disable IPv6 address assignment
-  --label list | Set metadata on a network
-  -o --opt map | Set driver specific options (default map[])
-  --scope string | Control the network's scope
-  --subnet strings | Subnet in CIDR format that represents a network segment
-network disconnect | 2 | [OPTIONS] NETWORK CONTAINER | Disconnect a container from a network
-  -f --force | Force the container to disconnect from a network
-network inspect | 1+ | [OPTIONS] NETWORK [NETWORK...] | Display detailed information on one or more networks
+network |  |  | Work with the networks of containers
+network connect | 2 | [OPTIONS] NETWORK CONTAINER | Give a container an address on a network
+  --alias strings | Further DNS name on the network
+  --driver-opt strings | Setting of this endpoint, as key=value
+  --gw-priority int | The network with the largest number gets the default route
+  --ip string | Fixed IPv4 address on the network
+  --ip6 string | Fixed IPv6 address on the network
+  --link list | Reach another container by an alias, as name:alias
+  --link-local-ip strings | Further address that is valid on the link alone
+network create | 1 | [OPTIONS] NETWORK | Set up a bridge, an overlay or another network
+  --attachable | Let plain containers join an overlay
+  --aux-address map | Address to keep free, as name=address (default map[])
+  --config-from string | Take the settings of a --config-only network
+  --config-only | Only hold settings for other networks
+  -d --driver string | Kind of network, as overlay (default "bridge")
+  --gateway strings | Router's address in the subnet
+  --ingress | Carry the ports that services publish
+  --internal | Give it no route to the outside
+  --ip-range strings | Part of the subnet that containers get
+  --ipam-driver string | Plugin that hands out the addresses (default "default")
+  --ipam-opt map | Setting of that plugin, as key=value (default map[])
+  --ipv4 | Hand out IPv4 addresses (default true)
+  --ipv6 | Hand out IPv6 addresses
+  --label list | Label to set, as key=value
+  -o --opt map | Setting of the driver, as key=value (default map[])
+  --scope string | Who knows it: local or swarm
+  --subnet strings | Its addresses, as 10.1.0.0/24
+network disconnect | 2 | [OPTIONS] NETWORK CONTAINER | Take a container off a network
+  -f --force | Also an endpoint whose container is gone
+network inspect | 1+ | [OPTIONS] NETWORK [NETWORK...] | Print the full record of networks
   -f --format string | FORMAT INSPECT
-  -v --verbose | Verbose output for diagnostics
-network ls | 0 | [OPTIONS] | List networks
+  -v --verbose | Add the services and tasks of all nodes
+network ls | 0 | [OPTIONS] | Show each network with its driver
   = docker network ls, docker network list
-  -f --filter filter | Provide filter values (e.g. "driver=bridge")
+  -f --filter filter | Only those that match, as key=value
   --format string | FORMAT
-  --no-trunc | Do not truncate the output
-  -q --quiet | Only display network IDs
-network prune | 0 | [OPTIONS] | Remove all unused networks
-  --filter filter | Provide filter values (e.g. "until=<timestamp>")
-  -f --force | Do not prompt for confirmation
-network rm | 1+ | NETWORK [NETWORK...] | Remove one or more networks
+  --no-trunc | Keep long values whole
+  -q --quiet | Print IDs alone
+network prune | 0 | [OPTIONS] | Delete every network that has no container
+  --filter filter | Only those that match, as key=value
+  -f --force | Skip the question
+network rm | 1+ | NETWORK [NETWORK...] | Delete networks that are not in use
   = docker network rm, docker network remove
-  -f --force | Do not error if the network does not exist
-volume |  | COMMAND | Manage volumes
-volume create | 0-1 | [OPTIONS] [VOLUME] | Create a volume
-  --name string {hidden} | Specify volume name
-  --availability string {1.42 manager} | Cluster Volume availability ("active", "pause", "drain") (default "active")
-  -d --driver string | Specify volume driver name (default "local")
-  --group string {1.42 manager} | Cluster Volume group (cluster volumes)
-  --label list | Set metadata for a volume
-  --limit-bytes bytes {1.42 manager} | Minimum size of the Cluster Volume in bytes
-  -o --opt map | Set driver specific options (default map[])
-  --required-bytes bytes {1.42 manager} | Maximum size of the Cluster Volume in bytes
-  --scope string {1.42 manager} | Cluster Volume access scope ("single", "multi") (default "single")
-  --secret map {1.42 manager} | Cluster Volume secrets (default map[])
-  --sharing string {1.42 manager} | Cluster Volume access sharing ("none", "readonly", "onewriter", "all") (default "none")
-  --topology-preferred list {1.42 manager} | A topology that the Cluster Volume would be preferred in
-  --topology-required list {1.42 manager} | A topology that the Cluster Volume must be accessible from
-  --type string {1.42 manager} | Cluster Volume access type ("mount", "block") (default "block")
-volume inspect | 1+ | [OPTIONS] VOLUME [VOLUME...] | Display detailed information on one or more volumes
+  -f --force | A missing network is fine
+volume |  | COMMAND | Work with storage that outlives containers
+volume create | 0-1 | [OPTIONS] [VOLUME] | Set up an empty volume
+  --name string {hidden} | What to call it
+  --availability string {1.42 manager} | Whether tasks may use the cluster volume ("active", "pause", "drain") (default "active")
+  -d --driver string | Plugin that stores it (default "local")
+  --group string {1.42 manager} | Set of cluster volumes that can stand for each other
+  --label list | Label to set, as key=value
+  --limit-bytes bytes {1.42 manager} | Upper bound of a cluster volume's size
+  -o --opt map | Setting of the driver, as key=value (default map[])
+  --required-bytes bytes {1.42 manager} | Lower bound of a cluster volume's size
+  --scope string {1.42 manager} | How many nodes may mount it at once ("single", "multi") (default "single")
+  --secret map {1.42 manager} | Secret for the storage plugin, as key=name (default map[])
+  --sharing string {1.42 manager} | How tasks may use it together ("none", "readonly", "onewriter", "all") (default "none")
+  --topology-preferred list {1.42 manager} | Zone to try first
+  --topology-required list {1.42 manager} | Zone that has to reach it
+  --type string {1.42 manager} | File system or raw device ("mount", "block") (default "block")
+volume inspect | 1+ | [OPTIONS] VOLUME [VOLUME...] | Print the full record of volumes
   -f --format string | FORMAT INSPECT
-volume ls | 0 | [OPTIONS] | List volumes
+volume ls | 0 | [OPTIONS] | Show each volume with its driver
   = docker volume ls, docker volume list
-  --cluster {1.42 manager} | Display only cluster volumes, and use cluster volume list formatting
-  -f --filter filter | Provide filter values (e.g. "dangling=true")
+  --cluster {1.42 manager} | Those of the swarm, with their own columns
+  -f --filter filter | Only those that match, as key=value
   --format string | FORMAT
-  -q --quiet | Only display volume names
-volume prune | 0 | [OPTIONS] | Remove unused local volumes
-  -a --all {1.42} | Remove all unused volumes, not just anonymous ones
-  --filter filter | Provide filter values (e.g. "label=<label>")
-  -f --force | Do not prompt for confirmation
-volume rm | 1+ | [OPTIONS] VOLUME [VOLUME...] | Remove one or more volumes
+  -q --quiet | Print names alone
+volume prune | 0 | [OPTIONS] | Delete anonymous volumes that have no container
+  -a --all {1.42} | Also those with a name
+  --filter filter | Only those that match, as key=value
+  -f --force | Skip the question
+volume rm | 1+ | [OPTIONS] VOLUME [VOLUME...] | Delete volumes with their data
   = docker volume rm, docker volume remove
-  -f --force | Force the removal of one or more volumes
-volume update {1.42 manager} | 1 | [OPTIONS] [VOLUME] | Update a volume (cluster volumes only)
-  --availability string | Cluster Volume availability ("active", "pause", "drain") (default "active")
-context |  |  | Manage contexts
-context create | 1 | [OPTIONS] CONTEXT | Create a context
-  --description string | Description of the context
-  --docker stringToString | set the docker endpoint (default [])
-  --from string | create context from a named context
-context export | 1-2 | [OPTIONS] CONTEXT [FILE|-] | Export a context to a tar archive FILE or a tar stream on STDOUT.
-context import | 2 | CONTEXT FILE|- | Import a context from a tar or zip file
-context inspect | 0+ | [OPTIONS] [CONTEXT] [CONTEXT...] | Display detailed information on one or more contexts
+  -f --force | A missing volume is fine
+volume update {1.42 manager} | 1 | [OPTIONS] [VOLUME] | Change a cluster volume's availability
+  --availability string | Whether tasks may use the cluster volume ("active", "pause", "drain") (default "active")
+context |  |  | Work with saved addresses of engines
+context create | 1 | [OPTIONS] CONTEXT | Save an engine's address under a name
+  --description string | Note that lists show beside it
+  --docker stringToString | Address and certificates, with the keys above (default [])
+  --from string | Begin with a copy of this context
+context export | 1-2 | [OPTIONS] CONTEXT [FILE|-] | Pack a context for another machine
+context import | 2 | CONTEXT FILE|- | Add a context that was packed
+context inspect | 0+ | [OPTIONS] [CONTEXT] [CONTEXT...] | Print the full record of contexts
   -f --format string | FORMAT INSPECT
-context ls | 0 | [OPTIONS] | List contexts
+context ls | 0 | [OPTIONS] | Show each context with its address
   = docker context ls, docker context list
   --format string | FORMAT
-  -q --quiet | Only show context names
-context rm | 1+ | CONTEXT [CONTEXT...] | Remove one or more contexts
+  -q --quiet | Print names alone
+context rm | 1+ | CONTEXT [CONTEXT...] | Forget contexts
   = docker context rm, docker context remove
-  -f --force | Force the removal of a context in use
-context show | 0 |  | Print the name of the current context
-context update | 1 | [OPTIONS] CONTEXT | Update a context
-  --description string | Description of the context
-  --docker stringToString | set the docker endpoint (default [])
-context use | 0+ | CONTEXT | Set the current docker context
-system |  |  | Manage Docker
-system dial-stdio {hidden} | 0 |  | Proxy the stdio stream to the daemon connection. Should not be invoked manually.
-system df | 0 | [OPTIONS] | Show docker disk usage
+  -f --force | Also the one that is chosen now
+context show | 0 |  | Say which context is in use
+context update | 1 | [OPTIONS] CONTEXT | Change a context's address or description
+  --description string | Note that lists show beside it
+  --docker stringToString | Address and certificates, with the keys above (default [])
+context use | 0+ | CONTEXT | Choose the engine for later commands
+system |  |  | Work with the engine as a whole
+system dial-stdio {hidden} | 0 |  | Pass input and output to the engine's socket, as SSH connections need it
+system df | 0 | [OPTIONS] | Show the space that images, containers and volumes take
   --format string | FORMAT
-  -v --verbose | Show detailed information on space usage
-system events | 0 | [OPTIONS] | Get real time events from the server
+  -v --verbose | One row for each object
+system events | 0 | [OPTIONS] | Watch what happens on the engine
   = docker system events, docker events
-  -f --filter filter | Filter output based on conditions provided
+  -f --filter filter | Only those that match, as key=value
   --format string | FORMAT INSPECT
-  --since string | Show all events created since timestamp
-  --until string | Stream events until this timestamp
-system info | 0 | [OPTIONS] | Display system-wide information
+  --since string | Begin at this time, or so long ago, as 10m
+  --until string | End at this time, or so long ago, as 10m
+system info | 0 | [OPTIONS] | Print the engine's settings and counts
   = docker system info, docker info
   -f --format string | FORMAT INSPECT
-system prune | 0 | [OPTIONS] | Remove unused data
-  -a --all | Remove all unused images not just dangling ones
-  --filter filter | Provide filter values (e.g. "label=<key>=<value>")
-  -f --force | Do not prompt for confirmation
-  --volumes | Prune anonymous volumes
-plugin |  |  | Manage plugins
-plugin create | 2+ | [OPTIONS] PLUGIN PLUGIN-DATA-DIR | Create a plugin from a rootfs and configuration. Plugin data directory must contain config.json and rootfs directory.
-  --compress | Compress the context using gzip
-plugin disable | 1 | [OPTIONS] PLUGIN | Disable a plugin
-  -f --force | Force the disable of an active plugin
-plugin enable | 1 | [OPTIONS] PLUGIN | Enable a plugin
-  --timeout int | HTTP client timeout (in seconds) (default 30)
-plugin inspect | 1+ | [OPTIONS] PLUGIN [PLUGIN...] | Display detailed information on one or more plugins
+system prune | 0 | [OPTIONS] | Delete ended containers and other leftovers
+  -a --all | Also named images that have no container
+  --filter filter | Only those that match, as key=value
+  -f --force | Skip the question
+  --volumes | Also anonymous volumes that have no container
+plugin |  |  | Work with the engine's add-on drivers
+plugin create | 2+ | [OPTIONS] PLUGIN PLUGIN-DATA-DIR | Make a plugin of a folder with config.json and rootfs
+  --compress | Pack the folder before it is sent
+plugin disable | 1 | [OPTIONS] PLUGIN | Switch a plugin off
+  -f --force | Also while it is in use
+plugin enable | 1 | [OPTIONS] PLUGIN | Switch a plugin on
+  --timeout int | Seconds that it has for an answer (default 30)
+plugin inspect | 1+ | [OPTIONS] PLUGIN [PLUGIN...] | Print the full record of plugins
   -f --format string | FORMAT INSPECT
-plugin install | 1+ | [OPTIONS] PLUGIN [KEY=VALUE...] | Install a plugin
-  --alias string | Local name for plugin
-  --disable | Do not enable the plugin on install
-  --disable-content-trust | Skip image verification (default true)
-  --grant-all-permissions | Grant all permissions necessary to run the plugin
-plugin ls | 0 | [OPTIONS] | List plugins
+plugin install | 1+ | [OPTIONS] PLUGIN [KEY=VALUE...] | Fetch a plugin and switch it on
+  --alias string | What to call it here
+  --disable | Leave it switched off
+  --disable-content-trust | Work without signatures (default true)
+  --grant-all-permissions | Agree to everything that it asks for
+plugin ls | 0 | [OPTIONS] | Show the plugins that this engine has
   = docker plugin ls, docker plugin list
-  -f --filter filter | Provide filter values (e.g. "enabled=true")
+  -f --filter filter | Only those that match, as key=value
   --format string | FORMAT
-  --no-trunc | Don't truncate output
-  -q --quiet | Only display plugin IDs
-plugin push | 1 | [OPTIONS] PLUGIN[:TAG] | Push a plugin to a registry
-  --disable-content-trust | Skip image signing (default true)
-plugin rm | 1+ | [OPTIONS] PLUGIN [PLUGIN...] | Remove one or more plugins
+  --no-trunc | Keep long values whole
+  -q --quiet | Print IDs alone
+plugin push | 1 | [OPTIONS] PLUGIN[:TAG] | Copy a plugin to its registry
+  --disable-content-trust | Work without signatures (default true)
+plugin rm | 1+ | [OPTIONS] PLUGIN [PLUGIN...] | Delete plugins
   = docker plugin rm, docker plugin remove
-  -f --force | Force the removal of an active plugin
-plugin set | 2+ | PLUGIN KEY=VALUE [KEY=VALUE...] | Change settings for a plugin
-plugin upgrade | 1-2 | [OPTIONS] PLUGIN [REMOTE] | Upgrade an existing plugin
-  --disable-content-trust | Skip image verification (default true)
-  --grant-all-permissions | Grant all permissions necessary to run the plugin
-  --skip-remote-check | Do not check if specified remote plugin matches existing plugin image
-checkpoint {experimental linux} |  |  | Manage checkpoints
-checkpoint create | 2 | [OPTIONS] CONTAINER CHECKPOINT | Create a checkpoint from a running container
-  --checkpoint-dir string | Use a custom checkpoint storage directory
-  --leave-running | Leave the container running after checkpoint
-checkpoint ls | 1 | [OPTIONS] CONTAINER | List checkpoints for a container
+  -f --force | Also while it is in use
+plugin set | 2+ | PLUGIN KEY=VALUE [KEY=VALUE...] | Give a plugin's options new values
+plugin upgrade | 1-2 | [OPTIONS] PLUGIN [REMOTE] | Fetch another release of a plugin
+  --disable-content-trust | Work without signatures (default true)
+  --grant-all-permissions | Agree to everything that it asks for
+  --skip-remote-check | Accept an image of another name
+checkpoint {experimental linux} |  |  | Work with saved states of containers
+checkpoint create | 2 | [OPTIONS] CONTAINER CHECKPOINT | Save the state of a container's processes
+  --checkpoint-dir string | Folder with the saved states
+  --leave-running | Don't stop it afterwards
+checkpoint ls | 1 | [OPTIONS] CONTAINER | Show a container's saved states
   = docker checkpoint ls, docker checkpoint list
-  --checkpoint-dir string | Use a custom checkpoint storage directory
-checkpoint rm | 2 | [OPTIONS] CONTAINER CHECKPOINT | Remove a checkpoint
+  --checkpoint-dir string | Folder with the saved states
+checkpoint rm | 2 | [OPTIONS] CONTAINER CHECKPOINT | Delete a saved state
   = docker checkpoint rm, docker checkpoint remove
-  --checkpoint-dir string | Use a custom checkpoint storage directory
-version | 0 | [OPTIONS] | Show the Docker version information
+  --checkpoint-dir string | Folder with the saved states
+version | 0 | [OPTIONS] | Print the releases of client and engine
   -f --format string | FORMAT INSPECT
-inspect | 1+ | [OPTIONS] NAME|ID [NAME|ID...] | Return low-level information on Docker objects
+inspect | 1+ | [OPTIONS] NAME|ID [NAME|ID...] | Print the full record of any object
   -f --format string | FORMAT INSPECT
-  -s --size | Display total file sizes if the type is container
-  --type string | Only inspect objects of the given type
+  -s --size | Add the space that a container's files take
+  --type string | Look among this kind alone, as service
 `;

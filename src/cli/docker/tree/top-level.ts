@@ -55,15 +55,15 @@ export const commonCommands = [
 
 /** What stands before the command. Defaults with $ are of the place where docker runs. */
 export const globalFlags = `
-  --config string | Location of client config files (default "$CONFIG")
-  -c --context string | Name of the context to use to connect to the daemon (overrides DOCKER_HOST env var and default context set with "docker context use")
-  -D --debug | Enable debug mode
-  -H --host list | Daemon socket to connect to
-  -l --log-level string | Set the logging level ("debug", "info", "warn", "error", "fatal") (default "info")
-  --tls | Use TLS; implied by --tlsverify
-  --tlscacert string | Trust certs signed only by this CA (default "$CONFIG/ca.pem")
-  --tlscert string | Path to TLS certificate file (default "$CONFIG/cert.pem")
-  --tlskey string | Path to TLS key file (default "$CONFIG/key.pem")
-  --tlsverify | Use TLS and verify the remote
-  -v --version | Print version information and quit
+  --config string | Folder with your settings and logins (default "$CONFIG")
+  -c --context string | Saved engine to use, before DOCKER_HOST and the chosen one
+  -D --debug | Say more about the client's work
+  -H --host list | Address of the engine
+  -l --log-level string | Least weight of the messages that are shown ("debug", "info", "warn", "error", "fatal") (default "info")
+  --tls | Encrypt the connection
+  --tlscacert string | File with the authority that signed the engine (default "$CONFIG/ca.pem")
+  --tlscert string | File with your certificate (default "$CONFIG/cert.pem")
+  --tlskey string | File with your private key (default "$CONFIG/key.pem")
+  --tlsverify | Encrypt, and check the engine's certificate
+  -v --version | Print the client's release
 `;
