@@ -9,113 +9,15 @@ export interface Page {
   readonly type?: string;
 }
 
-const proxyCompose = `# Consul, in which docker-flow-proxy keeps its routes, and the proxy itself for a single machine.
-# (This file is of the simulated internet of Swarmscope: made for the talk, and not the project's own.)
+const proxyCompose = `# Swarmscope's own file for the talk: one Consul, in which the proxy keeps its routes.
 version: '2'
-
 services:
   consul-server:
-    container_name: consul
     image: consul:0.9.3
-    network_mode: host
-    environment:
-      CONSUL_LOCAL_CONFIG: '{"skip_leave_on_interrupt": true}'
-    command: agent -server -bind=\${DOCKER_IP} -client=\${DOCKER_IP} -bootstrap-expect=1
-
-  consul-agent:
     container_name: consul
-    image: consul:0.9.3
     network_mode: host
-    environment:
-      CONSUL_LOCAL_CONFIG: '{"leave_on_terminate": true}'
-    command: agent -bind=\${DOCKER_IP} -client=\${DOCKER_IP} -retry-join=\${CONSUL_SERVER_IP}
-
-  proxy:
-    container_name: docker-flow-proxy
-    image: vfarcic/docker-flow-proxy
-    environment:
-      CONSUL_ADDRESS: \${DOCKER_IP}:8500
-    ports:
-      - 80:80
-      - 443:443
-      - 8080:8080
+    command: agent -server -bootstrap -bind \${DOCKER_IP} -client \${DOCKER_IP}
 `;
-
-const portainerStack = `# Portainer, with an agent on each node.
-# (This file is of the simulated internet of Swarmscope, and not the project's own.)
-version: '3.2'
-
-services:
-  agent:
-    image: portainer/agent:lts
-    volumes:
-      - /var/run/docker.sock:/var/run/docker.sock
-      - /var/lib/docker/volumes:/var/lib/docker/volumes
-    networks: [agent_network]
-    deploy:
-      mode: global
-      placement:
-        constraints: [node.platform.os == linux]
-
-  portainer:
-    image: portainer/portainer-ce:lts
-    command: -H tcp://tasks.agent:9001 --tlsskipverify
-    ports: ['9443:9443', '9000:9000', '8000:8000']
-    volumes: ['portainer_data:/data']
-    networks: [agent_network]
-    deploy:
-      mode: replicated
-      replicas: 1
-      placement:
-        constraints: [node.role == manager]
-
-networks:
-  agent_network:
-    driver: overlay
-    attachable: true
-
-volumes:
-  portainer_data:
-`;
-
-const agentStack = `# Portainer's agent on each node, for a Portainer that runs elsewhere.
-# (This file is of the simulated internet of Swarmscope, and not the project's own.)
-version: '3.2'
-
-services:
-  agent:
-    image: portainer/agent:lts
-    volumes:
-      - /var/run/docker.sock:/var/run/docker.sock
-      - /var/lib/docker/volumes:/var/lib/docker/volumes
-    ports: [{ target: 9001, published: 9001, protocol: tcp, mode: host }]
-    networks: [portainer_agent]
-    deploy:
-      mode: global
-      placement:
-        constraints: [node.platform.os == linux]
-
-networks:
-  portainer_agent:
-    driver: overlay
-    attachable: true
-`;
-
-/** The last release of each line that has a folder of its own. */
-const portainerReleases = ['2.14.2', '2.15.1', '2.16.2', '2.17.1', '2.18.4', '2.19.5', '2.20.3', '2.21.5'];
-
-/** Portainer's stack files, whose addresses name an edition and a release: `ee2-19/`, `ce-lts/`, `agent-stack-ce29.yml`. */
-function portainerFile(url: string): string | undefined {
-  const found =
-    /^(?:downloads\.portainer\.io|portainer\.io\/download)\/(?:[ce]e[\w-]+\/)?(portainer-(?:ee\d*-)?)?agent-stack(?:-[ce]e\d*)?\.yml$/.exec(
-      url,
-    );
-  if (!found) return undefined;
-  const minor = /\/[ce]e2-(\d+)\//.exec(url)?.[1];
-  const tag = portainerReleases.find((one) => one.startsWith(`2.${minor}.`)) ?? 'lts';
-  const text = (found[1] ? portainerStack : agentStack).replaceAll(':lts', `:${tag}`);
-  return /[/-]ee/.test(url) ? text.replace('portainer-ce', 'portainer-ee') : text;
-}
 
 /** Where a package manager expects a key; nothing is signed here. */
 const key = `-----BEGIN PGP PUBLIC KEY BLOCK-----
@@ -152,7 +54,6 @@ const pages: readonly Page[] = [
     url: 'raw.githubusercontent.com/vfarcic/docker-flow-proxy/master/docker-compose.yml',
     body: proxyCompose,
   },
-  { url: 'downloads.portainer.io/portainer-agent-stack.yml', body: portainerStack },
   {
     url: 'get.docker.com/',
     body:
@@ -196,7 +97,6 @@ export function addressOf(host: string): string | undefined {
       'github.com',
       ...Object.keys(tellers).map(hostOf),
       ...installerHosts,
-      'portainer.io',
       'dl.min.io',
       'dl.minio.io',
     ]),
@@ -214,6 +114,5 @@ export function pageAt(host: string, path: string, client: string): Page | undef
   if (/^dl\.min(?:io)?\.io\/client\/mc\/release\/linux-\w+\/mc$/.test(asked)) return { url: asked, body: assumedText };
   const program = release.exec(asked)?.[1];
   if (program !== undefined) return { url: asked, body: downloaded(program.toLowerCase(), asked) };
-  const body = portainerFile(asked);
-  return body === undefined ? pages.find(({ url }) => url === asked) : { url: asked, body };
+  return pages.find(({ url }) => url === asked);
 }

@@ -24,12 +24,12 @@ export const examples: readonly Example[] = [
     update: { service: 'go-demo', image: 'vfarcic/go-demo:1.1' },
   },
   {
-    id: 'voting',
-    file: 'scenarios/voting-stack.yml',
-    title: () => t('Voting app'),
+    id: 'library',
+    file: 'scenarios/library-stack.yml',
+    title: () => t('Public and private networks'),
     teaches: () => t('Separate networks keep the database away from the public page.'),
-    scale: { service: 'vote', replicas: 5 },
-    update: { service: 'vote', image: 'dockersamples/examplevotingapp_vote:after' },
+    scale: { service: 'web', replicas: 5 },
+    update: { service: 'web', image: 'nginx:1.28' },
   },
   {
     id: 'rollback',

@@ -27,7 +27,7 @@ export function registerExamples(app: App, documents: StackDocuments): void {
   registerAll(app, [{ id: 'startExample', opens: false, run }]);
 }
 
-/** Asks for an example, or takes the name that a link (`'voting'`) or a program (`{ example: 'voting' }`) gives. */
+/** Asks for an example, or takes the name that a link (`'jobs'`) or a program (`{ example: 'jobs' }`) gives. */
 async function start(
   app: App,
   documents: StackDocuments,
@@ -36,7 +36,9 @@ async function start(
 ): Promise<Deployed | undefined> {
   if (app.real !== undefined)
     throw new Error(t('Examples run on the simulated swarm. Disconnect from {0} first.', app.real));
-  const example = wanted === undefined ? await choose() : examples.find(({ id }) => id === wanted);
+  // Earlier releases taught the same under the name `voting`.
+  const name = wanted === 'voting' ? 'library' : wanted;
+  const example = name === undefined ? await choose() : examples.find(({ id }) => id === name);
   if (!example) {
     if (wanted === undefined) return undefined;
     throw new Error(`"${wanted}" isn’t an example. Choose one of: ${examples.map(({ id }) => id).join(', ')}`);

@@ -104,15 +104,6 @@ it("a server's command for one piece of work ends, and lets the server start beh
   expect(err).toContain('takes it as done');
 });
 
-it("Portainer's stack files have names for each edition and release", async () => {
-  const { out } =
-    await run(`for name in agent-stack agent-stack-ee210 ce2-16/portainer-agent-stack ee-lts/portainer-agent-stack; do
-    curl -sL https://downloads.portainer.io/$name.yml | docker stack config -c - | grep -o 'portainer/.*' | xargs; done`);
-  expect(out.replace(/portainer\/|:lts/g, '')).toBe(
-    'agent\nagent\nagent:2.16.2 portainer-ce:2.16.2\nagent portainer-ee\n',
-  );
-});
-
 it('a server that its shell waits for ends in order', async () => {
   const { out } =
     await run(`${begin}; d db redis:7-alpine sh -c 'redis-server --loglevel warning; echo "ended $?"; redis-server'

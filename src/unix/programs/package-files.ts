@@ -8,7 +8,7 @@ type Brought = Readonly<Record<string, string>>;
 const page = (title: string, text: string): string =>
   `<!DOCTYPE html>\n<html>\n<head>\n<title>${title}</title>\n</head>\n<body>\n<h1>${title}</h1>\n<p>${text}</p>\n</body>\n</html>\n`;
 
-const nginxPage = page('Welcome to nginx!', 'If you see this page, the nginx web server is successfully installed.');
+const nginxPage = page('Welcome to nginx!', 'A simulated nginx shows this page until you give it your own.');
 
 /** nginx's main file, with the user and the folders of servers that a system has. */
 const nginxFiles = (user: string, ...servers: readonly string[]): Brought => ({

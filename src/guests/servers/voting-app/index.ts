@@ -63,7 +63,7 @@ class VotePage implements Server {
       <button name="vote" value="a">${a}</button>
       <button name="vote" value="b">${b}</button>
     </form>
-    Processed by container ID ${escaped(hostname)}
+    Answered by ${escaped(hostname)}
   </body>
 </html>
 `;
