@@ -82,7 +82,13 @@ const network = having({
 const secretOrConfig = having({ ID: word, Spec: having({ Name: text, Labels: labels, Data: optional(text) }) });
 const volume = having({ Name: text });
 
-const objects = { nodes: node, services: service, tasks: task, networks: network, '(?:secrets|configs)': secretOrConfig };
+const objects = {
+  nodes: node,
+  services: service,
+  tasks: task,
+  networks: network,
+  '(?:secrets|configs)': secretOrConfig,
+};
 
 const shapes = Object.entries<Check>({
   'GET /info': info,

@@ -1,10 +1,11 @@
 import type { Task } from '../api';
-import { shownText } from '../formats/credentials';
+import { shownOutput } from '../formats/credentials';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { minute, outlivedHealthCheck, restartDelayOf } from './ends';
 import type { Severity } from './finding';
 import { someOf } from './finding';
+import { knownOf } from './known';
 import type { Observation } from './observation';
 import { byID, isDown, isJob, nodeNameOf, since } from './observation';
 import type { ServiceView } from './slots';
@@ -68,7 +69,7 @@ export function evidenceOf(task: Task, swarm: Observation): Message[] {
     'Task {0} on {1}: {2}',
     task.ID.slice(0, 12),
     nodeNameOf(swarm, task),
-    shownText(task.Status.Err || task.Status.State),
+    shownOutput(task.Status.Err || task.Status.State, knownOf(task, swarm)),
   );
   return log ? [line ? say('Log: {0}', line) : say('The log is empty.'), end] : [end];
 }

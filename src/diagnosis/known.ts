@@ -10,5 +10,8 @@ const namesBySwarm = new WeakMap<Observation, Set<string>>();
 export function knownOf(task: Task, swarm: Observation): Known {
   const names = namesBySwarm.get(swarm) ?? namesIn([swarm.nodes, swarm.services, swarm.networks]);
   namesBySwarm.set(swarm, names);
-  return knownFrom([{ ...task, Status: task.Status.ContainerStatus }, byID(swarm.services, task.ServiceID)?.Spec], { names, values: new Set() });
+  return knownFrom([{ ...task, Status: task.Status.ContainerStatus }, byID(swarm.services, task.ServiceID)?.Spec], {
+    names,
+    values: new Set(),
+  });
 }

@@ -5,6 +5,7 @@ import { say } from '../formats/message';
 import { quoted } from '../formats/words';
 import { sameSpec } from '../swarm/orchestrator/spec-equality';
 import { verbatim } from './finding';
+import { knownOf } from './known';
 import type { Observation, Unread } from './observation';
 import { byID, isDown, tasksByService } from './observation';
 import { inLanes, lanes, logOf, NoAnswer, within } from './requests';
@@ -112,7 +113,8 @@ export async function read(
     .flatMap((service) => diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm))
     .flatMap(({ task }) => (task && byID(tasks, task)) || [])
     .filter((task) => !isDown(byID(nodes, task.NodeID)));
-  const log = (task: Task) => detail(`docker service logs ${task.ID}`, (signal) => logOf(client, task, 50, signal));
+  const log = (task: Task) =>
+    detail(`docker service logs ${task.ID}`, (signal) => logOf(client, task, 50, signal, knownOf(task, swarm)));
   hung = 0;
   await inLanes(crashed, async (task) => {
     // A node that has just gone silent still counts as ready. A task that ended alike on another node has the same log.

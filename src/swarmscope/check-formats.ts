@@ -1,6 +1,7 @@
 import { oneLine, withoutCommands } from '../formats/one-line';
 import type { Diagnostic, Fix } from '../stack/checks';
 import { english, grouped, pages, pageText } from '../stack/checks';
+import { shownFix } from '../stack/checks/shown-fix';
 import type { SourceDocument } from '../stack/yaml/source';
 
 type Documents = ReadonlyMap<string, SourceDocument>;
@@ -26,7 +27,7 @@ function text(all: readonly Diagnostic[], files: Documents): string {
   const found = grouped(all);
   const lines = found.map((one) => {
     const { line, column } = region(files, one.file, one.range);
-    const [first] = one.fixes;
+    const first = one.fixes[0] && shownFix(files.get(one.file)!, one.fixes[0]);
     const fix = first ? `\n    ${first.isSecondChoice ? 'or' : 'fix'}: ${oneLine(english(first.title))}` : '';
     const message = oneLine(english(one.message));
     return `${oneLine(one.file)}:${line}:${column}: ${one.severity}: ${message} [${one.code}]${fix}\n`;
@@ -51,7 +52,8 @@ function json(found: readonly Diagnostic[], files: Documents): string {
   return `${JSON.stringify({ diagnostics }, null, 2)}\n`;
 }
 
-function fixed(files: Documents, file: string, fix: Fix) {
+function fixed(files: Documents, file: string, whole: Fix) {
+  const fix = shownFix(files.get(file)!, whole);
   const edits = fix.edits.map((edit) => ({ ...region(files, file, edit), text: edit.text }));
   return { title: english(fix.title), edits };
 }

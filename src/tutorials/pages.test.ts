@@ -483,7 +483,7 @@ sh edited.sh; tail -1 /etc/hosts; grep ExecStart /lib/systemd/system/docker.serv
   expect(await runFile(page)).toBe('    image: nginx\n3\nit runs\n10.1.1.1 db\nExecStart=/usr/bin/dockerd -D\n19\n');
 });
 
-it("a page for CentOS finds its files and units, and a registry with a certificate", async () => {
+it('a page for CentOS finds its files and units, and a registry with a certificate', async () => {
   const page = `sed -i s/enforcing/disabled/ /etc/selinux/config && systemctl restart network && systemctl stop NetworkManager; echo $?
     docker run -qd -p 5000:5000 -e REGISTRY_HTTP_TLS_CERTIFICATE=/etc/passwd registry:2 > /dev/null; curl -sk https://localhost:5000/v2/`;
   expect(await runFile(page)).toBe('0\n{}');

@@ -70,7 +70,8 @@ export function parseHost({ host: text, tls }: EngineEndpoint): ParsedHost {
   const [, scheme = '', rest = ''] = /^(tcp|http|https|ssh):\/\/(.+)$/.exec(host) ?? [];
   // `URL` leaves out the port that a scheme has by itself, so one without such a port is read.
   const url = scheme === '' ? undefined : tryUrl(`x://${rest}`);
-  if (!url?.hostname) throw new Error(`${shownHost(host)}: give unix:///path/docker.sock, tcp://HOST:PORT or ssh://USER@HOST`);
+  if (!url?.hostname)
+    throw new Error(`${shownHost(host)}: give unix:///path/docker.sock, tcp://HOST:PORT or ssh://USER@HOST`);
   const port = url.port === '' ? undefined : Number(url.port);
   if (scheme === 'ssh') {
     if (url.password) throw new Error('ssh: a password in the address is not taken; use a key');

@@ -34,7 +34,8 @@ async function engine(body: string, { status = 200, type = 'application/json', v
   client = new EngineClient(await realTransport(`unix://${socket}`));
 }
 
-const task = (Env: unknown) => JSON.stringify([{ ID: 'a', Spec: { ContainerSpec: { Env } }, Status: { State: 'new' } }]);
+const task = (Env: unknown) =>
+  JSON.stringify([{ ID: 'a', Spec: { ContainerSpec: { Env } }, Status: { State: 'new' } }]);
 
 it.each([
   ['1.47', '/v1.47'],

@@ -62,7 +62,8 @@ Login failed, password: §
 pwd=§ was refused
 DB_PASSWORD := §`),
 )('hides any value behind a name in %s', (text) => {
-  for (const password of ['swordfish', 'p@ssW0rd!']) expect(shownText(filled(text, password))).toBe(filled(text, '(hidden)'));
+  for (const password of ['swordfish', 'p@ssW0rd!'])
+    expect(shownText(filled(text, password))).toBe(filled(text, '(hidden)'));
 });
 
 it.each(['bad password § for me', 'the token is §', 'set aws_secret_access_key §', 'password: § was refused'])(
@@ -115,7 +116,9 @@ const template = {
 
 it("hides a spec's own values in any text, and shows its names", () => {
   const shown = (text: string) => shownOutput(text, knownFrom(template));
-  expect(shown('tried open sesame/1, open%20sesame%2F1, s@fe and pass')).toBe(filled('tried §, §, § and §', '(hidden)'));
+  expect(shown('tried open sesame/1, open%20sesame%2F1, s@fe and pass')).toBe(
+    filled('tried §, §, § and §', '(hidden)'),
+  );
   const names = 'postgres:k3j5h2g8d9 has a bypass, and lacks key_Zq7xKv9w';
   expect(shown(names)).toBe(names);
   expect(shown('password=postgres')).toBe('password=(hidden)');

@@ -37,7 +37,9 @@ const isPlain = (piece: string): boolean =>
 
 /** Each generated word is one span, also where `-`, `_` or `/` part it as in Base64 and UUIDs. */
 export function* generatedWords(text: string): Generator<Span> {
-  for (const { 0: run, index } of text.matchAll(/[A-Za-z\d](?:[\w+/!#$%@^*~-]|&(?!\w{1,40}=)){7,}(?:={1,2}(?![\w=]))?/g)) {
+  for (const { 0: run, index } of text.matchAll(
+    /[A-Za-z\d](?:[\w+/!#$%@^*~-]|&(?!\w{1,40}=)){7,}(?:={1,2}(?![\w=]))?/g,
+  )) {
     const uuid = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i.exec(run);
     const odd = [...run.matchAll(/[^/_%@-]+/g)].filter(([piece]) => !isPlain(piece));
     const groups: [number, number][] = uuid ? [[uuid.index, uuid.index + 36]] : [];

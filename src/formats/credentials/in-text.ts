@@ -81,7 +81,8 @@ const prose =
 function isAbout(text: string, name: string, span: Span, known: Known): boolean {
   const value = text.slice(...span).replace(/[:.]$/, '');
   if (/^\W{0,2}$/.test(value) || (value.startsWith('/') && isHarmless(value))) return true;
-  const isName = known.names.has(value) || /^[A-Z]+(?:_[A-Z]+)+$/.test(value) || /_(?:password|secret|token|key)$/.test(value);
+  const isName =
+    known.names.has(value) || /^[A-Z]+(?:_[A-Z]+)+$/.test(value) || /_(?:password|secret|token|key)$/.test(value);
   if (isName && /^(?:secret|key|credential)s?$/i.test(name)) return true;
   prose.lastIndex = span[0];
   return text[span[0] - 1] === ' ' && prose.test(text);

@@ -95,7 +95,8 @@ export function shownOption(name: string, value: string, hide = hidden, known = 
   if (/(?:(?:basic|digest)_?auth|auth\.basic)(?:\.users)?$|\.users$/i.test(name) && value.includes(':'))
     return value.replace(/(?<=:)[^,]+/g, (password) => hide(password));
   if (isCredentialOption(name, value)) return hide(value);
-  const identifies = /^(?:com\.docker\.|image$)|(?:\b|_)(?:id|name|revision|commit|sha|hash|digest|checksum|version)$/i.test(name);
+  const identifies =
+    /^(?:com\.docker\.|image$)|(?:\b|_)(?:id|name|revision|commit|sha|hash|digest|checksum|version)$/i.test(name);
   return without(value, credentialsIn(value, identifies ? nothingKnown : known, !identifies), hide);
 }
 

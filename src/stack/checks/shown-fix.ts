@@ -37,20 +37,32 @@ function narrowed(file: string, { start, end, text }: TextEdit, kept: readonly s
 }
 
 /** A fix without credentials. Its edits leave them where they are; if that is impossible, it has none. */
-export function shownFix(document: SourceDocument, { title, edits }: Fix): Fix {
+export function shownFix(document: SourceDocument, fix: Fix): Fix {
+  const { title, edits } = fix;
   const known = knownByFile.get(document) ?? knownFrom(partsOf(document.value));
   knownByFile.set(document, known);
   const secrets = [...known.values].filter((value) => !known.names.has(value)).map(lettersOf);
   const leaks = ({ text }: TextEdit): boolean => {
     const letters = lettersOf(text);
     const isPart = (secret: string) => letters.length >= 4 && secret.includes(letters);
-    return secrets.some((secret) => secret !== '' && (letters.includes(secret) || isPart(secret))) || shownText(text) !== text;
+    return (
+      secrets.some((secret) => secret !== '' && (letters.includes(secret) || isPart(secret))) ||
+      shownText(text) !== text
+    );
   };
   const narrow = edits.flatMap((edit) => {
     if (!leaks(edit)) return [edit];
     const words = edit.text.match(/[^"'\\$\s]+/g) ?? [];
-    return narrowed(document.text, edit, [...new Set(words)].sort((a, b) => b.length - a.length));
+    return narrowed(
+      document.text,
+      edit,
+      [...new Set(words)].sort((a, b) => b.length - a.length),
+    );
   });
   const values = title.values.map((value) => (typeof value === 'string' ? shownText(value, undefined, known) : value));
-  return { title: { ...title, values }, edits: narrow.some(({ text }) => shownText(text, undefined, known) !== text) ? [] : narrow };
+  return {
+    ...fix,
+    title: { ...title, values },
+    edits: narrow.some(({ text }) => shownText(text, undefined, known) !== text) ? [] : narrow,
+  };
 }

@@ -83,7 +83,9 @@ async function unlisted(
   const known = new Set(networks.flatMap(({ Id, Name }) => [Id, Name]));
   const used = services.flatMap(({ Spec }) => Spec.TaskTemplate.Networks ?? Spec.Networks ?? []);
   const missing = new Set(used.flatMap(({ Target }) => (Target && !known.has(Target) ? [Target] : [])));
-  const found = await Promise.all([...missing].map((id) => ask(client, 'networks', ifAllowed(client.networks.inspect(id)))));
+  const found = await Promise.all(
+    [...missing].map((id) => ask(client, 'networks', ifAllowed(client.networks.inspect(id)))),
+  );
   return found.filter((network) => network !== undefined);
 }
 
