@@ -16,7 +16,7 @@ export interface HelpOptions {
   readonly plugins?: readonly Command[];
 }
 
-const guides = 'Docker's own guides: https://docs.docker.com/go/guides/';
+const guides = 'Guides by the makers of Docker: https://docs.docker.com/go/guides/';
 
 /** What `--help` prints. */
 export function helpText(command: Command, options: HelpOptions): string {

@@ -186,7 +186,10 @@ class Restoration {
     const { path, before, number } = change;
     const kept = this.#kept.get(change);
     if (before.kind === 'none') return;
-    if (before.kind === 'device' && !kept) return this.#leave(change);
+    if (before.kind === 'device' && !kept) {
+      this.#leave(change);
+      return;
+    }
     if (isBehindLink(path)) throw new Error('a symbolic link has taken the place of its folder');
     this.#makeFolder(before.kind === 'folder' ? path : parentOf(path));
     if (before.kind === 'link') this.#files.create(path, () => disk.link(path, before.target!));
