@@ -1,6 +1,6 @@
 /** The commands about the swarm, its nodes, and what it keeps. */
 export const swarmTree = `
-swarm |  |  | Form, join or leave a swarm
+swarm |  |  | Work with the cluster as a whole
 swarm ca {manager} | 0 | [OPTIONS] | Print or replace the root certificate
   --ca-cert pem-file | PEM file with the next root certificate
   --ca-key pem-file | PEM file with the next root key
