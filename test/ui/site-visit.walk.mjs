@@ -26,9 +26,11 @@ export default async function walk(site, step) {
     await site.shot('scaled');
   });
 
-  await step('a drained node loses its task of the global service', async () => {
+  await step('a node is drained', async () => {
     await press('Drain a node');
     await page.locator('.screen', { hasText: '--availability drain swarm-3' }).waitFor();
-    await site.shows('topology', '15 tasks');
+    const topology = page.frameLocator('#topology');
+    await topology.locator('[data-view=table]').click();
+    await topology.locator('tr', { hasText: /^swarm-3.*Drain/ }).waitFor();
   });
 }

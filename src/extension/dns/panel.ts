@@ -48,6 +48,7 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
       },
       connect: (service, network) => attachNetwork(app, service, network),
       createNetwork: (name, services) => attachNewNetwork(app, name, services),
+      createService: () => vscode.commands.executeCommand('swarmscope.createService'),
       run: async (command, row) =>
         vscode.commands.executeCommand(`swarmscope.${command}`, { webview: DnsPanel.viewType, row }),
     });

@@ -90,6 +90,7 @@ export class Pictures {
         type(joinNewNetwork(name, services));
         return true;
       },
+      createService: () => type({ text: 'docker service create -d --name web nginx', enter: true }),
       run: async (command, service) => type(deedFor(command, service)!),
     });
   }

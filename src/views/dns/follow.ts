@@ -28,7 +28,6 @@ export interface FollowOptions<Shown> {
 
 /** Asks again only when a lookup shows a change, since a question may send a request or fill a client's cache. */
 export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOptions<Answer>): Follower {
-  const first = answer.first ?? { result: resultText(answer), ends: endsOf(answer.finding) };
   const { question } = answer;
   // A lookup knows nothing about ports and caches, so its first result can be compared only in part.
   const parts = question.port === undefined && question.cache === 'none' ? undefined : ['targets', 'behind', 'address'];
@@ -47,16 +46,18 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
       const service = serviceIn(options);
       if (!asker && answer.asker !== '') return goneText(answer.asker, options);
       if (!asker && !service) return t('The service is gone.');
-      const before = seen;
-      seen = JSON.stringify([watch.finding, watch.lines[0]?.text]);
-      const isSame = before
-        ? before === seen
+      const looked = JSON.stringify([asker?.id, watch.finding, watch.lines[0]?.text]);
+      const isSame = seen
+        ? seen === looked
         : asker?.id === question.from && JSON.stringify(watch.finding, parts) === JSON.stringify(answer.finding, parts);
-      if (asker && isSame) return undefined;
-      const { replies: _, ...now } = asker
-        ? await askDns({ ...question, from: asker.id }, asker, caches, options)
-        : { ...unasked(question, service!, options.directory), replies: [] };
-      answer = { ...now, service: answer.service, first };
+      if (!asker || !isSame) {
+        const { replies: _, ...now } = asker
+          ? await askDns({ ...question, from: asker.id }, asker, caches, options)
+          : { ...unasked(question, service!, options.directory), replies: [] };
+        const first = answer.asker === '' ? undefined : { result: resultText(answer), ends: endsOf(answer.finding) };
+        answer = { ...now, service: answer.service, first: answer.first ?? first };
+      }
+      seen = looked;
       return undefined;
     },
     () => answer,

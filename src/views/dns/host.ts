@@ -41,6 +41,7 @@ export interface DnsPlace {
   connect(service: RowObject, network: RowObject): Promise<boolean>;
   /** Creates an overlay network, and puts the services on it. False when the user declines. */
   createNetwork(name: string, services: readonly RowObject[]): Promise<boolean>;
+  createService(): unknown;
   run(command: string, service: RowObject): Promise<unknown>;
 }
 
@@ -132,6 +133,8 @@ export class DnsHost {
         this.#bringToFront(0);
         this.#caches.clear();
         return this.#keep([]);
+      case 'createService':
+        return this.#place.createService();
       case 'front':
         return this.#bringToFront(message.index);
       case 'askNear':

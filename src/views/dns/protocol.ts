@@ -211,6 +211,7 @@ export type FromPage =
   /** Asks for a service's name from a task that shares a network with it. */
   | { readonly kind: 'askNear'; readonly name: string }
   | { readonly kind: 'closeResolver' | 'copyResolver'; readonly id: string }
+  | { readonly kind: 'createService' }
   | { readonly kind: 'cancel' }
   | { readonly kind: 'clear' };
 
@@ -223,6 +224,7 @@ export function readFromPage(message: unknown): FromPage | undefined {
   if (typeof message !== 'object' || message === null) return undefined;
   const { kind, from, question, id, label, index, name } = message as Record<string, unknown>;
   if (kind === 'ready' || kind === 'cancel' || kind === 'clear' || kind === 'unwatch') return { kind };
+  if (kind === 'createService') return { kind };
   if (kind === 'select' && isText(from, 200)) return { kind, from };
   if ((kind === 'closeResolver' || kind === 'copyResolver') && isText(id, 200)) return { kind, id };
   if (kind === 'fix' && isText(label, 1_000)) return { kind, label };

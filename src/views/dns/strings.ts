@@ -20,6 +20,7 @@ export function pageStrings(): Record<string, string> {
     nothingYet: t('Choose a container, type a name and ask.'),
     nameHint: t('web, web:80, URL, IP'),
     startFirst: t('No container is running. Create a service, or start a container with docker run.'),
+    createService: t('Create Service'),
     askedFrom: t('from {0}', '{0}'),
     virtual: t('virtual address on {0}', '{0}'),
     noAddress: t('no address'),

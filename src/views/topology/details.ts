@@ -13,6 +13,7 @@ import { formatPorts } from '../model/ports';
 import type { Row } from '../model/rows';
 import { modeOf, networkName, replicasOf } from '../model/service-rows';
 import { nodeName, taskName } from '../model/task-rows';
+import type { Condition } from './model/feed';
 import type { Keys } from './model/keys';
 import type { Action, Details, Fact } from './protocol';
 import { rowOf } from './things';
@@ -52,10 +53,9 @@ export function detailsOf(model: ClusterModel, keys: Keys, key: number): Details
   ]);
 }
 
-/** The reason why a service is sick, as its row gives it; else empty. */
-export function sicknessOf(model: ClusterModel, service: string): string {
-  const finding = model.health.of(service);
-  return finding ? inWords(finding.reason, t) : '';
+export function conditionOf({ health }: ClusterModel, service: string): Condition {
+  const { kind, running = 0, wanted = 0, reason } = health.stateOf(service) ?? {};
+  return { running, desired: wanted, sickness: kind === 'sick' && reason ? inWords(reason, t) : '' };
 }
 
 function taskLines(model: ClusterModel, keys: Keys, task: Task): Line[] {
@@ -123,7 +123,7 @@ function serviceLines(model: ClusterModel, keys: Keys, service: Service): Line[]
   const vips = new Map((Endpoint.VirtualIPs ?? []).map(({ NetworkID, Addr }) => [NetworkID, Addr]));
   const targets = (Spec.TaskTemplate.Networks ?? []).map(({ Target = '' }) => Target);
   return [
-    [t('Problem'), sicknessOf(model, service.ID)],
+    [t('Problem'), conditionOf(model, service.ID).sickness],
     [t('Mode'), modeOf(service)],
     [t('Replicas'), replicasOf(model, service)],
     [t('Image'), Spec.TaskTemplate.ContainerSpec?.Image?.replace(/@.*$/, '')],

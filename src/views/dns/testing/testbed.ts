@@ -59,6 +59,7 @@ export async function openPanel() {
       for (const { id } of services) await update(id, (spec) => withNetwork(spec, Name));
       return true;
     },
+    createService() {},
     run: async () => {},
   };
   const host = new DnsHost({ client, model }, place);

@@ -152,6 +152,7 @@ function showResult(): void {
   element('start').hidden = question !== undefined;
   element('start').replaceChildren(
     make('p', 'quiet', say(examples ? 'nothingYet' : 'startFirst')),
+    ...(examples || readOnly ? [] : [button(say('createService'), () => send({ kind: 'createService' }), 'primary')]),
     ...(examples ?? []).map((example) => button(example, () => send({ kind: 'askNear', name: example }))),
   );
 }

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Random } from '../../../sim';
 import { ClusterModel } from '../../model/cluster-model';
 import { FakeCluster } from '../../model/testing/fake-cluster';
+import { conditionOf } from '../details';
 import { Cast } from './cast';
 import { Feed } from './feed';
 import { Keys } from './keys';
@@ -46,7 +47,7 @@ beforeEach(async () => {
   cast = new Cast();
   keys = new Keys();
   things = 0;
-  feed = new Feed(model.objects, keys, new Liveries());
+  feed = new Feed(model.objects, keys, new Liveries(), (id) => conditionOf(model, id));
   model.onDidChange((change) => feed.changed(change));
   feed.begin();
   deliver();
@@ -73,7 +74,8 @@ describe('what the page is told', () => {
     await model.refresh();
     things = 0;
     expect(deliver()).toEqual([1]);
-    expect(things).toBe(0);
+    expect(things).toBe(1);
+    expect(cast.sortedServices()).toMatchObject([{ name: 'web', running: 1 }]);
     expect(names()).toEqual(['web.1 failed', 'web.2 running']);
   });
 
@@ -131,7 +133,7 @@ describe('what the page is told', () => {
       deliver();
       const followed = cast;
       cast = new Cast();
-      const [before, fresh] = [feed, new Feed(model.objects, keys, new Liveries())];
+      const [before, fresh] = [feed, new Feed(model.objects, keys, new Liveries(), (id) => conditionOf(model, id))];
       feed = fresh;
       feed.begin();
       deliver();

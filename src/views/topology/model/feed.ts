@@ -13,6 +13,9 @@ import { addressNumber, packTasks } from './look';
 import type { Member } from './slots';
 import { lookOf, Slots } from './slots';
 
+/** The part of a service's look that comes from its diagnosis. */
+export type Condition = Pick<ServiceLook, 'running' | 'desired' | 'sickness'>;
+
 type Kind = 'nodes' | 'services' | 'networks' | 'tasks';
 
 /**
@@ -23,9 +26,9 @@ export class Feed {
   readonly #objects: ClusterState;
   readonly #keys: Keys;
   readonly #liveries: Liveries;
-  readonly #sicknessOf: (service: string) => string;
-  /** The sick services that the page knows, with their reasons. */
-  readonly #toldSick = new Map<string, string>();
+  readonly #conditionOf: (service: string) => Condition;
+  /** The conditions that the page knows, as JSON. */
+  readonly #toldConditions = new Map<string, string>();
   #slots = new Slots();
   readonly #dirty: Readonly<Record<Kind, Set<string>>> = {
     nodes: new Set(),
@@ -41,13 +44,8 @@ export class Feed {
   #backlog: readonly Task[] = [];
   #at = 0;
 
-  constructor(
-    objects: ClusterState,
-    keys: Keys,
-    liveries: Liveries,
-    sicknessOf: (service: string) => string = () => '',
-  ) {
-    this.#sicknessOf = sicknessOf;
+  constructor(objects: ClusterState, keys: Keys, liveries: Liveries, conditionOf: (service: string) => Condition) {
+    this.#conditionOf = conditionOf;
     this.#objects = objects;
     this.#keys = keys;
     this.#liveries = liveries;
@@ -61,7 +59,7 @@ export class Feed {
     for (const service of services.values()) this.#dirty.services.add(service.ID);
     for (const network of networks.values()) this.#dirty.networks.add(network.Id);
     this.#told.clear();
-    this.#toldSick.clear();
+    this.#toldConditions.clear();
     this.#slots = new Slots();
     this.#backlog = tasks.values();
     this.#at = 0;
@@ -76,7 +74,7 @@ export class Feed {
       }
     }
     for (const id of change.services)
-      if ((this.#toldSick.get(id) ?? '') !== this.#sicknessOf(id)) this.#dirty.services.add(id);
+      if (this.#toldConditions.get(id) !== JSON.stringify(this.#conditionOf(id))) this.#dirty.services.add(id);
     for (const id of change.tasks) this.#dirty.tasks.add(id);
   }
 
@@ -108,6 +106,7 @@ export class Feed {
           this.#told.set(id, thing);
           looks.push(look(thing, this.#keys.of(type, id)));
         } else if (this.#told.delete(id)) {
+          this.#toldConditions.delete(id);
           gone.push(this.#keys.find(id));
           this.#former.add(id);
         }
@@ -189,24 +188,21 @@ export class Feed {
   }
 
   #serviceLook(service: Service, key: number): ServiceLook {
-    const { Spec, Endpoint, ServiceStatus, UpdateStatus } = service;
+    const { Spec, Endpoint, UpdateStatus } = service;
     const vips = new Map((Endpoint.VirtualIPs ?? []).map((vip) => [vip.NetworkID, vip.Addr ?? '']));
     const targets = (Spec.TaskTemplate.Networks ?? Spec.Networks ?? []).map(({ Target = '' }) => Target);
     const update = UpdateStatus?.State;
     const stack = Spec.Labels?.[stackLabel] ?? '';
-    const sickness = this.#sicknessOf(service.ID);
-    if (sickness) this.#toldSick.set(service.ID, sickness);
-    else this.#toldSick.delete(service.ID);
+    const condition = this.#conditionOf(service.ID);
+    this.#toldConditions.set(service.ID, JSON.stringify(condition));
     return {
       key,
       name: Spec.Name,
       mode: modeOf(service),
       image: shortImage(Spec.TaskTemplate.ContainerSpec?.Image ?? ''),
       stack,
-      sickness,
+      ...condition,
       livery: this.#liveries.of(stack || Spec.Name),
-      running: ServiceStatus?.RunningTasks ?? 0,
-      desired: ServiceStatus?.DesiredTasks ?? Spec.Mode?.Replicated?.Replicas ?? 0,
       update: update && !/completed$/.test(update) ? update.replaceAll('_', ' ') : '',
       networks: [...new Set([...targets, ...vips.keys()])].map((id) => ({
         network: this.#keys.of('network', id),

@@ -1,5 +1,4 @@
 /** Colours are given to stacks, and to services without one, by name. They are remembered, so that a stack looks the same tomorrow. */
-import { hashText } from '../../../sim/hash';
 
 /** Colours that are told apart; a livery is a main colour with a second one for services beyond them. */
 export const hues = 8;
@@ -13,7 +12,7 @@ export function coloursOf(livery: number): readonly [number, number] {
   return [main, (main + Math.floor(livery / hues)) % hues];
 }
 
-/** Gives services their liveries: the one that is used least, from where the name points. */
+/** Gives services their liveries: the first one that is used least, so plain colours come first. */
 export class Liveries {
   readonly #given: Map<string, number>;
   readonly #used = new Array<number>(liveryCount).fill(0);
@@ -34,14 +33,7 @@ export class Liveries {
   of(service: string): number {
     const known = this.#given.get(service);
     if (known !== undefined) return known % liveryCount;
-    const start = hashText(service) % hues;
-    let best = start;
-    for (let turn = 0; turn < liveryCount; turn++) {
-      // The plain colours first, then those with a second one.
-      const livery = Math.floor(turn / hues) * hues + ((start + turn) % hues);
-      if (this.#used[livery]! < this.#used[best]!) best = livery;
-      if (this.#used[best] === 0) break;
-    }
+    const best = this.#used.indexOf(Math.min(...this.#used));
     this.#used[best]!++;
     this.#given.set(service, best);
     this.#changed = true;

@@ -9,6 +9,9 @@ import { isContrast, mix } from './theme';
 /** The stacks of a lane, and in each its services with their counts. Sick services are red, and have a sign. */
 export function drawGroups(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void {
   const { cast, theme, selected, hovered } = scene;
+  // The managers still list the tasks of a node that is down, but these don't run.
+  const isDown = cast.nodes.get(lane.key)?.state === 'down';
+  const ink = isDown ? theme.quiet : theme.text;
   const bar = (service: number, x: number, y: number, height: number) => {
     const [main, second] = livery(scene, service);
     pen.box(x, y, 3, height, { fill: main });
@@ -17,7 +20,7 @@ export function drawGroups(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasi
   for (const { stack, service, x, y, width, height } of lane.bands ?? []) {
     bar(service, x, y, height);
     pen.text(stack, x + groupInset.bar, y + 8.5, width - groupInset.bar, {
-      color: theme.text,
+      color: ink,
       size: groupFont,
       bold: true,
     });
@@ -26,18 +29,19 @@ export function drawGroups(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasi
   for (const { pill, trouble = 0, node } of lane.blocks) {
     if (!pill) continue;
     const { service, text, x, y, width, height } = pill;
-    const isSick = cast.isSick(service);
-    const alarm = isSick ? theme.bad : trouble > 0 ? theme.warn : undefined;
+    const isSick = !isDown && cast.isSick(service);
+    const alarm = isSick ? theme.bad : trouble > 0 && !isDown ? theme.warn : undefined;
     const isChosen = service === selected || (chosen?.service === service && chosen.node === node);
     pen.fade(emphasis.group(service, lane.key));
     pen.box(x + 0.5, y + 0.5, width - 1, height - 1, {
-      fill: isContrast(theme) ? theme.background : mix(alarm ?? livery(scene, service)[0], theme.lane, 0.24),
+      fill: isContrast(theme) || isDown ? theme.background : mix(alarm ?? livery(scene, service)[0], theme.lane, 0.24),
       stroke: isChosen
         ? theme.focus
         : service === hovered
           ? theme.text
-          : (alarm ?? (isContrast(theme) ? theme.border : undefined)),
+          : (alarm ?? (isContrast(theme) || isDown ? theme.border : undefined)),
       line: isChosen || isSick ? 1.5 : 1,
+      dash: isDown,
       radius: 3,
     });
     let start = x + 5;
@@ -49,7 +53,7 @@ export function drawGroups(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasi
       pen.shape('warning', start + 4, y + height / 2, 10, alarm);
       start += groupInset.sign;
     }
-    pen.text(text, start, y + height / 2, x + width - start, { color: theme.text, size: groupFont, cut: 'middle' });
+    pen.text(text, start, y + height / 2, x + width - start, { color: ink, size: groupFont, cut: 'middle' });
   }
   pen.fade(1);
 }

@@ -78,6 +78,9 @@ describe('the picture as a file', () => {
     // Its group on a node, and its place on the network.
     expect(file.split(`stroke="${theme.bad}"`)).toHaveLength(3);
     expect(svg(makeCast(5, 60, 120))).not.toContain(theme.bad);
+    // On a node that is down, its tasks don't run, and have no colour.
+    cast.takeThings({ nodes: [node(2, { state: 'down' })], services: [], networks: [], gone: [] });
+    expect(svg(cast).split(`stroke="${theme.bad}"`)).toHaveLength(2);
   });
 
   it('has every node, service, port and task in it, with states as text', () => {

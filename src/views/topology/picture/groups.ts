@@ -37,6 +37,7 @@ export function groupsOf(
       stack: isFlat ? '' : (cast.services.get(key)?.stack ?? ''),
     }))
     .sort((a, b) => Number(!a.stack) - Number(!b.stack) || byName(a.stack, b.stack) || byName(a.name, b.name));
+  const isDown = cast.nodes.get(node)?.state === 'down';
   const blocks: Block[] = [];
   const bands: Band[] = [];
   let [x, y] = [left, top];
@@ -49,7 +50,7 @@ export function groupsOf(
       if (stack) bands.push({ stack, service: key, x: left, y, width, height: 0 });
     }
     const text = `${shortName(stack, name) || name}${count > 1 ? ` ×${count}` : ''}`;
-    const sign = trouble > 0 || cast.isSick(key) ? groupInset.sign : 0;
+    const sign = !isDown && (trouble > 0 || cast.isSick(key)) ? groupInset.sign : 0;
     const size = Math.min(measure(text) + 10 + sign + (stack ? 0 : 3), left + width - start);
     if (x + size > left + width) [x, y] = [start, y + chip.height + chip.gap];
     const rect = { x, y, width: size, height: chip.height };

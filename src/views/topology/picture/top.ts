@@ -30,10 +30,13 @@ export function arrangeTop(cast: Cast, format: Format, options: ArrangeOptions) 
     const step = format.chip.height > 30 ? 36 : 30;
     const most = unfolded ? Number.POSITIVE_INFINITY : Math.max(1, Math.floor((height * 0.32) / step));
     const all = railsOf(cast, services);
-    // Where not all fit, networks with sick services stay. Their own networks show them better than ingress.
-    const rank = ({ network, on }: (typeof all)[number]) =>
-      !on.some(({ service }) => service.sickness) ? 2 : Number(cast.networks.get(network)?.ingress ?? false);
-    const kept = new Set(all.toSorted((a, b) => rank(a) - rank(b)).slice(0, most));
+    // Where not all fit, networks with a wanted or a sick service stay. Its own network shows it better than ingress.
+    const rank = ({ network, on }: (typeof all)[number]) => {
+      const least = on.reduce((best, named) => Math.min(best, rankOf(named, options)), 2);
+      return least < 2 && cast.networks.get(network)?.ingress ? least + 0.5 : least;
+    };
+    const ranked = all.map((rail) => ({ rail, rank: rank(rail) })).sort((a, b) => a.rank - b.rank);
+    const kept = new Set(ranked.slice(0, most).map(({ rail }) => rail));
     for (const { network, on } of all.filter((rail) => kept.has(rail))) {
       const pills = row(on, margin + name, y + (step - pillHeight) / 2, width - 2 * margin - name, options);
       const line = margin + name - 8;
@@ -53,6 +56,10 @@ export function arrangeTop(cast: Cast, format: Format, options: ArrangeOptions) 
 const furtherRows = (pills: readonly Pill[]): number => (pills.at(-1)?.y ?? 0) - (pills[0]?.y ?? 0);
 
 type Named = { readonly service: ServiceLook; readonly text: string; readonly detail: string };
+
+/** Lower ranks keep their places where not all have room. */
+const rankOf = ({ service }: Named, { first }: ArrangeOptions): number =>
+  first?.(service.key) ? 0 : service.sickness ? 1 : 2;
 
 /** Networks that services are on; those on none stand on a rail of their own, so that each service is seen. */
 function railsOf(cast: Cast, services: readonly ServiceLook[]): { network: number; on: Named[] }[] {
@@ -82,12 +89,10 @@ function row(
   width: number,
   options: ArrangeOptions,
 ): { readonly pills: readonly Pill[]; readonly more: number } {
-  const { first } = options;
   const laid = pillsOf(items, x, y, width, options);
   if (laid.more === 0) return laid;
-  const rank = ({ service }: Named) => (first?.(service.key) ? 0 : service.sickness ? 1 : 2);
   return pillsOf(
-    items.toSorted((a, b) => rank(a) - rank(b)),
+    items.toSorted((a, b) => rankOf(a, options) - rankOf(b, options)),
     x,
     y,
     width,
