@@ -44,6 +44,10 @@ export default async function walk(workbench, step) {
     await workbench.shot('open');
   });
 
+  await step('has the suggested aliases without any set-up', async () => {
+    assert.match(await type('drnodes'), /HOSTNAME[\s\S]*swarm-3/);
+  });
+
   await step('the talk, as it was typed', async () => {
     const shots = {
       'docker exec -it $ID drill go-demo-db': 'drill',
