@@ -55,7 +55,7 @@ class Faces {
   constructor(client: EngineClient) {
     this.model = new ClusterModel(client);
     this.trees = treesOf(this.model);
-    this.#feed = new Feed(this.model.objects, new Keys(), new Liveries());
+    this.#feed = new Feed(this.model, new Keys(), new Liveries());
     this.#stop = this.model.onDidChange((change) => {
       this.changes += change.tasks.size;
       this.#feed.changed(change);
@@ -206,7 +206,7 @@ async function click(client: EngineClient, meter: Meter): Promise<void> {
     const began = performance.now();
     for (const tree of treesOf(model)) tree.children();
     views!.push(performance.now() - began);
-    const feed = new Feed(model.objects, new Keys(), new Liveries());
+    const feed = new Feed(model, new Keys(), new Liveries());
     feed.begin();
     await handOut(feed);
     pictures!.push(performance.now() - began);

@@ -12,7 +12,6 @@ import { ClusterModel } from '../src/views/model/cluster-model';
 import { NodeRows } from '../src/views/model/node-rows';
 import { RowTree } from '../src/views/model/row-tree';
 import { ServiceRows } from '../src/views/model/service-rows';
-import { conditionOf } from '../src/views/topology/details';
 import { topologyHtml } from '../src/views/topology/html';
 import { Feed } from '../src/views/topology/model/feed';
 import { Keys } from '../src/views/topology/model/keys';
@@ -67,7 +66,7 @@ export default async function topology(): Promise<Result[]> {
     add(`topology: rows of the tree of ${name}`, performance.now() - began, 'ms', 100);
   }
 
-  const feed = new Feed(model.objects, new Keys(), new Liveries(), (id) => conditionOf(model, id));
+  const feed = new Feed(model, new Keys(), new Liveries());
   model.onDidChange((change) => feed.changed(change));
   const messages: ToPage[] = [{ kind: 'begin', strings: pageStrings(), real: '', traces: true }];
   /** As the panel does: slices, one after another. */

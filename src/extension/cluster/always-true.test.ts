@@ -106,7 +106,7 @@ class Views {
     this.#model = model;
     this.#trees = this.#newTrees();
     for (const tree of this.#trees) texts(tree);
-    this.#feed = new Feed(model.objects, this.#keys, this.#liveries);
+    this.#feed = new Feed(model, this.#keys, this.#liveries);
     this.#feed.begin();
     model.onDidChange((change) => {
       this.#feed.changed(change);
@@ -126,7 +126,7 @@ class Views {
     const shown = this.#trees.map((tree) => texts(tree));
     expect(shown).toEqual(this.#newTrees().map((tree) => texts(tree)));
     const cast = new Cast();
-    const feed = new Feed(this.#model.objects, this.#keys, this.#liveries);
+    const feed = new Feed(this.#model, this.#keys, this.#liveries);
     feed.begin();
     deliver(feed, cast);
     deliver(this.#feed, this.#cast);

@@ -1,6 +1,5 @@
 import type { ContainerSummary, Node, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
-import { inWords } from '../../formats/message';
 import { formatCpus, formatSize } from '../../formats/size';
 import { capitalized } from '../../formats/words';
 import { moment } from '../model/age';
@@ -13,7 +12,7 @@ import { formatPorts } from '../model/ports';
 import type { Row } from '../model/rows';
 import { modeOf, networkName, replicasOf } from '../model/service-rows';
 import { nodeName, taskName } from '../model/task-rows';
-import type { Condition } from './model/feed';
+import { conditionOf } from './model/feed';
 import type { Keys } from './model/keys';
 import type { Action, Details, Fact } from './protocol';
 import { rowOf } from './things';
@@ -51,11 +50,6 @@ export function detailsOf(model: ClusterModel, keys: Keys, key: number): Details
     [t('Internal'), network.Internal && t('yes')],
     [t('Ingress'), network.Ingress && t('yes')],
   ]);
-}
-
-export function conditionOf({ health }: ClusterModel, service: string): Condition {
-  const { kind, running = 0, wanted = 0, reason } = health.stateOf(service) ?? {};
-  return { running, desired: wanted, sickness: kind === 'sick' && reason ? inWords(reason, t) : '' };
 }
 
 function taskLines(model: ClusterModel, keys: Keys, task: Task): Line[] {

@@ -4,7 +4,7 @@ import { menuContext } from '../model/menu-row';
 import type { Row } from '../model/rows';
 import type { Shown } from '../shown';
 import { Containers } from './containers';
-import { conditionOf, detailsOf } from './details';
+import { detailsOf } from './details';
 import { Feed } from './model/feed';
 import { Keys } from './model/keys';
 import { Liveries } from './model/liveries';
@@ -64,7 +64,7 @@ export class TopologyHost {
     this.#place = place;
     const { model } = shown;
     this.#liveries = new Liveries(place.liveries);
-    this.#feed = new Feed(model.objects, this.#keys, this.#liveries, (service) => conditionOf(model, service));
+    this.#feed = new Feed(model, this.#keys, this.#liveries);
     this.#containers = new Containers(model, this.#keys);
     this.#stop = model.onDidChange((change) => {
       // What was known is of another cluster, or of another time.

@@ -2,7 +2,6 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Random } from '../../../sim';
 import { ClusterModel } from '../../model/cluster-model';
 import { FakeCluster } from '../../model/testing/fake-cluster';
-import { conditionOf } from '../details';
 import { Cast } from './cast';
 import { Feed } from './feed';
 import { Keys } from './keys';
@@ -47,7 +46,7 @@ beforeEach(async () => {
   cast = new Cast();
   keys = new Keys();
   things = 0;
-  feed = new Feed(model.objects, keys, new Liveries(), (id) => conditionOf(model, id));
+  feed = new Feed(model, keys, new Liveries());
   model.onDidChange((change) => feed.changed(change));
   feed.begin();
   deliver();
@@ -133,7 +132,7 @@ describe('what the page is told', () => {
       deliver();
       const followed = cast;
       cast = new Cast();
-      const [before, fresh] = [feed, new Feed(model.objects, keys, new Liveries(), (id) => conditionOf(model, id))];
+      const [before, fresh] = [feed, new Feed(model, keys, new Liveries())];
       feed = fresh;
       feed.begin();
       deliver();

@@ -1,6 +1,9 @@
 import type { NetworkResource, Node, Service, Task } from '../../../api';
+import { inWords } from '../../../formats/message';
 import { stackLabel } from '../../../stack/convert/namespace';
+import type { ClusterModel } from '../../model/cluster-model';
 import type { Change, ClusterState } from '../../model/cluster-state';
+import { t } from '../../model/l10n';
 import { isEncrypted, subnetOf } from '../../model/network-rows';
 import { hostname, shortImage } from '../../model/node-rows';
 import type { ObjectType } from '../../model/rows';
@@ -14,7 +17,13 @@ import type { Member } from './slots';
 import { lookOf, Slots } from './slots';
 
 /** The part of a service's look that comes from its diagnosis. */
-export type Condition = Pick<ServiceLook, 'running' | 'desired' | 'sickness'>;
+export function conditionOf(
+  { health }: ClusterModel,
+  service: string,
+): Pick<ServiceLook, 'running' | 'desired' | 'sickness'> {
+  const { kind, running = 0, wanted = 0, reason } = health.stateOf(service) ?? {};
+  return { running, desired: wanted, sickness: kind === 'sick' && reason ? inWords(reason, t) : '' };
+}
 
 type Kind = 'nodes' | 'services' | 'networks' | 'tasks';
 
@@ -23,10 +32,10 @@ type Kind = 'nodes' | 'services' | 'networks' | 'tasks';
  * before tasks, because tasks name them.
  */
 export class Feed {
+  readonly #model: ClusterModel;
   readonly #objects: ClusterState;
   readonly #keys: Keys;
   readonly #liveries: Liveries;
-  readonly #conditionOf: (service: string) => Condition;
   /** The conditions that the page knows, as JSON. */
   readonly #toldConditions = new Map<string, string>();
   #slots = new Slots();
@@ -44,9 +53,9 @@ export class Feed {
   #backlog: readonly Task[] = [];
   #at = 0;
 
-  constructor(objects: ClusterState, keys: Keys, liveries: Liveries, conditionOf: (service: string) => Condition) {
-    this.#conditionOf = conditionOf;
-    this.#objects = objects;
+  constructor(model: ClusterModel, keys: Keys, liveries: Liveries) {
+    this.#model = model;
+    this.#objects = model.objects;
     this.#keys = keys;
     this.#liveries = liveries;
   }
@@ -74,7 +83,7 @@ export class Feed {
       }
     }
     for (const id of change.services)
-      if (this.#toldConditions.get(id) !== JSON.stringify(this.#conditionOf(id))) this.#dirty.services.add(id);
+      if (this.#toldConditions.get(id) !== JSON.stringify(conditionOf(this.#model, id))) this.#dirty.services.add(id);
     for (const id of change.tasks) this.#dirty.tasks.add(id);
   }
 
@@ -193,7 +202,7 @@ export class Feed {
     const targets = (Spec.TaskTemplate.Networks ?? Spec.Networks ?? []).map(({ Target = '' }) => Target);
     const update = UpdateStatus?.State;
     const stack = Spec.Labels?.[stackLabel] ?? '';
-    const condition = this.#conditionOf(service.ID);
+    const condition = conditionOf(this.#model, service.ID);
     this.#toldConditions.set(service.ID, JSON.stringify(condition));
     return {
       key,

@@ -6,7 +6,6 @@ import { nodeTimers } from '../../../engine/listeners/host-timers';
 import { second } from '../../../sim';
 import { ClusterModel } from '../../model/cluster-model';
 import { taskName } from '../../model/task-rows';
-import { conditionOf } from '../details';
 import type { Path } from '../protocol';
 import { Feed } from './feed';
 import { Keys } from './keys';
@@ -35,7 +34,7 @@ beforeAll(async () => {
   await simulation.live.pacer.advanceTo(simulation.cluster.sim.now + 30 * second);
   model = new ClusterModel(client);
   await model.start();
-  const feed = new Feed(model.objects, keys, new Liveries(), (id) => conditionOf(model, id));
+  const feed = new Feed(model, keys, new Liveries());
   feed.begin();
   while (feed.next(1_000));
   places = new Places(model.objects, keys);
