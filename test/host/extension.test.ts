@@ -390,6 +390,28 @@ describe('the extension', function () {
     await assert.rejects(run('demoteNode', { node: 'swarm-1' }), /last manager/);
   });
 
+  it('the services of a stack stand below it, or in a flat list', async () => {
+    const Labels = { 'com.docker.stack.namespace': 'shop' };
+    await api.client.services.create({ Name: 'shop_web', Labels, TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
+    await until('the stack', () => row('services', 'shop')?.children[0]?.label === 'web');
+    await run('listServices');
+    assert.ok(row('services', 'shop_web') && !row('services', 'shop'));
+    await run('groupServices');
+    await run('filterServices', { text: 'mongo' });
+    assert.deepEqual(rows('services').map(({ label }) => label), ['go-demo-db']);
+    await run('goToService', { service: 'shop_web' });
+    assert.ok(row('services', 'shop'), 'the filter that hid the service is gone');
+    await vscode.commands.executeCommand('swarmscope.stacks.focus');
+  });
+
+  it('takes no key that VS Code uses', async () => {
+    const document = await vscode.workspace.openTextDocument(vscode.Uri.parse('vscode://defaultsettings/keybindings.json'));
+    const bindings = [...document.getText().matchAll(/"key": "([^"]+)",\s*"command": "([^"]+)"(,\s*"when")?/g)];
+    const ours = bindings.filter(([, , command, when]) => command?.startsWith('swarmscope.') && !when);
+    assert.equal(ours.length, 4);
+    assert.deepEqual(bindings.filter((other) => !ours.includes(other) && ours.some(([, key]) => key === other[1])), []);
+  });
+
   it('starts over with a new cluster', async () => {
     await run('startOver');
     assert.deepEqual(await api.client.services.list(), []);

@@ -121,6 +121,17 @@ export default async function walk(workbench, step) {
       await workbench.press('Escape');
     });
 
+    await step('the filter shows only sick services, and an empty result offers to clear it', async () => {
+      await workbench.viewAction('Services', 'Filter Services');
+      await workbench.pick('Type a name, an image', 'Only sick services');
+      await shows(sick.filter((name) => name !== 'shop_checkout'));
+      await workbench.viewAction('Services', 'Clear the Filter');
+      await workbench.viewAction('Services', 'Filter Services');
+      await workbench.answer('Type a name, an image', 'nothing-like-this');
+      assert.doesNotMatch(await workbench.welcome('Services'), /no services yet/i);
+      await workbench.welcomeButton('Services', 'Clear the Filter');
+    });
+
     await step('the filter takes a text, and Go to Service finds a service by its port', async () => {
       await workbench.viewAction('Services', 'Filter Services');
       await workbench.answer('Type a name, an image', 'postgres ci');

@@ -75,7 +75,7 @@ export default async function walk(workbench, step) {
     assert.equal((await workbench.notifications()).length, 1);
     await workbench.row('Services', /^api.*exits with 1, 3 times/);
     await workbench.page.getByLabel('1 sick service').first().waitFor();
-    assert.match((await workbench.tooltip('Services', /^api/)).text, /no database[\s\S]*Next step/);
+    assert.match((await workbench.tooltip('Services', /^api/)).text, /Next step[\s\S]*Show Logs[\s\S]*no database/);
     await workbench.shot('sick');
   });
 

@@ -33,4 +33,11 @@ export default async function walk(workbench, step) {
     await workbench.themeOfShots('light');
     await workbench.shot('passed');
   });
+
+  await step('the Testing icon goes with the last scenario', async () => {
+    await workbench.runCommand('View: Close All Editors');
+    await workbench.openContainer('Swarmscope');
+    for (const name of ['more', 'talk']) fs.rmSync(path.join(workbench.folder, `${name}.swarmtest.yml`));
+    await workbench.page.locator('.activitybar [aria-label^="Testing"]').first().waitFor({ state: 'hidden' });
+  });
 }

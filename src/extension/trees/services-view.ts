@@ -1,14 +1,13 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import { describe } from '../../views/model/rows';
-import { isSick } from '../../views/model/service-rows';
-import { matchesText, searchText } from '../../views/model/service-search';
 import type { ServiceFilter } from '../../views/model/service-tree';
 import { filterText, ServiceTree } from '../../views/model/service-tree';
 import type { App } from '../app';
-import type { Command } from '../commands/command';
-import { candidates, Input, target } from '../commands/command';
+import type { Command, Input } from '../commands/command';
+import { target } from '../commands/command';
 import { onProgress } from '../ui/convergence';
+import { askFilter, searchService } from './service-pickers';
 import { ClusterTree } from './tree-view';
 
 /** The key of the flat list, in the workspace's state and for menus. */
@@ -22,6 +21,7 @@ export class ServicesView implements vscode.Disposable {
   readonly tree: ClusterTree;
   readonly #disposables: vscode.Disposable[];
   #progress = '';
+  #moment: string | undefined;
   #holdTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -46,14 +46,27 @@ export class ServicesView implements vscode.Disposable {
       view.onDidChangeVisibility(({ visible }) => visible || this.source.tidy()),
       vscode.window.onDidChangeWindowState(({ focused }) => !focused && view.visible && this.tidy()),
       app.onWillSwitch(() => this.#setFilter(undefined)),
-      { dispose: app.model.onDidChange(() => this.#showState()) },
+      {
+        dispose: app.model.onDidChange(() => {
+          // Another moment of the timeline has its own sick services.
+          if (app.travel.moment !== this.#moment) this.source.tidy();
+          this.#moment = app.travel.moment;
+          this.#showState();
+        }),
+      },
     ];
   }
 
   get commands(): Command[] {
     return [
       { id: 'goToService', run: (_, input) => this.#goTo(input) },
-      { id: 'filterServices', run: (_, input) => this.#askFilter(input) },
+      { id: 'filterServices', run: async (app, input) => {
+          const filter = input.form
+            ? { text: input.text('text', 'id') ?? '', onlySick: input.flag('onlySick') }
+            : await askFilter(app.model, this.source.filter);
+          if (filter) this.#setFilter(filter);
+        },
+      },
       { id: 'clearServiceFilter', run: async () => this.#setFilter(undefined) },
       { id: 'listServices', run: () => this.#setFlat(true) },
       { id: 'groupServices', run: () => this.#setFlat(false) },
@@ -80,59 +93,8 @@ export class ServicesView implements vscode.Disposable {
   }
 
   async #goTo(input: Input): Promise<{ service: string } | undefined> {
-    const object = input.form || input.row ? await target(this.app, 'service', input) : await this.#pick();
+    const object = await (input.form || this.app.model.objects.services.size === 0 ? target(this.app, 'service', input) : searchService(this.app));
     return object && (await this.reveal('service', object.id)) ? { service: object.id } : undefined;
-  }
-
-  async #pick() {
-    const { model } = this.app;
-    const items = candidates(this.app, 'service').map((item) => ({
-      ...item,
-      detail: searchText(model, model.objects.services.get(item.object.id)!),
-    }));
-    if (items.length === 0) return target(this.app, 'service', new Input(undefined));
-    const placeHolder = t('Type a name, an image, a port or an address');
-    return (await vscode.window.showQuickPick(items, { placeHolder, matchOnDetail: true }))?.object;
-  }
-
-  /** Asks for the filter, or takes `{ text?, onlySick? }`. */
-  async #askFilter(input: Input): Promise<void> {
-    if (input.form) return this.#setFilter({ text: input.text('text', 'id') ?? '', onlySick: input.flag('onlySick') });
-    const { model } = this.app;
-    const pick = vscode.window.createQuickPick<vscode.QuickPickItem & ServiceFilter>();
-    const offer = (typed: string): void => {
-      const text = typed.trim();
-      const matches = model.objects.services.values().filter((service) => matchesText(model, service, text));
-      const item = (label: string, onlySick: boolean) => {
-        const { length } = matches.filter((service) => !onlySick || isSick(model, service));
-        return {
-          label,
-          description: t('{0} of {1}', length, model.objects.services.size),
-          text,
-          onlySick,
-          alwaysShow: true,
-        };
-      };
-      const sick = item(`$(error) ${t('Only sick services')}`, true);
-      pick.items = text
-        ? [item(`$(filter) ${t('Services that match')}`, false), sick]
-        : [sick, item(`$(list-flat) ${t('All services')}`, false)];
-    };
-    pick.placeholder = t('Type a name, an image, a port or an address');
-    pick.value = this.source.filter?.text ?? '';
-    offer(pick.value);
-    pick.onDidChangeValue(offer);
-    pick.onDidAccept(() => {
-      const [picked] = pick.selectedItems;
-      // The items may lag behind the last key.
-      this.#setFilter({
-        text: pick.value.trim(),
-        onlySick: picked?.onlySick === true && picked.text === pick.value.trim(),
-      });
-      pick.hide();
-    });
-    pick.onDidHide(() => pick.dispose());
-    pick.show();
   }
 
   #setFilter(filter: ServiceFilter | undefined): void {

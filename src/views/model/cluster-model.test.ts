@@ -32,6 +32,14 @@ afterEach(() => {
 });
 
 describe('the model of the cluster', () => {
+  it('goes by the clock of a real engine, and by its own if the engine gives no time', async () => {
+    expect(model.now()).toBe(new Date().toISOString());
+    cluster.systemTime = '2040-01-01T00:00:00.000000001Z';
+    await model.refresh();
+    vi.setSystemTime(Date.now() + 2_000);
+    expect(model.now()).toBe('2040-01-01T00:00:02.000Z');
+  });
+
   it('lists everything at the start', () => {
     expect(model.state).toBe('running');
     expect(model.simulated).toBe(true);

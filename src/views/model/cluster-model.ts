@@ -51,6 +51,8 @@ export class ClusterModel {
   #name = '';
   #clock: LabClock | undefined;
   #clockReadAt = 0;
+  /** Milliseconds by which a real engine's clock is ahead of this machine's. */
+  #skew = 0;
   #stale = new Stale();
   readonly #next = new NextLook(() => this.#look());
   readonly #tasks: TaskListing;
@@ -134,7 +136,7 @@ export class ClusterModel {
   /** The cluster's present: virtual for a simulation. */
   now(): string {
     const clock = this.#clock;
-    if (!clock) return new Date().toISOString();
+    if (!clock) return new Date(Date.now() + this.#skew).toISOString();
     if (clock.paused || clock.speed === 0) return clock.now;
     const passed = (Date.now() - this.#clockReadAt) * clock.speed;
     return new Date(parseTimestamp(clock.now) / 1_000 + passed).toISOString();
@@ -352,6 +354,7 @@ export class ClusterModel {
       if (!info) return this.#showAllOff(abort);
       this.#swarm = info.Swarm.LocalNodeState;
       this.#name = info.Name;
+      this.#skew = Date.parse(String(info.SystemTime)) - Date.now() || 0;
       if (!info.Swarm.ControlAvailable) this.#swarm = info.Swarm.LocalNodeState === 'active' ? 'worker' : this.#swarm;
     }
     const control = this.#swarm === 'active';

@@ -63,7 +63,7 @@ it('a paused update shows the log and the next step, and a corrected service is 
   await shows('web', /^0\/1 · update paused/);
   expect((await ending(id)).text).toMatch(/^web: service update paused: update paused due to/);
   expect(await sicknessText(model, client, id)).toMatch(
-    /no database, password=\(hidden\).*Next step.*docker service rollback web/s,
+    /Next step.*docker service rollback web.*no database, password=\(hidden\)/s,
   );
   await update(id, { image: 'nginx', args: [], updateFailureAction: 'rollback' });
   await shows('web', /^1\/1 · DNS round robin · nginx:latest$/);

@@ -10,7 +10,7 @@ import { code, escapeMarkdown } from './markdown';
 /** The part of a log that a hover shows, and the milliseconds that it waits for it. */
 const most = { lines: 5, width: 200, wait: 2_000 };
 
-/** The start of a sick service's hover, as Markdown: the cause, the last lines of the log, the next step and its buttons. */
+/** The start of a sick service's hover, as Markdown: the cause, the next step with its buttons, and the last lines of the log. */
 export async function sicknessText(
   model: ClusterModel,
   client: EngineClient,
@@ -28,7 +28,7 @@ export async function sicknessText(
     ));
   const { message, evidence, fix, command } = finding;
   const next = `**${t('Next step')}**  \n${words(fix)}${command ? `  \n${code(command)}` : ''}`;
-  return [`**${words(message)}**`, evidence.map(words).join('  \n'), log, next, buttons, '---\n\n']
+  return [`**${words(message)}**`, evidence.map(words).join('  \n'), next, buttons, log, '---\n\n']
     .filter(Boolean)
     .join('\n\n');
 }

@@ -16,6 +16,7 @@ const at = '2026-01-01T00:00:00.000000000Z';
  * request is noted. Not here: any behaviour of a swarm.
  */
 export class FakeCluster implements Transport {
+  systemTime: string | undefined;
   readonly label = 'fake';
   readonly nodes: Node[] = [];
   readonly services: Service[] = [];
@@ -35,7 +36,7 @@ export class FakeCluster implements Transport {
     const answer = (body: unknown, status = 200): TransportResponse => ({ status, headers: {}, body });
     switch (path) {
       case '/info':
-        return answer({ Name: 'swarm-1', Swarm: { LocalNodeState: 'active', ControlAvailable: true } });
+        return answer({ Name: 'swarm-1', SystemTime: this.systemTime, Swarm: { LocalNodeState: 'active', ControlAvailable: true } });
       case '/nodes':
         return answer([...this.nodes]);
       case '/services':

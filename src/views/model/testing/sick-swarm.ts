@@ -63,6 +63,7 @@ function specOf(stack: string, entry: string): ServiceSpec {
       Networks: networks.map((Target, index) => ({ Target, ...(index === 0 && { Aliases: [short] }) })),
       ...templates[Name],
     },
+    UpdateConfig: { Parallelism: 1 },
     EndpointSpec: {
       Mode: short === 'worker' ? 'dnsrr' : 'vip',
       ...(port && { Ports: [{ TargetPort: 80, PublishedPort: Number(port) }] }),

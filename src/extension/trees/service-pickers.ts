@@ -1,0 +1,46 @@
+import * as vscode from 'vscode';
+import type { ClusterModel } from '../../views/model/cluster-model';
+import { t } from '../../views/model/l10n';
+import type { RowObject } from '../../views/model/rows';
+import { isSick } from '../../views/model/service-rows';
+import { matchesText, searchText } from '../../views/model/service-search';
+import type { ServiceFilter } from '../../views/model/service-tree';
+import type { App } from '../app';
+import { candidates } from '../commands/command';
+
+const searchHint = (): string => t('Type a name, an image, a port or an address');
+
+/** Asks for a service, in a list that also searches images, ports and addresses. */
+export async function searchService(app: App): Promise<RowObject | undefined> {
+  const items = candidates(app, 'service').map((item) => ({
+    ...item,
+    detail: searchText(app.model, app.model.objects.services.get(item.object.id)!),
+  }));
+  return (await vscode.window.showQuickPick(items, { placeHolder: searchHint(), matchOnDetail: true }))?.object;
+}
+
+/** Asks for a filter, and counts its matches while the user types. Undefined when the user cancels. */
+export function askFilter(model: ClusterModel, current: ServiceFilter | undefined): Promise<ServiceFilter | undefined> {
+  const { services } = model.objects;
+  const pick = vscode.window.createQuickPick<vscode.QuickPickItem & { readonly onlySick: boolean }>();
+  const offer = (text: string): void => {
+    const matches = services.values().filter((service) => matchesText(model, service, text));
+    const item = (label: string, onlySick: boolean) => {
+      const { length } = matches.filter((service) => !onlySick || isSick(model, service));
+      return { label, description: t('{0} of {1}', length, services.size), onlySick, alwaysShow: true };
+    };
+    pick.items = [
+      item(text ? t('Services that match') : t('All services'), false),
+      item(t('Only sick services'), true),
+    ];
+  };
+  pick.placeholder = searchHint();
+  pick.value = current?.text ?? '';
+  offer(pick.value);
+  pick.onDidChangeValue(offer);
+  pick.show();
+  return new Promise<ServiceFilter | undefined>((resolve) => {
+    pick.onDidAccept(() => resolve({ text: pick.value.trim(), onlySick: pick.selectedItems[0]?.onlySick === true }));
+    pick.onDidHide(() => resolve(undefined));
+  }).finally(() => pick.dispose());
+}
