@@ -1,5 +1,5 @@
 #!/bin/bash
-# A cluster with a proxy, command by command. Type the commands in a Swarm terminal, or run the whole file there.
+# A swarm with a proxy, command by command. Type the commands in a Swarm terminal, or run the whole file there.
 
 # An encrypted overlay network. --subnet needs a prefix length, such as /24.
 docker network create \
@@ -28,7 +28,7 @@ docker service inspect \
   wordpressapp
 docker service rm wordpressapp # port 80 is for the proxy from here on
 
-# The cluster with a proxy: two networks, and go-demo is on both of them.
+# The swarm with a proxy: two networks, and go-demo is on both of them.
 docker network create -d overlay proxy
 docker network create -d overlay go-demo
 

@@ -63,7 +63,7 @@ export function registerStatusBar(app: App): void {
       );
     }
     if (model.clock) {
-      lines.push(t('Cluster time: {0}', code(moment(model.now()))));
+      lines.push(t('Swarm time: {0}', code(moment(model.now()))));
       if (!past)
         lines.push(model.clock.paused ? t('Time is paused.') : t('Time runs: {0}', speedText(model.clock.speed)));
     }

@@ -104,7 +104,7 @@ export class Session {
 
   /** The simulation, whether it is on show or not; a failed opening is tried again at the next call. */
   simulation(options: Opening = { fresh: false }): Promise<OpenCluster> {
-    if (this.#closed) return Promise.reject(new Error('the cluster is closed'));
+    if (this.#closed) return Promise.reject(new Error('the swarm is closed'));
     return this.#opened ?? this.#begin(this.#opener(options));
   }
 
@@ -124,7 +124,7 @@ export class Session {
 
   /** Closes the simulation and opens another one. Whoever asks meanwhile waits for that, and does not open the old one again. */
   #replace(options: Opening): Promise<OpenCluster> {
-    if (this.#closed) return Promise.reject(new Error('the cluster is closed'));
+    if (this.#closed) return Promise.reject(new Error('the swarm is closed'));
     const before = this.#opened;
     const closed = async () => (await before?.catch(() => undefined))?.close();
     return this.#begin(closed().then(() => this.#opener(options)));
@@ -184,7 +184,7 @@ export class Session {
     const [real, moment] = [this.#other(options.simulated), options.present ? undefined : this.#moment];
     const check = () => {
       if (this.#other(options.simulated) !== real) {
-        throw new Error(t('The editor shows another cluster now. This command began before that, and stops here.'));
+        throw new Error(t('The editor shows another swarm now. This command began before that, and stops here.'));
       }
       return moment;
     };
@@ -194,7 +194,7 @@ export class Session {
   /** What answers the Engine API for a node of the simulation at the moment on show. */
   async engine(node: string): Promise<RequestHandler> {
     const engine = (await this.simulation()).engine?.(node);
-    if (!engine) throw new Error('this cluster has no engines to listen for');
+    if (!engine) throw new Error('this swarm has no engines to listen for');
     return (request) => {
       const headers = momentOf(this.moment, request.path);
       return engine(headers ? { ...request, headers: { ...request.headers, ...headers } } : request);

@@ -398,18 +398,26 @@ describe('the extension', function () {
     assert.ok(row('services', 'shop_web') && !row('services', 'shop'));
     await run('groupServices');
     await run('filterServices', { text: 'mongo' });
-    assert.deepEqual(rows('services').map(({ label }) => label), ['go-demo-db']);
+    assert.deepEqual(
+      rows('services').map(({ label }) => label),
+      ['go-demo-db'],
+    );
     await run('goToService', { service: 'shop_web' });
     assert.ok(row('services', 'shop'), 'the filter that hid the service is gone');
     await vscode.commands.executeCommand('swarmscope.stacks.focus');
   });
 
   it('takes no key that VS Code uses', async () => {
-    const document = await vscode.workspace.openTextDocument(vscode.Uri.parse('vscode://defaultsettings/keybindings.json'));
+    const document = await vscode.workspace.openTextDocument(
+      vscode.Uri.parse('vscode://defaultsettings/keybindings.json'),
+    );
     const bindings = [...document.getText().matchAll(/"key": "([^"]+)",\s*"command": "([^"]+)"(,\s*"when")?/g)];
     const ours = bindings.filter(([, , command, when]) => command?.startsWith('swarmscope.') && !when);
     assert.equal(ours.length, 4);
-    assert.deepEqual(bindings.filter((other) => !ours.includes(other) && ours.some(([, key]) => key === other[1])), []);
+    assert.deepEqual(
+      bindings.filter((other) => !ours.includes(other) && ours.some(([, key]) => key === other[1])),
+      [],
+    );
   });
 
   it('starts over with a new cluster', async () => {

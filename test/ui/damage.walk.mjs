@@ -119,8 +119,8 @@ export default async function walk(workbench, step) {
 
     // Taken over, the swarm goes on at its speed; when the window that has it is killed, the first one gets it back.
     await workbench.runCommand('Swarmscope: Swarm Time…');
-    await workbench.pick('Time of the cluster', /Speed…/);
-    await workbench.pick('Speed of the cluster’s time', '10×');
+    await workbench.pick('Time of the swarm', /Speed…/);
+    await workbench.pick('Speed of the swarm’s time', '10×');
     const status = (page, text) =>
       page.locator('.statusbar .statusbar-item', { hasText: /nodes/ }).filter({ hasText: text }).first();
     await status(workbench.page, '10×').waitFor();

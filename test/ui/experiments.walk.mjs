@@ -42,7 +42,7 @@ export default async function walk(workbench, step) {
 
   await step('chaos from a seed ends in a report', async () => {
     await (await page()).locator('#chaos').click();
-    await workbench.pick('Duration in cluster time', '10 minutes');
+    await workbench.pick('Duration in swarm time', '10 minutes');
     await workbench.answer('Seed', '7');
     const report = await workbench.webview('td');
     await report.locator('h2', { hasText: 'Faults' }).waitFor();
@@ -58,7 +58,7 @@ export default async function walk(workbench, step) {
       try {
         await workbench.page.locator('.tabs-container .tab', { hasText: 'Guided Experiments' }).click();
         await connect(workbench, socket);
-        await shows('#refusal', 'is a real cluster. Experiments run on the simulation only');
+        await shows('#refusal', 'is a real swarm. Experiments run on the simulation only');
         assert.ok(await (await page()).locator('#break').isDisabled());
         await workbench.shot('real');
         assert.ok(!(await workbench.commands('Swarmscope: ')).includes('Swarmscope: Guided Experiments'));

@@ -391,7 +391,7 @@ export class Workbench {
   /** The text that an empty view shows in place of its rows. */
   async welcome(view) {
     const pane = this.page.locator('.pane', {
-      has: this.page.locator('.pane-header', { hasText: exactly(view) }),
+      has: this.page.locator('.pane-header .title', { hasText: exactly(view) }),
     });
     const content = pane.locator('.welcome-view-content');
     await content.waitFor();
@@ -401,7 +401,7 @@ export class Workbench {
   /** Clicks a button of the text that an empty view shows. */
   async welcomeButton(view, button) {
     const pane = this.page.locator('.pane', {
-      has: this.page.locator('.pane-header', { hasText: exactly(view) }),
+      has: this.page.locator('.pane-header .title', { hasText: exactly(view) }),
     });
     await pane.locator('.welcome-view-content .monaco-button', { hasText: exactly(button) }).click();
   }

@@ -8,6 +8,7 @@ import type { App } from '../app';
 import { forgetLoginChoices } from '../cluster/logins';
 import { hasMachine } from '../cluster/reach';
 import type { RealPlace } from '../cluster/real';
+import { statusActions } from '../status-bar';
 import { notify, notifyProgress } from '../ui/notify';
 import { confirm } from '../ui/undo';
 import { quickInput } from '../wizard/quick-input';
@@ -161,19 +162,23 @@ async function allowChanges(app: App, input: Input): Promise<void> {
 
 /** The list behind the status bar item while a real cluster is on show. */
 async function realActions(app: App): Promise<void> {
-  const act = (icon: string, label: string, command: string) => ({ label: `$(${icon}) ${label}`, command });
+  const act = (icon: string, label: string, command: string) => ({
+    label: `$(${icon}) ${label}`,
+    run: async () => vscode.commands.executeCommand(command),
+  });
   const picked = await vscode.window.showQuickPick(
     [
       app.readOnly
         ? act('unlock', t('Allow changes'), 'swarmscope.allowChanges')
         : act('lock', t('Read only'), 'swarmscope.makeReadOnly'),
+      ...statusActions(),
       act('debug-disconnect', t('Return to the simulation'), 'swarmscope.disconnectReal'),
       act('refresh', t('Reconnect'), 'swarmscope.reconnect'),
-      act('plug', t('Connect to another cluster…'), 'swarmscope.connectReal'),
+      act('plug', t('Connect to another swarm…'), 'swarmscope.connectReal'),
     ],
-    { title: t('REAL: {0}', app.real ?? '') },
+    { title: t('REAL: {0}', app.realLabel ?? '') },
   );
-  if (picked) await vscode.commands.executeCommand(picked.command);
+  await picked?.run();
 }
 
 /** Real clusters: connect, connect again, and back to the simulation. They begin nothing by themselves. */

@@ -33,7 +33,7 @@ async function askSpeed(app: App): Promise<LabClock | undefined> {
   const now = speedOf(app);
   const picked = await vscode.window.showQuickPick(
     speeds.map((speed) => ({ label: speedText(speed), description: speed === now ? t('now') : '', speed })),
-    { placeHolder: t('Speed of the cluster’s time') },
+    { placeHolder: t('Speed of the swarm’s time') },
   );
   return picked && setPace(app, { speed: picked.speed, paused: false });
 }
@@ -103,7 +103,7 @@ async function timeActions(app: App): Promise<void> {
     { label: `$(debug-restart) ${t('Start over…')}`, run: run('startOver') },
   ];
   const picked = await vscode.window.showQuickPick(actions, {
-    title: t('Time of the cluster: {0}', moment(app.model.now())),
+    title: t('Time of the swarm: {0}', moment(app.model.now())),
   });
   try {
     await picked?.run();

@@ -47,7 +47,7 @@ export function chaosCommand(app: App): Command {
 async function askMinutes(): Promise<{ readonly minutes: number } | undefined> {
   const items = [10, 30, 120].map((minutes) => ({ label: t('{0} minutes', minutes), minutes }));
   return vscode.window.showQuickPick(items, {
-    placeHolder: t('Duration in cluster time. Chaos runs on a copy, so your cluster stays as it is.'),
+    placeHolder: t('Duration in swarm time. Chaos runs on a copy, so your swarm stays as it is.'),
   });
 }
 
@@ -78,7 +78,7 @@ async function askServices(app: App): Promise<readonly Service[] | undefined> {
     service,
     picked: false,
   }));
-  const placeHolder = t('This cluster is too large to copy');
+  const placeHolder = t('This swarm is too large to copy');
   let title = t('Choose the services to copy, with up to {0} tasks in total', mostTasks);
   for (;;) {
     const picked = await vscode.window.showQuickPick(items, { title, placeHolder, canPickMany: true });
@@ -106,7 +106,7 @@ async function run(
   };
   const profile = await profileOf(app.client);
   const state = app.real === undefined ? await app.client.lab.state() : undefined;
-  const title = t('Chaos on a copy of the cluster');
+  const title = t('Chaos on a copy of the swarm');
   return notifyProgress({ title, cancellable: true }, async (progress, signal) => {
     let shown = 0;
     const report = await trials.run(

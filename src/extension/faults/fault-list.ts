@@ -70,7 +70,6 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
     if (JSON.stringify(faults) === JSON.stringify(this.#faults)) return;
     await this.#learn(faults);
     this.#faults = faults;
-    this.#view.badge = faults.length > 0 ? { value: faults.length, tooltip: this.#view.title ?? '' } : undefined;
     await vscode.commands.executeCommand('setContext', 'swarmscope.faults', faults.length);
     this.#changed.fire();
   }

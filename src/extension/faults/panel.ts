@@ -121,7 +121,7 @@ export class ExperimentsPanel implements vscode.Disposable {
   #blocked(): string | undefined {
     const { real, model } = this.#app;
     if (real !== undefined)
-      return t('{0} is a real cluster. Experiments run on the simulation only: return to it first.', real);
+      return t('{0} is a real swarm. Experiments run on the simulation only: return to it first.', real);
     if (this.#app.session.guest) return t('Another window has this swarm: take it over first.');
     return model.clock?.present ? t('You can’t break anything in the past. Go back to now first.') : undefined;
   }

@@ -50,7 +50,7 @@ export function registerHttp(app: App): void {
 
 async function askSender(app: App, { row }: Input): Promise<Sender | undefined> {
   if (row?.containerID !== undefined) return { id: row.containerID, name: row.name };
-  const outside = { label: t('From outside the cluster'), description: '', id: '', name: '' };
+  const outside = { label: t('From outside the swarm'), description: '', id: '', name: '' };
   const containers = (await app.client.lab.containers())
     .filter(({ state }) => state === 'running')
     .map(({ id, name, node, image }) => ({ label: name, description: `${node} · ${image}`, id, name }))

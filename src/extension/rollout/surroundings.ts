@@ -34,7 +34,7 @@ export async function surroundingsOf(
     state: app.real === undefined && !alone ? await app.client.lab.state() : undefined,
     profile: await profileOf(app.client),
     notes: [
-      ...(alone ? [t('This test leaves out other services. The real cluster may have less room.')] : []),
+      ...(alone ? [t('This test leaves out other services. The real swarm may have less room.')] : []),
       ...(app.real === undefined
         ? []
         : [t('Order and rules are those of the engine. The times to pull images and start tasks are estimates.')]),

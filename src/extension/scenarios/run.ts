@@ -82,8 +82,8 @@ async function runOne(
 
 function told({ name, took, failure }: TestResult): string {
   const time = (milliseconds: number) => formatDuration(Math.round(milliseconds / 100) * 1e8);
-  if (!failure) return t('{0}: passed after {1} (cluster time)', name, time(took));
-  return t('{0}: failed at {1} (cluster time): {2}', name, time(failure.at), failure.message);
+  if (!failure) return t('{0}: passed after {1} (swarm time)', name, time(took));
+  return t('{0}: failed at {1} (swarm time): {2}', name, time(failure.at), failure.message);
 }
 
 /** Files are read through VS Code, so that scenarios also run in folders that are not on this machine's disk. */

@@ -64,7 +64,7 @@ export function summaryPage(
 <dt>${t('Nodes')}</dt><dd>${nodes.length}</dd>
 <dt>${t('Services')}</dt><dd>${services.length}</dd>
 <dt>${t('Requests')}</dt><dd>${file.requests}</dd>
-<dt>${t('Time of the cluster')}</dt><dd>${start!} – ${end!}</dd>
+<dt>${t('Time of the swarm')}</dt><dd>${start!} – ${end!}</dd>
 ${by && at ? html`<dt>${t('Saved')}</dt><dd>${at.replace('T', ' ').slice(0, 16)} · Swarmscope ${by}</dd>` : ''}
 </dl>
 <h2>${t('Services')}</h2>

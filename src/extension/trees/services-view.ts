@@ -60,7 +60,9 @@ export class ServicesView implements vscode.Disposable {
   get commands(): Command[] {
     return [
       { id: 'goToService', run: (_, input) => this.#goTo(input) },
-      { id: 'filterServices', run: async (app, input) => {
+      {
+        id: 'filterServices',
+        run: async (app, input) => {
           const filter = input.form
             ? { text: input.text('text', 'id') ?? '', onlySick: input.flag('onlySick') }
             : await askFilter(app.model, this.source.filter);
@@ -93,7 +95,9 @@ export class ServicesView implements vscode.Disposable {
   }
 
   async #goTo(input: Input): Promise<{ service: string } | undefined> {
-    const object = await (input.form || this.app.model.objects.services.size === 0 ? target(this.app, 'service', input) : searchService(this.app));
+    const object = await (input.form || this.app.model.objects.services.size === 0
+      ? target(this.app, 'service', input)
+      : searchService(this.app));
     return object && (await this.reveal('service', object.id)) ? { service: object.id } : undefined;
   }
 

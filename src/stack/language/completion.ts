@@ -151,7 +151,7 @@ function labels(nodes: readonly Node[]): Name[] {
 
 /** Objects that stacks do not make themselves. */
 function clusterNames(section: string | undefined, cluster: ClusterView | undefined): Name[] {
-  const detail = say('in the current cluster');
+  const detail = say('in the current swarm');
   const isFree = (labels: Readonly<Record<string, string>> | null | undefined) => !labels?.[stackLabel];
   if (section === 'networks') {
     const shared = (cluster?.networks ?? []).filter(({ Scope, Ingress }) => Scope === 'swarm' && !Ingress);

@@ -103,7 +103,7 @@ function describeService(symbols: StackSymbols, { name }: Occurrence, cluster?: 
     const fitting = room?.filter(({ tasks }) => tasks > 0).map(({ hostname }) => hostname);
     if (fitting?.length) lines.push(say('Tasks would go to {0}', someOf(fitting)));
     else if (room)
-      lines.push(say('No node of this cluster can run it'), ...room.flatMap(({ why }) => why ?? []).slice(0, 3));
+      lines.push(say('No node of this swarm can run it'), ...room.flatMap(({ why }) => why ?? []).slice(0, 3));
   }
   return { title: fullName(symbols, name), lines };
 }
@@ -162,7 +162,7 @@ function describeFile(symbols: StackSymbols, { kind, name }: Occurrence, cluster
   const known = cluster?.[section];
   if (known) {
     const isThere = known.some(({ Spec }) => Spec.Name === title);
-    lines.push(isThere ? say('The current cluster has it.') : say('The current cluster doesn’t have it yet.'));
+    lines.push(isThere ? say('The current swarm has it.') : say('The current swarm doesn’t have it yet.'));
   }
   return { title, lines };
 }

@@ -17,7 +17,7 @@ export function explanationPage(name: string, explanation: TaskExplanation, isRe
       t(
         'This is a real swarm. Swarmscope ran the scheduler’s filters on the nodes as they are now, without cluster volumes.',
       ),
-    `*${escapeMarkdown(t('As of {0} (cluster time).', moment(explanation.at)))}*`,
+    `*${escapeMarkdown(t('As of {0} (swarm time).', moment(explanation.at)))}*`,
   ]
     .filter((part) => part)
     .join('\n\n')

@@ -222,7 +222,7 @@ export class TopologyHost {
 export function emptiness({ model, real }: Shown): Emptiness | undefined {
   if (model.state === 'failed') {
     const action = real === undefined ? undefined : { id: 'reconnect', title: t('Reconnect') };
-    return { text: t('Can’t show the cluster: {0}', model.failure), ...(action && { action }) };
+    return { text: t('Can’t show the swarm: {0}', model.failure), ...(action && { action }) };
   }
   if (model.state !== 'running') return { text: t('Opening the swarm…') };
   if (model.swarm === 'off')

@@ -56,7 +56,7 @@ export function pageStrings(): Record<string, string> {
     traceWhat: t('Name or URL'),
     traceHint: t('web, or http://web/'),
     traceGo: t('Show the path'),
-    outside: t('outside the cluster'),
+    outside: t('outside the swarm'),
     dragNode: t('Drop the node on its new state'),
     dropActive: t('Active: accept tasks'),
     dropPause: t('Pause: accept no new tasks'),

@@ -16,7 +16,7 @@ it('begins with the verdict, and leaves names of the cluster as they are', () =>
   expect(page).toMatch(/^# Some limits were exceeded\n/);
   expect(page).toContain('- ✕ `web_1` had no task for 12s');
   expect(page).toContain('| `web_1` | 0/3 | 1m10s | 40s | 12s |');
-  expect(page).toContain('| `http://NODE:80/` | outside the cluster | 30/120 |');
+  expect(page).toContain('| `http://NODE:80/` | outside the swarm | 30/120 |');
   expect(page.indexOf('An update restarts')).toBeLessThan(page.indexOf('has no power'));
   expect(page).toContain('- service odd\\_1\\: name conflicts');
   expect(page).toContain('1 of 1 names and requests failed at times.');

@@ -37,7 +37,7 @@ export function chaosPage(report: TriedChaos): string {
       ? t('The copy only knows common images. Your own images may behave differently there.')
       : '',
     '',
-    ...(doubts.length > 0 ? [t('The copy lacks some parts of the cluster:'), ''] : []),
+    ...(doubts.length > 0 ? [t('The copy lacks some parts of the swarm:'), ''] : []),
     ...doubts.map((one) => `- ${escapeMarkdown(one)}`),
     '',
     `## ${t('Services')}`,
@@ -80,7 +80,7 @@ function askedText(probes: readonly Probe[]): string {
 }
 
 const probeText = ({ what }: Probe): string => what.replace('*', 'NODE');
-const from = (probe: Probe): string => (probe.from === undefined ? t('outside the cluster') : code(probe.from));
+const from = (probe: Probe): string => (probe.from === undefined ? t('outside the swarm') : code(probe.from));
 
 function violationText(violation: Violation): string {
   switch (violation.kind) {

@@ -12,7 +12,7 @@ const longestBody = 4_000;
 export function httpPage(request: LabHttpRequest, from: string, response: LabHttpResponse, now: string): string {
   return [
     `# ${escapeMarkdown(t('HTTP request to {0}', request.url))}`,
-    escapeMarkdown(from === '' ? t('from outside the cluster') : t('from {0}', from)),
+    escapeMarkdown(from === '' ? t('from outside the swarm') : t('from {0}', from)),
     `**${response.outcome === 'answer' ? '✓' : '✗'} ${escapeMarkdown(outcomeText(response))}**`,
     ...troubleCauses(response.troubles).map(
       ({ text, advice = '' }) => `> **${escapeMarkdown(text)}**\n>\n> ${escapeMarkdown(advice)}`,
@@ -23,7 +23,7 @@ export function httpPage(request: LabHttpRequest, from: string, response: LabHtt
         traceText(response.dns, t).map(({ title, detail }) => `**${escapeMarkdown(title)}** ${escapeMarkdown(detail)}`),
       )}`,
     answerText(response),
-    `*${escapeMarkdown(t('As of {0} (cluster time).', moment(now)))}*`,
+    `*${escapeMarkdown(t('As of {0} (swarm time).', moment(now)))}*`,
   ]
     .filter((part) => part)
     .join('\n\n')

@@ -31,7 +31,7 @@ export function networkDbPage(nodes: readonly NodeKnowledge[], options: PageOpti
       .map((network) => ({ network, name: options.networkName(network.id) }))
       .sort((a, b) => (a.name < b.name ? -1 : 1))
       .map(({ network, name }) => networkTable(name, network, nodes)),
-    `*${escapeMarkdown(t('As of {0} (cluster time).', moment(options.now)))}*`,
+    `*${escapeMarkdown(t('As of {0} (swarm time).', moment(options.now)))}*`,
   ]
     .filter((part) => part)
     .join('\n\n')

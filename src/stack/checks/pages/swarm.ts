@@ -36,13 +36,13 @@ export const swarmPages = {
     example: 'preferences:\n  - spread: node.labels.zone',
   },
   'no-suitable-node': {
-    title: 'No node of this cluster can run the service',
+    title: 'No node of this swarm can run the service',
     what: 'The engine creates the service, but its tasks stay pending until a node changes. The message gives the reason for each node.',
     rule: 'A node must be active and ready, satisfy all constraints, and have enough free CPUs and memory.',
     mend: 'Label a node (`docker node update --label-add zone=a NODE`), or reserve less.',
   },
   'too-many-replicas': {
-    title: 'The cluster has no room for all tasks',
+    title: 'The swarm has no room for all tasks',
     what: 'Some tasks stay pending.',
     rule: 'A node keeps reservations free, even if tasks don’t use them. `max_replicas_per_node` and ports in host mode limit the number of tasks on a node.',
     mend: 'Run fewer tasks, reserve less, or add nodes.',
@@ -121,7 +121,7 @@ export const swarmPages = {
     example: 'services:\n  db:\n    volumes: ["data:/var/lib/mysql"]\nvolumes:\n  data:',
   },
   'missing-object': {
-    title: 'The cluster lacks an object that the stack needs',
+    title: 'The swarm lacks an object that the stack needs',
     what: 'docker stack deploy stops. If a secret or config is missing, it has created other objects before that.',
     rule: 'External objects must exist before the deployment, and a network must span the whole swarm.',
     mend: 'Create it first: `docker network create -d overlay NAME`, `docker secret create NAME FILE`.',
@@ -129,7 +129,7 @@ export const swarmPages = {
   'fixed-contents': {
     title: 'You can’t change the contents of secrets and configs',
     what: 'The deployment fails with "only updates to Labels are allowed", and services keep the old contents.',
-    rule: 'Docker writes a secret or config only once. The cluster never shows the contents of secrets, so Swarmscope can’t compare them with the file.',
+    rule: 'Docker writes a secret or config only once. The swarm never shows the contents of secrets, so Swarmscope can’t compare them with the file.',
     mend: 'Use a new name for each change. Docker then updates the services that use it.',
     example: `configs:\n  site:\n    name: site-\${VERSION}\n    file: ./site.conf`,
   },

@@ -28,8 +28,8 @@ export function checkObjects(
       if (object.external && !found && name !== undefined) {
         const message =
           kind === 'secrets'
-            ? say('The cluster has no secret "{0}". Create it before you deploy the stack.', name)
-            : say('The cluster has no config "{0}". Create it before you deploy the stack.', name);
+            ? say('The swarm has no secret "{0}". Create it before you deploy the stack.', name)
+            : say('The swarm has no config "{0}". Create it before you deploy the stack.', name);
         report.add(view, [kind, key], 'error', 'missing-object', message, { key: true, isAboutCluster: true });
       }
       if (!object.external && found) {
@@ -53,7 +53,7 @@ function checkNetworks(view: StackView, report: Report, cluster: ClusterView): v
           'The network "{0}" exists on one node only. Create one for the whole swarm: docker network create -d overlay.',
           name,
         )
-      : say('The cluster has no network "{0}". Create it before you deploy the stack.', name);
+      : say('The swarm has no network "{0}". Create it before you deploy the stack.', name);
     report.add(view, ['networks', key], 'error', 'missing-object', message, { key: true, isAboutCluster: true });
   }
 }

@@ -84,7 +84,7 @@ function checkRoom(
   }
   const path = view.has([...deploy, 'replicas']) ? [...deploy, 'replicas'] : ['services', name];
   const full = rooms.map(({ hostname, tasks }) => `${hostname} ${tasks}`).join(', ');
-  const message = say('"{0}" needs {1} tasks, but the cluster has room for {2}: {3}.', name, wanted, room, full);
+  const message = say('"{0}" needs {1} tasks, but the swarm has room for {2}: {3}.', name, wanted, room, full);
   report.add(view, path, 'error', 'too-many-replicas', message, { isAboutCluster: true });
 }
 

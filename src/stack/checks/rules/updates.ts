@@ -53,7 +53,7 @@ function checkStartFirst(
     const room = roomFor(demand, cluster.nodes).reduce((sum, { tasks }) => sum + tasks, 0);
     if (room > replicas || room < replicas) return;
     const message = say(
-      'Updates of "{0}" never end: its tasks ({1}) fill the cluster, and the first new task finds no room.',
+      'Updates of "{0}" never end: its tasks ({1}) fill the swarm, and the first new task finds no room.',
       name,
       replicas,
     );

@@ -36,7 +36,11 @@ export class FakeCluster implements Transport {
     const answer = (body: unknown, status = 200): TransportResponse => ({ status, headers: {}, body });
     switch (path) {
       case '/info':
-        return answer({ Name: 'swarm-1', SystemTime: this.systemTime, Swarm: { LocalNodeState: 'active', ControlAvailable: true } });
+        return answer({
+          Name: 'swarm-1',
+          SystemTime: this.systemTime,
+          Swarm: { LocalNodeState: 'active', ControlAvailable: true },
+        });
       case '/nodes':
         return answer([...this.nodes]);
       case '/services':
