@@ -5,6 +5,7 @@ import { Session } from '../views/session';
 import { showSession } from '../views/shown';
 import type { App } from './app';
 import { copiedFrom } from './cluster/copy-mark';
+import { rememberConnection, resumeConnection } from './cluster/last-connection';
 import { OnShow } from './cluster/on-show';
 import { hasMachine } from './cluster/reach';
 import { needNewCluster } from './cluster/settings';
@@ -33,7 +34,15 @@ export function createApp(context: vscode.ExtensionContext): App {
   const labChanged = new vscode.EventEmitter<string>();
   const switching = new vscode.EventEmitter<void>();
   const { client, model, travel } = showSession(session, (path) => labChanged.fire(path));
-  const shown = new OnShow({ session, model, travel, log, willSwitch: () => switching.fire() });
+  const shown = new OnShow({
+    session,
+    model,
+    travel,
+    log,
+    willSwitch: () => switching.fire(),
+    remember: (place) => rememberConnection(context.workspaceState, place),
+  });
+  void resumeConnection(context.workspaceState, shown);
   adviseOn(() => shown.real !== undefined);
 
   let checkpoint: ReturnType<typeof setTimeout> | undefined;

@@ -1,7 +1,10 @@
 import { expect, it, vi } from 'vitest';
+import type { Memento } from 'vscode';
 import { SimulationEnded } from '../../client/background/simulation-ended';
 import type { OpenCluster } from '../../views/session';
+import { rememberConnection, resumeConnection } from './last-connection';
 import { OnShow } from './on-show';
+import type { RealPlace } from './real';
 
 const real = vi.hoisted(() => ({ answers: true, closed: 0 }));
 vi.mock('../ui/errors', () => ({ showError: async () => {} }));
@@ -18,6 +21,16 @@ vi.mock('./real', () => ({
     },
   }),
 }));
+
+const told = vi.hoisted((): string[] => []);
+vi.mock('../ui/notify', () => ({ notify: (_: string, text: string) => told.push(text) }));
+vi.mock('../../client/node/docker-contexts', () => ({ listDockerContexts: async () => [{ name: 'production', endpoint: {} }] }));
+
+const stored = new Map<string, unknown>();
+const state = {
+  get: (key: string) => stored.get(key),
+  update: async (key: string, value: unknown) => void stored.set(key, value),
+} as unknown as Memento;
 
 function onShow() {
   const did: string[] = [];
@@ -39,6 +52,7 @@ function onShow() {
     model,
     travel: { forget: () => {} },
     log: {},
+    remember: (kept?: RealPlace) => rememberConnection(state, kept),
     willSwitch: () => did.push(`leave ${shown.real}`),
   };
   const shown = new OnShow(faces as unknown as ConstructorParameters<typeof OnShow>[0]);
@@ -76,4 +90,24 @@ it('a simulation that ended is opened again; behind a real cluster nobody sees e
   shown.lost(new SimulationEnded('a fault', true));
   await shown.openAgain(false);
   expect(did).toEqual(['reopen']);
+});
+
+it('the next window reconnects read only, before anything opens the simulation, until the user disconnects', async () => {
+  await onShow().shown.connect(place);
+  const { shown, did } = onShow();
+  await Promise.all([resumeConnection(state, shown), shown.start()]);
+  expect([shown.real, shown.readOnly, did]).toEqual(['production', true, ['leave undefined', 'show real', 'start']]);
+  expect(told.splice(0)).toEqual(['Reconnected to the real swarm production, read only.']);
+  await shown.disconnect();
+  const next = onShow();
+  await resumeConnection(state, next.shown);
+  expect([next.shown.real, next.did, told]).toEqual([undefined, [], []]);
+});
+
+it('the next window says so when the context is gone', async () => {
+  await rememberConnection(state, { ...place, label: 'gone' });
+  const { shown, did } = onShow();
+  await Promise.all([resumeConnection(state, shown), shown.start()]);
+  expect([shown.real, did]).toEqual([undefined, ['start']]);
+  expect(told.splice(0)).toEqual([expect.stringContaining('can’t reconnect to gone, and shows the simulation')]);
 });

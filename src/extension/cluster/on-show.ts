@@ -18,6 +18,8 @@ interface Faces {
   readonly log: vscode.LogOutputChannel;
   /** Is called just before a real cluster is shown or left. */
   willSwitch(): void;
+  /** Stores the real swarm on show for the next window; undefined when there is none. */
+  remember(place: RealPlace | undefined): unknown;
 }
 
 /** Which cluster all faces show: the simulation, one from a file, or a real one. */
@@ -25,6 +27,8 @@ export class OnShow {
   readonly #faces: Faces;
   readonly #names = new ConnectionNames();
   #started: Promise<void> | undefined;
+  /** Set while the last window's connection is restored. Nothing opens the simulation meanwhile. */
+  #resuming: Promise<void> | undefined;
   #real: string | undefined;
   #place: RealPlace | undefined;
   #file: string | undefined;
@@ -69,6 +73,7 @@ export class OnShow {
   /** Opens the cluster and follows it; the same promise each time. `again`: a failed start is repeated. */
   start(again = false): Promise<void> {
     const { session, model, log } = this.#faces;
+    if (this.#resuming) return this.#resuming.then(() => this.start(again));
     if (again && model.state === 'failed') this.#started = undefined;
     if (!this.#started) {
       this.#started = session.open().then(() => model.start());
@@ -83,6 +88,7 @@ export class OnShow {
   /** Opens a factory-new simulation. Throws while a real cluster is on show. */
   async startOver(): Promise<void> {
     const { session, model, travel } = this.#faces;
+    await this.#resuming;
     if (this.#file !== undefined) await this.#put(undefined, {});
     if (this.#real !== undefined)
       throw new Error(t('The editor is connected to a real cluster. Return to the simulation first.'));
@@ -118,6 +124,7 @@ export class OnShow {
 
   /** Shows a real cluster. What cannot even be spoken to is refused before anything changes. */
   async connect(place: RealPlace, readOnly = false): Promise<void> {
+    await this.#resuming;
     const access = { readOnly };
     const cluster = await openReal(place, access);
     try {
@@ -130,6 +137,23 @@ export class OnShow {
     this.#access = access;
     this.#place = place;
     await this.#put(cluster, { real: name });
+  }
+
+  /** Puts the last window's real swarm on show, read only, even if it doesn't answer. `start` follows it. */
+  resume(finding: Promise<RealPlace>): Promise<void> {
+    const resumed = finding.then(async (place) => {
+      const access = { readOnly: true };
+      const cluster = await openReal(place, access);
+      const name = await this.#names.of(place, cluster.transportFor());
+      this.#faces.willSwitch();
+      [this.#access, this.#place, this.#real] = [access, place, name];
+      await this.#faces.session.show(cluster);
+    });
+    const end = () => {
+      this.#resuming = undefined;
+    };
+    this.#resuming = resumed.then(end, end);
+    return resumed;
   }
 
   /** Lends a second connection to the real cluster, with the access that the first one has now. */
@@ -156,13 +180,15 @@ export class OnShow {
   }
 
   async #put(cluster: OpenCluster | undefined, names: { real?: string; file?: string }): Promise<void> {
-    const { session, model, travel, willSwitch } = this.#faces;
+    const { session, model, travel, willSwitch, remember } = this.#faces;
+    if (this.#resuming) await this.#resuming;
     if (names.real !== this.#real) willSwitch();
     model.stop();
     travel.forget();
     this.#real = names.real;
     this.#file = names.file;
     this.#started = undefined;
+    remember(names.real === undefined ? undefined : this.#place);
     await session.show(cluster);
     await this.start();
   }

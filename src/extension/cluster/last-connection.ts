@@ -1,0 +1,44 @@
+// Remembers a workspace's real swarm, so that a reloaded window doesn't show the simulation in its place.
+import type * as vscode from 'vscode';
+import { messageOf } from '../../api/errors';
+import { listDockerContexts } from '../../client/node/docker-contexts';
+import { t } from '../../views/model/l10n';
+import { notify } from '../ui/notify';
+import type { OnShow } from './on-show';
+import { hasMachine } from './reach';
+import type { RealPlace } from './real';
+
+const key = 'swarmscope.lastConnection';
+
+/** Stores only the context's name or the address, without a password or a key. Undefined forgets it. */
+export function rememberConnection(state: vscode.Memento, place: RealPlace | undefined): Thenable<void> {
+  return state.update(key, place && { label: place.label, isAddress: place.label === place.endpoint.host });
+}
+
+async function placeOf(label: string, isAddress: boolean): Promise<RealPlace> {
+  if (isAddress) return { label, endpoint: { host: label } };
+  const context = (await listDockerContexts()).find(({ name }) => name === label);
+  if (!context) throw new Error(t('Its context doesn’t exist any more, or its address needs a password.'));
+  return { label, endpoint: context.endpoint };
+}
+
+/** Reconnects to the remembered swarm, read only, and says so. */
+export async function resumeConnection(state: vscode.Memento, shown: OnShow): Promise<void> {
+  const { label, isAddress } = state.get<{ label?: unknown; isAddress?: unknown }>(key) ?? {};
+  if (typeof label !== 'string' || !hasMachine) return;
+  try {
+    await shown.resume(placeOf(label, isAddress === true));
+  } catch (error) {
+    await rememberConnection(state, undefined);
+    const text = t('Swarmscope can’t reconnect to {0}, and shows the simulation. {1}', label, messageOf(error));
+    return void notify('warning', text);
+  }
+  try {
+    await shown.start();
+  } catch {
+    // The views show the failure, and offer to reconnect or to return to the simulation.
+    return;
+  }
+  if (shown.real !== undefined)
+    void notify('information', t('Reconnected to the real swarm {0}, read only.', shown.real));
+}
