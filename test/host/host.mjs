@@ -90,6 +90,7 @@ function linkBuiltIn(names, dataDir) {
  * - extensionsDir: the installed extensions
  * - builtIn: the names of VS Code's own extensions to load; all if left out
  * - settings: user settings on top of the quiet ones; with `keepSettings` an existing settings file is left alone
+ * - asksForTrust: leave workspace trust to the settings, instead of trusting every folder
  * - driver: accept a development extension in the URL's payload; turns notification toasts off
  * - locale: language that extensions see, e.g. `zh-cn`; the workbench itself stays English
  * - port: the port to prefer, tmpDir: the server's TMPDIR, env: more environment variables
@@ -109,7 +110,8 @@ export async function startServer(options) {
   const port = await freePort(options.port);
   const args = [serverMain, '--host', '127.0.0.1', '--port', String(port), '--without-connection-token'];
   args.push('--accept-server-license-terms', '--server-data-dir', dataDir, '--telemetry-level', 'off');
-  args.push('--disable-experiments', '--disable-workspace-trust', '--disable-getting-started-override');
+  args.push('--disable-experiments', '--disable-getting-started-override');
+  if (!options.asksForTrust) args.push('--disable-workspace-trust');
   if (extensionsDir) args.push('--extensions-dir', extensionsDir);
   if (options.builtIn) args.push('--builtin-extensions-dir', linkBuiltIn(options.builtIn, dataDir));
   if (driver) args.push('--enable-smoke-test-driver');

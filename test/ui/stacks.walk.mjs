@@ -133,9 +133,11 @@ export default async function walk(workbench, step) {
     assert.match(await form.locator('pre').innerText(), /network create .* edge\n.*--label-add disk=ssd/);
     assert.deepEqual(await workbench.accessibility('body', form), []);
     await workbench.shot('form-light');
-    await form.locator('input').fill('1.4');
+    assert.equal(await form.locator('#stack').inputValue(), 'own');
+    await form.locator('#stack').fill('mine');
+    await form.locator('#fields input').fill('1.4');
     await workbench.press('Enter');
-    await workbench.notification('The stack own is deployed');
+    await workbench.notification('The stack mine is deployed');
     await workbench.row('Services', /^shop\s*1\/1.*shop:1\.4/);
     await workbench.shot('own');
   });

@@ -553,6 +553,11 @@ export class Workbench {
     }, 'the notifications to close');
   }
 
+  /** Waits for the modal dialog with this text; gives all of its text. */
+  dialogText(text) {
+    return this.page.locator('.monaco-dialog-box', { hasText: pattern(text) }).innerText();
+  }
+
   /** Presses a button of the modal dialog that asks about this text. */
   async dialog(text, button) {
     const box = this.page.locator('.monaco-dialog-box', { hasText: pattern(text) });

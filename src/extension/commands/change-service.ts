@@ -13,6 +13,7 @@ import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { Input } from './command';
 import { forEach, formTitle, namesOf, sure, sureToRemove, target, targets } from './command';
+import { removalEffects, updateEffects } from './effects';
 import { replacesTasks, sendService } from './send-service';
 import { settingQuestion, settingsMenu, withFields } from './service-questions';
 
@@ -28,10 +29,15 @@ async function send(
   const client = app.session.clientForCommand();
   const fewer = (replicas(spec) ?? 0) < (replicas(service.Spec) ?? 0);
   const question = t('Change the service {0}?', service.Spec.Name);
-  if ((fewer || how.resolvesImage || replacesTasks(service.Spec, spec)) && !(await sure(app, input, question))) return;
+  const effects = () => [updateEffects(app.model.objects, service, spec, { restarts: how.resolvesImage })];
+  if ((fewer || how.resolvesImage || replacesTasks(service.Spec, spec)) && !(await sure(app, input, question, effects)))
+    return;
   if (await sendService(app, client, spec, { ...input.sender, ...how, service }))
     await follow(app, input, [service.ID], title, { undo });
 }
+
+const servicesOf = ({ model }: App, objects: readonly { readonly id: string }[]): Service[] =>
+  objects.flatMap(({ id }) => model.objects.services.get(id) ?? []);
 
 /** Follows changed services: in the view, or when a program waits. */
 export async function follow(
@@ -189,7 +195,10 @@ function forceQuestion() {
 export async function restartService(app: App, input: Input): Promise<{ service: string } | undefined> {
   const client = app.session.clientForCommand();
   const objects = await targets(app, 'service', input);
-  if (!objects || !(await sure(app, input, t('Restart all tasks of {0}?', namesOf(objects))))) return undefined;
+  if (!objects) return undefined;
+  const state = app.model.objects;
+  const effects = () => servicesOf(app, objects).map((service) => updateEffects(state, service, forced(service.Spec)));
+  if (!(await sure(app, input, t('Restart all tasks of {0}?', namesOf(objects)), effects))) return undefined;
   let isCancelled = false;
   await forEach(objects, async ({ id }) => {
     const service = await client.services.inspect(id);
@@ -209,7 +218,11 @@ export async function restartService(app: App, input: Input): Promise<{ service:
 export async function rollbackService(app: App, input: Input): Promise<{ service: string } | undefined> {
   const object = await target(app, 'service', input);
   if (!object) return undefined;
-  if (!(await sure(app, input, t('Roll back the service {0}?', object.name)))) return undefined;
+  const effects = () =>
+    servicesOf(app, [object]).map((service) =>
+      updateEffects(app.model.objects, service, service.PreviousSpec ?? service.Spec, { isRollback: true }),
+    );
+  if (!(await sure(app, input, t('Roll back the service {0}?', object.name), effects))) return undefined;
   const service = await app.client.services.inspect(object.id);
   await app.client.services.update(service.ID, service.Version.Index, service.Spec, { rollback: 'previous' });
   app.model.touch(object.id);
@@ -226,7 +239,8 @@ export async function removeService(app: App, input: Input): Promise<{ service: 
     objects.length > 1
       ? t('Remove the services {0}?', namesOf(objects))
       : t('Remove the service {0}?', namesOf(objects));
-  if (!(await sureToRemove(app, input, question, detail))) return undefined;
+  const effects = () => servicesOf(app, objects).map((service) => removalEffects(app.model.objects, service));
+  if (!(await sureToRemove(app, input, question, detail, effects))) return undefined;
   await forEach(objects, async ({ id }) => {
     await app.client.services.remove(id);
     app.model.touch(id);

@@ -31,7 +31,8 @@ export async function takeOver(app: App): Promise<void> {
 
 /** `docker swarm init` on the node at the other end. */
 export async function initSwarm(app: App, input: Input): Promise<string | undefined> {
-  if (!(await sure(app, input, t('Create a swarm on {0}?', app.real ?? '')))) return undefined;
+  const effects = () => [{ changes: [t('The engine becomes the manager of a new swarm.')] }];
+  if (!(await sure(app, input, t('Create a swarm on {0}?', app.real ?? ''), effects))) return undefined;
   const id = await app.client.swarm.init({ ListenAddr: '0.0.0.0:2377', AdvertiseAddr: '', Availability: 'active' });
   await app.model.refresh();
   return id;
@@ -45,7 +46,8 @@ export async function removeNetwork(app: App, input: Input): Promise<{ network: 
     objects.length > 1
       ? t('Remove the networks {0}?', namesOf(objects))
       : t('Remove the network {0}?', namesOf(objects));
-  if (!(await sureToRemove(app, input, question))) return undefined;
+  if (!(await sureToRemove(app, input, question, t('The engine refuses to remove a network that is in use.'))))
+    return undefined;
   await forEach(objects, ({ id }) => app.client.networks.remove(id));
   return { network: objects[0].id };
 }

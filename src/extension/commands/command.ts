@@ -17,6 +17,8 @@ import type { Sender } from '../cluster/logins';
 import { showError } from '../ui/errors';
 import { notify } from '../ui/notify';
 import { confirm } from '../ui/undo';
+import type { Effects } from './effects';
+import { effectsText } from './effects';
 
 /** What a command was called with: a row of a tree, the fields of a call by a program, or nothing (palette). */
 export class Input {
@@ -86,20 +88,26 @@ export function registerAll(app: App, commands: readonly Command[]): void {
   }
 }
 
-/** Asks before something is done to a real cluster that stops or replaces what runs there; a program is not asked. */
-export async function sure(app: App, input: Input, question: string): Promise<boolean> {
-  if (!app.real || input.form) return true;
-  return confirm(
-    question,
-    t('Continue'),
-    t('{0} is a real cluster. This stops or replaces services that run there.', app.real),
-  );
+/** Asks before a change that may stop tasks on a real swarm, and shows its effects; a program is not asked. */
+export async function sure(
+  app: App,
+  input: Input,
+  question: string,
+  effects: () => readonly Effects[],
+): Promise<boolean> {
+  return !app.real || input.form !== undefined || confirm(question, t('Continue'), effectsText(app.real, effects()));
 }
 
-/** Asks before a removal, and names a real cluster; a program is not asked. */
-export async function sureToRemove(app: App, input: Input, question: string, detail = ''): Promise<boolean> {
-  const where = app.real === undefined ? '' : t('{0} is a real cluster.', app.real);
-  return input.form !== undefined || confirm(question, t('Remove'), `${where} ${detail}`.trim());
+/** Asks before a removal. On a real swarm, it names the swarm and shows the effects. A program is not asked. */
+export async function sureToRemove(
+  app: App,
+  input: Input,
+  question: string,
+  detail: string,
+  effects: () => readonly Effects[] = () => [],
+): Promise<boolean> {
+  if (input.form) return true;
+  return confirm(question, t('Remove'), app.real ? effectsText(app.real, effects(), [detail]) : detail);
 }
 
 /** The title of a form, with a mark if it changes a real swarm. */

@@ -18,6 +18,7 @@ import { runWizard } from '../wizard/wizard';
 import { follow } from './change-service';
 import type { Command, Input } from './command';
 import { forEach, formTitle, namesOf, sure, sureToRemove, target, targets } from './command';
+import { updateEffects } from './effects';
 
 interface Version {
   readonly id: string;
@@ -138,7 +139,12 @@ const rotate = (kind: Kept) => async (app: App, input: Input) => {
   const specs = [...(users?.keys() ?? [])].map(({ Spec }) => Spec);
   const finish = async (form: ContentForm): Promise<Version | undefined> => {
     const Data = await contentOf(kind, form);
-    if (users && !(await sure(app, input, t('Rotate {0}, {1}?', old.name, usersText(users))))) return undefined;
+    const effects = () =>
+      [...(users?.keys() ?? [])].map((service) =>
+        updateEffects(app.model.objects, service, withVersion(service.Spec, old.id, { id: '', name: form.name })),
+      );
+    if (users && !(await sure(app, input, t('Rotate {0}, {1}?', old.name, usersText(users)), effects)))
+      return undefined;
     return { id: (await store.create({ ...spec, Name: form.name, Data })).ID, name: form.name };
   };
   const state = givenContent({ ...input.form, name: input.text('newName') }, nextName(old.name, taken));

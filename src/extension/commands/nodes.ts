@@ -1,4 +1,5 @@
 import type { NodeAvailability, NodeRole } from '../../api';
+import { shownOption } from '../../formats/credentials';
 import { t } from '../../views/model/l10n';
 import { parsePairs } from '../../views/model/units';
 import type { App } from '../app';
@@ -10,9 +11,13 @@ import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { Input } from './command';
 import { forEach, formTitle, namesOf, sure, sureToRemove, target, targets } from './command';
+import { nodeEffects } from './effects';
 
+type Labels = Readonly<Record<string, string>>;
 type Done = { readonly node: string };
 type Added = { readonly ID: string; readonly Hostname: string };
+
+const idsOf = (objects: readonly { readonly id: string }[]): string[] => objects.map(({ id }) => id);
 
 /** `docker node update --availability`, which can be undone. */
 export function setAvailability(availability: NodeAvailability) {
@@ -22,7 +27,16 @@ export function setAvailability(availability: NodeAvailability) {
     if (!objects) return undefined;
     const question =
       objects.length > 1 ? t('Drain the nodes {0}?', namesOf(objects)) : t('Drain the node {0}?', namesOf(objects));
-    if (availability === 'drain' && !(await sure(app, input, question))) return undefined;
+    const state = app.model.objects;
+    const effects = () => [
+      {
+        changes: objects.map(
+          ({ id, name }) => `${name} availability: ${state.nodes.get(id)?.Spec.Availability} → drain`,
+        ),
+      },
+      ...nodeEffects(state, idsOf(objects), { Availability: 'drain' }),
+    ];
+    if (availability === 'drain' && !(await sure(app, input, question, effects))) return undefined;
     const set = async (id: string, to: NodeAvailability) => {
       const { Version, Spec } = await nodes.inspect(id);
       await nodes.update(id, Version.Index, { ...Spec, Availability: to });
@@ -77,12 +91,23 @@ export async function editNodeLabels(app: App, input: Input): Promise<Done | und
     command: (labels) => dockerCommand('node update', changedEntries('label', before, labels), object.name),
     async finish(labels) {
       if (changedEntries('label', before, labels).length === 0) return undefined;
-      if (!(await sure(app, input, t('Change the labels of {0}?', object.name)))) return undefined;
+      const effects = () => [
+        { changes: labelChanges(object.name, parsePairs(before), parsePairs(labels)) },
+        ...nodeEffects(app.model.objects, [object.id], { Labels: parsePairs(labels) }),
+      ];
+      if (!(await sure(app, input, t('Change the labels of {0}?', object.name), effects))) return undefined;
       const done = await change(before, labels);
       tellWithUndo(app.log, t('The labels of {0} are changed.', object.name), () => change(labels, before));
       return done;
     },
   });
+}
+
+function labelChanges(node: string, before: Labels, after: Labels): string[] {
+  const shown = (name: string, value?: string) => (value === undefined ? '–' : shownOption(name, value));
+  return Object.keys({ ...before, ...after })
+    .filter((name) => before[name] !== after[name])
+    .map((name) => `${node} labels.${name}: ${shown(name, before[name])} → ${shown(name, after[name])}`);
 }
 
 function availabilityText(availability: NodeAvailability, name: string): string {
@@ -109,7 +134,12 @@ export function setRole(role: NodeRole) {
       return { node: object.id };
     }
     const demoting = t('Demote the node {0} to a worker?', object.name);
-    if (role === 'worker' && !(await sure(app, input, demoting))) return undefined;
+    const effects = () => {
+      const managers = app.model.objects.nodes.values().filter(({ Spec }) => Spec.Role === 'manager').length;
+      const changes = [`${object.name} role: manager → worker`, t('managers: {0} → {1}', managers, managers - 1)];
+      return [{ changes }, ...nodeEffects(app.model.objects, [object.id], { Role: role })];
+    };
+    if (role === 'worker' && !(await sure(app, input, demoting, effects))) return undefined;
     await app.client.nodes.update(node.ID, node.Version.Index, { ...node.Spec, Role: role });
     const text =
       role === 'manager'
@@ -181,7 +211,8 @@ export async function removeNode(app: App, input: Input): Promise<Done | undefin
       ? t('Remove the nodes {0} from the swarm?', names)
       : t('Remove the node {0} from the swarm?', names);
   const detail = t('The tasks there stop. The swarm starts replicated tasks again on other nodes.');
-  if (!(await sureToRemove(app, input, question, detail))) return undefined;
+  const effects = () => nodeEffects(app.model.objects, idsOf(objects), { Availability: 'drain' });
+  if (!(await sureToRemove(app, input, question, detail, effects))) return undefined;
   await forEach(objects, async ({ id, name }) => {
     await app.client.nodes.remove(id, !input.form || input.flag('force'));
     if (app.model.simulated) await app.client.lab.power(name, 'remove');

@@ -18,7 +18,8 @@ interface Sending extends Sender {
 }
 
 export const replacesTasks = (before: ServiceSpec, after: ServiceSpec): boolean =>
-  JSON.stringify(before.TaskTemplate) !== JSON.stringify(after.TaskTemplate);
+  JSON.stringify([before.TaskTemplate, before.EndpointSpec]) !==
+  JSON.stringify([after.TaskTemplate, after.EndpointSpec]);
 
 /** Creates or updates a service. On a real swarm it pins a new image and sends its login, as the docker command does. Undefined when the user cancels. */
 export async function sendService(

@@ -105,6 +105,8 @@ export const commands = {
     icon: 'server-environment',
     palette: 'more',
   },
+  chooseVariables: { title: ['Choose Variables…', '选择变量…'], icon: 'symbol-variable', palette: 'more' },
+  choosePlanVariables: { title: ['Choose Variables for the Plan…', '选择预演所用的变量…'], palette: false },
   showDifferences: { title: ['What Differs from the File', '与文件的差异'], icon: 'diff' },
   removeStack: { title: ['Remove Stack', '移除堆栈'], icon: 'trash', changes: 'swarm' },
   openStackFile: { title: ['Open Stack File', '打开堆栈文件'], icon: 'go-to-file' },

@@ -7,6 +7,7 @@ import { shortImage } from '../../views/model/node-rows';
 import { forced } from '../../views/model/spec';
 import { clockTime } from '../../views/model/status';
 import type { App } from '../app';
+import { effectsText, updateEffects } from '../commands/effects';
 import { sendService } from '../commands/send-service';
 import { updateCommand } from '../forms/service-command';
 import { trials } from '../thread/trials';
@@ -273,7 +274,7 @@ export class RolloutPanel implements vscode.Disposable {
       ? planned(knobs, service.Spec)
       : applyKnobs({ ...knobs, image: readKnobs(service.Spec).image }, service.Spec);
     if (real !== undefined && update) {
-      const detail = t('{0} is a real cluster. This stops or replaces services that run there.', real);
+      const detail = effectsText(real, [updateEffects(this.#app.model.objects, service, spec)]);
       if (!(await confirm(t('Change the service {0}?', Name), t('Continue'), detail))) return;
     }
     if (!(await sendService(this.#app, client, spec, { isProgram: false, service }))) return;

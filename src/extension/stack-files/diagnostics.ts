@@ -58,6 +58,7 @@ export class StackDiagnostics implements vscode.Disposable {
       }),
       vscode.extensions.onDidChange(() => this.#planAll(TYPING)),
       documents.names.onDidChange(() => this.#planAll(TYPING)),
+      documents.variables.onDidChange(() => this.#planAll(0)),
       new vscode.Disposable(
         app.model.onDidChange(({ nodes, services, networks }) => {
           if (nodes.size + services.size + networks.size > 0) this.#planAll(SETTLING);

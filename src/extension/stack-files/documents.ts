@@ -12,6 +12,7 @@ import { readerFor } from '../stacks/files';
 import { isStackFile } from './model/stack-file';
 import type { StackNames } from './stack-names';
 import { folderOf } from './surroundings';
+import type { StackVariables, Variables } from './variables';
 
 /** Scheme of texts that show a stack file with the values that run. */
 export const runningScheme = 'swarmscope-running';
@@ -23,6 +24,7 @@ export class ReadStack {
   constructor(
     readonly version: number,
     readonly stack: LoadedStack,
+    readonly variables: Variables,
   ) {}
 
   /** Whether the text is whole; half a file says little about names. */
@@ -41,13 +43,19 @@ export class ReadStack {
 export class StackDocuments implements vscode.Disposable {
   readonly #reading = new Map<string, { readonly version: number; readonly result: Promise<ReadStack | undefined> }>();
   readonly #whole = new Map<string, ReadStack>();
-  readonly #closed: vscode.Disposable;
+  readonly #subscriptions: readonly vscode.Disposable[];
 
-  constructor(readonly names: StackNames) {
-    this.#closed = vscode.workspace.onDidCloseTextDocument(({ uri }) => {
-      this.#reading.delete(uri.toString());
-      this.#whole.delete(uri.toString());
-    });
+  constructor(
+    readonly names: StackNames,
+    readonly variables: StackVariables,
+  ) {
+    this.#subscriptions = [
+      vscode.workspace.onDidCloseTextDocument(({ uri }) => {
+        this.#reading.delete(uri.toString());
+        this.#whole.delete(uri.toString());
+      }),
+      variables.onDidChange(() => this.#reading.clear()),
+    ];
   }
 
   /** Whether a file is meant for a swarm. What shows the running values beside it is no file, and can't be deployed. */
@@ -87,7 +95,13 @@ export class StackDocuments implements vscode.Disposable {
     const read = (name: string) => readerFor(uri)(beside(name)[uri.scheme === 'file' ? 'fsPath' : 'path']).then(textOf);
     const base = await baseFileOf(stack, uri.path.split('/').at(-1)!, read);
     const own = stack.sources[0]!;
-    return base && this.#load(document, [base, { name: own.name, text: own.document.text, document: own.document }]);
+    return (
+      base &&
+      this.#load(document, await this.variables.of(uri), [
+        base,
+        { name: own.name, text: own.document.text, document: own.document },
+      ])
+    );
   }
 
   async #read(document: vscode.TextDocument): Promise<ReadStack | undefined> {
@@ -98,18 +112,18 @@ export class StackDocuments implements vscode.Disposable {
       () => document.version === version && !document.isClosed,
     );
     if (!source) return undefined;
-    const stack = this.#load(document, [{ name: document.uri.toString(), text, document: source }]);
-    const read = new ReadStack(version, stack);
+    const variables = await this.variables.of(document.uri);
+    const stack = this.#load(document, variables, [{ name: document.uri.toString(), text, document: source }]);
+    const read = new ReadStack(version, stack, variables);
     if (read.isReadable) this.#whole.set(document.uri.toString(), read);
     return read;
   }
 
-  #load(document: vscode.TextDocument, files: readonly StackFile[]): LoadedStack {
-    const env = process.env as Record<string, string>;
+  #load(document: vscode.TextDocument, { env }: Variables, files: readonly StackFile[]): LoadedStack {
     return loadStack({ files, folder: folderOf(document), env, keepUnset: true });
   }
 
   dispose(): void {
-    this.#closed.dispose();
+    for (const subscription of this.#subscriptions) subscription.dispose();
   }
 }

@@ -6,17 +6,20 @@ import { StackLanguage } from './language';
 import { registerPages } from './pages';
 import { StackQuickFixes } from './quick-fixes';
 import { StackNames } from './stack-names';
+import { StackVariables } from './variables';
 
 /** Stack files in the editor: what a swarm would make of them, how to mend it, and what names stand for. */
 export function registerStackFiles(app: App): StackDocuments {
   const { context } = app;
   const names = new StackNames(context.workspaceState);
-  const documents = new StackDocuments(names);
+  const variables = new StackVariables(app);
+  const documents = new StackDocuments(names, variables);
   const diagnostics = new StackDiagnostics(app, documents);
   registerPages(context);
   context.subscriptions.push(
     diagnostics,
     names,
+    variables,
     documents,
     new StackLanguage(app, documents),
     vscode.languages.registerCodeActionsProvider(

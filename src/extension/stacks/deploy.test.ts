@@ -1,5 +1,6 @@
 // A person deploys, changes, takes back and removes a stack. The editor is a few functions that answer for the person.
 
+import { posix } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import type { Service } from '../../api';
 import { EngineClient } from '../../client/engine-client';
@@ -21,14 +22,23 @@ const editor = vi.hoisted(() => ({
   /** The form that was shown last, and what the person types there. */
   form: undefined as Form | undefined,
   type: {} as Record<string, string>,
+  /** The questions of dialogs, with their details. */
+  asked: [] as string[],
+  /** Buttons and rows for the next dialogs and lists, before `press` counts. */
+  answers: [] as string[],
 }));
 
 vi.mock('vscode', () => {
   const tell = async (text: string, ...buttons: unknown[]) => {
     editor.told.push(text);
-    return buttons.find((button) => button === editor.press);
+    const { modal, detail } = (buttons[0] ?? {}) as { modal?: boolean; detail?: string };
+    if (modal) editor.asked.push([text, detail, ...buttons.slice(1)].join('\n'));
+    const wanted = (modal && editor.answers.shift()) || editor.press;
+    return buttons.find((button) => button === wanted);
   };
   const uri = (path: string) => ({ scheme: 'file', path, fsPath: path, toString: () => `file://${path}` });
+  const joinPath = (base: { path: string } | undefined, ...parts: string[]) =>
+    uri(base ? posix.join(base.path, ...parts) : '');
   /** A person who sees the form, types and presses Run. */
   const createWebviewPanel = () => {
     let hear = (_: unknown) => {};
@@ -41,7 +51,7 @@ vi.mock('vscode', () => {
         postMessage: async (form: NonNullable<typeof editor.form>) => {
           editor.form = form;
           const values = form.fields.map(({ name, value }) => [name, editor.type[name] ?? value]);
-          hear({ kind: 'run', values: Object.fromEntries(values) });
+          hear({ kind: 'run', stack: editor.type.stack ?? form.stack, values: Object.fromEntries(values) });
         },
         set html(_: string) {
           setImmediate(() => hear({ kind: 'ready' }));
@@ -57,7 +67,12 @@ vi.mock('vscode', () => {
     version: '1.108.0',
     extensions: { getExtension: () => undefined },
     ProgressLocation: { Notification: 15, Window: 10 },
-    Uri: { file: uri, parse: (text: string) => uri(text.replace('file://', '')), joinPath: () => uri('') },
+    Uri: { file: uri, parse: (text: string) => uri(text.replace('file://', '')), joinPath },
+    FileType: { Directory: 2 },
+    RelativePattern: class {},
+    EventEmitter: class {
+      fire() {}
+    },
     commands: { executeCommand: async () => undefined },
     window: {
       createWebviewPanel,
@@ -65,7 +80,11 @@ vi.mock('vscode', () => {
       showInformationMessage: tell,
       showWarningMessage: tell,
       showErrorMessage: tell,
-      showQuickPick: async (items: { label: string }[]) => items.find(({ label }) => label === editor.press),
+      showQuickPick: async (items: { label: string }[]) => {
+        const wanted = editor.answers.shift() ?? editor.press;
+        return items.find(({ label }) => label.replace(/^\$\S+ /, '') === wanted);
+      },
+      showInputBox: async ({ prompt }: { prompt: string }) => editor.type[prompt.replace('Value of ', '')],
       withProgress: (_: unknown, task: (progress: unknown, token: unknown) => unknown) =>
         task(
           { report: () => {} },
@@ -78,8 +97,10 @@ vi.mock('vscode', () => {
     },
     workspace: {
       textDocuments: [],
-      asRelativePath: (file: string) => file.replace('/here/', ''),
+      asRelativePath: (file: unknown) => String(file).replace(/.*\/here\//, ''),
+      createFileSystemWatcher: () => ({ onDidCreate() {}, onDidChange() {}, onDidDelete() {} }),
       fs: {
+        readDirectory: async () => [...editor.files.keys()].map((path) => [posix.basename(path), 1]),
         readFile: async ({ path }: { path: string }) => {
           // The script and style of the form's page have no path here.
           const text = path === '' ? '' : editor.files.get(path);
@@ -91,10 +112,13 @@ vi.mock('vscode', () => {
   };
 });
 
+vi.mock('../../client/node/user-logins', () => ({ userLogins: () => async () => undefined }));
+
 const { deploy } = await import('./deploy');
 const { remove } = await import('./remove');
 const { deployOrUpdate, runHere } = await import('./run-here');
 const { offerSteps } = await import('../examples/next-steps');
+const { StackVariables } = await import('../stack-files/variables');
 const vscode = await import('vscode');
 
 let simulation: OpenSimulation;
@@ -124,11 +148,13 @@ beforeAll(async () => {
   objects.services.values = () => running;
   const model = { simulated: true, objects, touchAll() {}, onDidChange: () => () => {} };
   const session = { client: () => client, clientForCommand: () => client, simulation: async () => simulation };
-  app = { client, session, log, model, context: { secrets } } as unknown as App;
+  app = { client, session, log, model, context: { secrets, globalState: { get: () => ({}) } } } as unknown as App;
+  Object.assign(documents, { variables: new StackVariables(app) });
 });
 afterAll(() => simulation.close());
 beforeEach(() => {
   editor.told.length = 0;
+  editor.asked.length = 0;
   editor.press = undefined;
 });
 
@@ -196,6 +222,7 @@ networks: {edge: {external: true}}
       { name: 'TAG', value: 'latest', isRequired: true },
       { name: 'KEY', isRequired: false },
     ],
+    stack: 'shop',
     files: ['web.env'],
     commands: ['docker network create --driver overlay edge'],
   });
@@ -248,4 +275,61 @@ it("an open form or example doesn't change the real swarm after the editor conne
   const step = { label: 'Scale', done: '', run: vi.fn(), undo: vi.fn() };
   await offerSteps(switching, '', [step]);
   expect([request.mock.calls, step.run.mock.calls]).toEqual([[], []]);
+});
+
+const vault = { ...byHand, file: vscode.Uri.file('/here/vault.yml'), stack: 'vault' };
+const on = (real: string) => ({ ...app, real }) as App;
+const passwordOf = async (stack: string) =>
+  (await app.client.services.inspect(`${stack}_db`)).Spec.TaskTemplate.ContainerSpec?.Env?.join();
+
+it('Run It Here takes another name, and Deploy shares its .env on the simulation', async () => {
+  editor.files.set('/here/vault.yml', 'services: {db: {image: nginx, environment: {DB_PASSWORD: $VAULT_PW}}}');
+  editor.files.set('/here/.env', 'VAULT_PW=development');
+  editor.type = { stack: 'mine' };
+  await runHere(app, documents, vault);
+  expect(editor.form).toMatchObject({ stack: 'vault', fields: [] });
+  await deploy(app, documents, vault);
+  expect([await passwordOf('mine'), await passwordOf('vault')]).toEqual(Array(2).fill('DB_PASSWORD=development'));
+});
+
+it('a deployment to a real swarm stops at an unset variable, and never takes .env unasked', async () => {
+  editor.files.set('/here/.env', 'VAULT_PW=changed');
+  expect(await deploy(on('prod'), documents, vault)).toBeUndefined();
+  expect(editor.asked).toEqual([expect.stringMatching(/^The variable VAULT_PW isn’t set for prod.*Leave Empty$/s)]);
+  await expect(deploy(on('prod'), documents, { ...vault, isProgram: true })).rejects.toThrow("aren't set: VAULT_PW");
+  editor.answers = ['Leave Empty'];
+  await deploy(on('prod'), documents, vault);
+  expect(editor.asked.at(-1)).toContain('empties a value that is set now: vault_db environment.DB_PASSWORD');
+  expect(editor.asked.join()).not.toContain('development');
+  expect(await passwordOf('vault')).toBe('DB_PASSWORD=development');
+});
+
+it('each real swarm keeps its own file or values', async () => {
+  editor.files.set('/here/prod.env', '\uFEFFVAULT_PW=production\r\n');
+  editor.answers = ['Choose a File…', 'prod.env', 'Deploy'];
+  await deploy(on('prod'), documents, vault);
+  expect(await passwordOf('vault')).toBe('DB_PASSWORD=production');
+  editor.type = { VAULT_PW: 'typed' };
+  editor.answers = ['Enter Values…', 'Deploy'];
+  await deploy(on('staging'), documents, vault);
+  expect(await passwordOf('vault')).toBe('DB_PASSWORD=typed');
+  editor.answers = ['Deploy'];
+  await deploy(on('prod'), documents, vault);
+  expect(editor.asked.at(-1)).toContain('Variables: prod.env');
+  expect(await passwordOf('vault')).toBe('DB_PASSWORD=production');
+});
+
+it.each([undefined, 'VAULT_PW="open', 'VAULT_PW=$VAULT_OTHER'])('a chosen file with %j stops it', async (text) => {
+  if (text === undefined) editor.files.delete('/here/prod.env');
+  else editor.files.set('/here/prod.env', text);
+  const call = { ...vault, isProgram: true, allowUnset: true };
+  await expect(deploy(on('prod'), documents, call)).rejects.toThrow('can’t read the variables in prod.env');
+});
+
+it('values from an earlier release count for the simulation only', async () => {
+  const secrets = { get: async () => '{"variables":{"VAULT_PW":"old"},"files":[],"stacks":[]}' };
+  const store = new StackVariables({ ...app, context: { secrets } } as unknown as App);
+  editor.files.delete('/here/.env');
+  expect((await store.of(file)).env.VAULT_PW).toBe('old');
+  expect((await store.of(file, { key: 'real prod', name: 'prod' })).env.VAULT_PW).toBeUndefined();
 });

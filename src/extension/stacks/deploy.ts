@@ -1,16 +1,22 @@
 import * as vscode from 'vscode';
+import { inWords } from '../../formats/message';
 import type { LoadedStack, StackHost } from '../../stack';
 import { beforeDeploy, deployStack, shortName } from '../../stack';
+import { emptiedValues, unsetVariables } from '../../stack/plan/unset-variables';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';
 import { userFilesFor } from '../cluster/user-files';
+import { deploymentEffects, effectsText } from '../commands/effects';
 import type { StackDocuments } from '../stack-files/documents';
+import type { Variables } from '../stack-files/variables';
+import { swarmOnShow } from '../stack-files/variables';
 import { converge, showProgress } from '../ui/convergence';
 import { notifyProgress } from '../ui/notify';
 import { confirm, tellWithUndo } from '../ui/undo';
 import type { StackCall } from './call';
-import { baseName, chooseFile, loadFile, nameStack, readerFor } from './files';
+import { settleVariables } from './choose-variables';
+import { baseName, chooseFile, loadFile, nameStack, readerFor, throwRefusal, usesVariables } from './files';
 import { restore, snapshot } from './restore';
 
 export interface Deployed {
@@ -22,6 +28,7 @@ export interface Deployed {
 /** A stack that was read already. */
 export interface Prepared {
   readonly loaded: LoadedStack;
+  readonly env: Variables['env'];
   readonly read: StackHost['read'];
   readonly createsFolders: boolean;
   /** Takes back what was added to the swarm for it. */
@@ -29,7 +36,7 @@ export interface Prepared {
 }
 
 /**
- * `docker stack deploy` of a file, with its progress and the way back; `{ file, stack?, prune?, wait? }` for programs.
+ * `docker stack deploy` of a file, with its progress and the way back; `{ file, stack?, prune?, allowUnset?, wait? }` for programs.
  * `ready` replaces the message that says the services run, and comes as soon as they do.
  */
 export async function deploy(
@@ -45,23 +52,33 @@ export async function deploy(
   const named = call.isProgram ? documents.names.of(file) : undefined;
   const stack = call.stack ?? named ?? (await nameStack(documents, file));
   if (stack === undefined) return undefined;
-  const loaded = prepared?.loaded ?? (await loadFile(file));
-  const { notes, refusal } = beforeDeploy(loaded);
-  if (refusal !== undefined) throw new Error(refusal.trimEnd());
-  if (notes) app.log.info(notes.trimEnd());
   // Also the way back is for this swarm: another one that is on show by then may run a stack of the same name.
   const plain = app.session.clientForCommand();
+  const swarm = swarmOnShow(app);
+  const asks = swarm.name !== undefined && !call.isProgram;
+  const store = documents.variables;
+  const variables = await (asks ? settleVariables(store, file, swarm) : store.usable(file, swarm));
+  if (!variables) return undefined;
+  const { env } = prepared ?? variables;
+  const loaded = prepared?.loaded ?? (await loadFile(file, env));
+  await throwRefusal(loaded, env);
+  const unset = unsetVariables(loaded, env).map(({ name }) => name);
+  if (swarm.name !== undefined && call.isProgram && !call.allowUnset && unset.length > 0)
+    throw new Error(`These variables aren't set: ${unset.join(', ')}. Choose their source, or add "allowUnset": true.`);
+  const { notes } = beforeDeploy(loaded);
+  if (notes) app.log.info(notes.trimEnd());
   const client = app.real ? plain : userFilesFor(app, [vscode.Uri.joinPath(file, '..').fsPath]).withFiles(plain);
   const before = await snapshot(client, stack);
   const isObsolete = (name: string) => !Object.hasOwn(loaded.config.services, shortName(stack, name));
   const obsolete = before.services.map(({ Spec }) => Spec.Name).filter(isObsolete);
   const prune = call.prune ?? (call.isProgram || obsolete.length === 0 ? false : await askPrune(file, obsolete));
   if (prune === undefined) return undefined;
-  if (app.real && !call.isProgram) {
-    const detail =
-      before.services.length > 0
-        ? t('{0} is a real cluster. This stops or replaces services that run there.', app.real)
-        : t('{0} is a real cluster.', app.real);
+  if (asks) {
+    const cluster = { ...before, networks: app.model.objects.networks.values() };
+    const emptied = emptiedValues(cluster, loaded, stack, env).map((message) => inWords(message, t));
+    const source = usesVariables(loaded) ? [variables.title] : [];
+    const effects = deploymentEffects(app.model.objects, cluster, loaded.config, stack, prune);
+    const detail = effectsText(app.real, effects, [...source, ...emptied]);
     if (!(await confirm(t('Deploy the stack {0}?', stack), t('Deploy'), detail))) return undefined;
   }
   const images = Object.values(loaded.config.services).flatMap(({ image }) => image ?? []);

@@ -1,5 +1,4 @@
 import * as vscode from 'vscode';
-import { beforeDeploy } from '../../stack';
 import { runningText } from '../../stack/compare/running-text';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { t } from '../../views/model/l10n';
@@ -8,7 +7,7 @@ import type { StackDocuments } from '../stack-files/documents';
 import { runningScheme } from '../stack-files/documents';
 import { notify } from '../ui/notify';
 import type { StackCall } from './call';
-import { baseName, chooseFile, loadFile, nameStack } from './files';
+import { baseName, chooseFile, loadFile, nameStack, throwRefusal } from './files';
 
 /** Stack files with the values that run, beside the files themselves in an ordinary diff editor. */
 export class StackDifferences implements vscode.TextDocumentContentProvider, vscode.Disposable {
@@ -29,9 +28,9 @@ export class StackDifferences implements vscode.TextDocumentContentProvider, vsc
     const named = call.isProgram ? this.documents.names.of(file) : undefined;
     const stack = call.stack ?? named ?? (await nameStack(this.documents, file));
     if (stack === undefined) return undefined;
-    const loaded = await loadFile(file);
-    const { refusal } = beforeDeploy(loaded);
-    if (refusal !== undefined) throw new Error(refusal);
+    const { env } = await this.documents.variables.usable(file);
+    const loaded = await loadFile(file, env);
+    await throwRefusal(loaded, env);
     const text = runningText(await readCluster(this.app.client), loaded, stack);
     const isSame = text === loaded.sources[0]!.document.text;
     if (call.isProgram) return isSame ? undefined : text;

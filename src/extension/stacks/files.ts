@@ -1,10 +1,14 @@
 import * as path from 'node:path';
 import * as vscode from 'vscode';
+import { inWords } from '../../formats/message';
 import type { LoadedStack } from '../../stack';
-import { checkStackName, readStack } from '../../stack';
+import { beforeDeploy, checkStackName, readStack } from '../../stack';
+import { variablesIn } from '../../stack/compose/template';
+import { unsetVariables, variablesBehind } from '../../stack/plan/unset-variables';
 import { t } from '../../views/model/l10n';
 import type { StackDocuments } from '../stack-files/documents';
 import type { StackCall } from './call';
+import { stackNamePattern } from './run-form/protocol';
 
 const fileName = /(stack|compose|swarm)[^/\\]*\.ya?ml$/i;
 
@@ -58,8 +62,7 @@ function nameProblem(name: string): string | undefined {
   } catch (error) {
     return (error as Error).message;
   }
-  // The names of services begin with it (API-26).
-  return /^[a-zA-Z0-9](?:[-_]*[a-zA-Z0-9]+)*$/.test(name)
+  return stackNamePattern.test(name)
     ? undefined
     : t('Use letters, digits, "-" and "_". Start and end with a letter or digit.');
 }
@@ -88,13 +91,24 @@ const codes: Readonly<Record<string, string>> = {
   FileIsADirectory: 'EISDIR',
 };
 
-/** Reads a stack file as `docker stack deploy` does; `variables` are for those that the environment lacks. */
-export function loadFile(file: vscode.Uri, variables: Readonly<Record<string, string>> = {}): Promise<LoadedStack> {
-  const name = file.scheme === 'file' ? file.fsPath : file.path;
-  const read = readerFor(file);
-  return readStack([name], {
-    folder: path.dirname(name),
-    env: { ...variables, ...(process.env as Record<string, string>) },
-    read,
-  });
+/** A file's name for `readerFor`. */
+export const nameOf = (file: vscode.Uri): string => (file.scheme === 'file' ? file.fsPath : file.path);
+
+/** Reads a stack file as `docker stack deploy` does in this environment. */
+export function loadFile(file: vscode.Uri, env: Readonly<Record<string, string>>): Promise<LoadedStack> {
+  const name = nameOf(file);
+  return readStack([name], { folder: path.dirname(name), env, read: readerFor(file) });
+}
+
+/** Whether a stack's files use variables at all. */
+export const usesVariables = (loaded: LoadedStack): boolean =>
+  unsetVariables(loaded, {}).length > 0 ||
+  loaded.sources.some(({ templates }) => templates.some(({ text }) => variablesIn(text).length > 0));
+
+/** Throws the docker command's refusal of a stack, with the unset variables that cause it. */
+export async function throwRefusal(loaded: LoadedStack, env: Readonly<Record<string, string>>): Promise<void> {
+  const { refusal } = beforeDeploy(loaded);
+  if (refusal === undefined) return;
+  const cause = await variablesBehind(refusal, loaded, env);
+  throw new Error([refusal.trimEnd(), ...(cause ? [inWords(cause, t)] : [])].join('\n'));
 }

@@ -6,10 +6,12 @@ import { stackOf } from '../../views/model/stack-rows';
 import type { App } from '../app';
 import { isExample } from '../examples/files';
 import type { StackDocuments } from '../stack-files/documents';
+import { swarmOnShow } from '../stack-files/variables';
 import { showError } from '../ui/errors';
 import { tellWithUndo } from '../ui/undo';
 import type { StackCall } from './call';
 import { readCall } from './call';
+import { chooseVariables } from './choose-variables';
 import { StackDifferences } from './differences';
 import { baseName, chooseFile, nameStack } from './files';
 import { StackLenses } from './lenses';
@@ -41,6 +43,10 @@ export function registerStacks(app: App, documents: StackDocuments): void {
   const rename = async (call: StackCall) => {
     const file = await chooseFile(documents, call);
     return file && nameStack(documents, file, { again: true });
+  };
+  const choose = async (call: StackCall) => {
+    const file = await chooseFile(documents, call);
+    return file && chooseVariables(documents.variables, file, swarmOnShow(app));
   };
   const open = async (call: StackCall) => {
     const file = await chooseFile(documents, call);
@@ -75,6 +81,8 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     command('planStack', (call) => plans.run(call)),
     // The page of a plan wants the next one at once.
     command('choosePlanCluster', async (call) => (await choosePlanCluster(app)) && call.file && plans.run(call), false),
+    command('chooseVariables', choose, false),
+    command('choosePlanVariables', (call) => plans.chooseVariables(call)),
     command('showDifferences', (call) => differences.show(call)),
     command('removeStack', async (call, selected) => {
       let removed = await remove(app, documents, call);

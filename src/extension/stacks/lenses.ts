@@ -9,8 +9,9 @@ import { isGlobal } from '../../views/model/spec';
 import { stackCount } from '../../views/model/stack-rows';
 import type { App } from '../app';
 import { changesSwarm } from '../manifest/commands';
-import type { StackDocuments } from '../stack-files/documents';
+import type { ReadStack, StackDocuments } from '../stack-files/documents';
 import { eachSecond } from '../ui/each-second';
+import { usesVariables } from './files';
 
 /** Above the services of a stack file: what can be done with it, and what runs of it. */
 export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
@@ -28,6 +29,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
       app.onDidChange(eachSecond(() => this.#changed.fire())),
       { dispose: app.model.onDidChange(({ clock }) => clock && this.#changed.fire()) },
       documents.names.onDidChange(() => this.#changed.fire()),
+      documents.variables.onDidChange(() => this.#changed.fire()),
       vscode.languages.registerCodeLensProvider(selector, this),
     ];
   }
@@ -38,7 +40,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
     if (!read) return [];
     const { view } = read.symbols(this.documents.names.of(document.uri));
     const { real, readOnly } = this.app;
-    return [...this.#forFile(document, view), ...this.#forServices(document, view)].flatMap((lens) => {
+    return [...this.#forFile(document, view, read), ...this.#forServices(document, view)].flatMap((lens) => {
       const { command, range } = lens;
       if (!command || !changesSwarm(command.command.replace('swarmscope.', ''))) return lens;
       if (readOnly) return [];
@@ -46,7 +48,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
     });
   }
 
-  #forFile({ uri }: vscode.TextDocument, view: StackView): vscode.CodeLens[] {
+  #forFile({ uri }: vscode.TextDocument, view: StackView, read: ReadStack): vscode.CodeLens[] {
     const range = this.#lineOf(view, ['services']);
     if (!range) return [];
     const stack = view.name!;
@@ -67,6 +69,9 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
         t('Deploy this file as a stack to the current cluster'),
       ),
       lens(t('Plan'), 'planStack', t('Test it on a copy of the cluster, and see the result')),
+      ...(usesVariables(read.stack)
+        ? [lens(read.variables.title, 'chooseVariables', t('Choose a file or values for the current swarm'))]
+        : []),
       ...(isThere
         ? [
             lens(t('Remove'), 'removeStack', t('Remove the stack {0} from the cluster', stack)),

@@ -17,6 +17,8 @@ import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
 import { openReal } from '../cluster/real';
+import type { Swarm } from '../stack-files/variables';
+import { realSwarm, swarmOnShow } from '../stack-files/variables';
 
 /** The cluster that plans are for: the one on show, a running one, or one that was saved. */
 type Choice = { readonly kind: 'shown' } | { readonly kind: 'context' | 'file'; readonly name: string };
@@ -25,6 +27,8 @@ type Choice = { readonly kind: 'shown' } | { readonly kind: 'context' | 'file'; 
 export interface PlanCluster {
   /** For people; undefined for the cluster on show. */
   readonly name?: string;
+  /** Selects the variables. */
+  readonly swarm: Swarm;
   readonly cluster: ClusterView;
   readonly profile?: ProfileName;
   /** The whole state, which a simulation has. */
@@ -80,7 +84,8 @@ export async function planCluster(app: App, asks: boolean): Promise<PlanCluster 
   const { name } = choice;
   if (choice.kind === 'file') {
     const text = textOf(await vscode.workspace.fs.readFile(vscode.Uri.file(name)));
-    return { name: path.basename(name), cluster: readDescription(text) };
+    const swarm = { key: `snapshot ${name}`, name: path.basename(name) };
+    return { name: swarm.name, swarm, cluster: readDescription(text) };
   }
   const context = (await listDockerContexts()).find((one) => one.name === name);
   if (!context)
@@ -94,13 +99,21 @@ export async function planCluster(app: App, asks: boolean): Promise<PlanCluster 
     }
   };
   const [cluster, profile] = await reading((client) => Promise.all([readCluster(client), profileOf(client)]));
-  return { name, cluster, profile, ask: (config) => reading((client) => askRegistries(client, config, cluster)) };
+  return {
+    name,
+    swarm: realSwarm(name),
+    cluster,
+    profile,
+    ask: (config) => reading((client) => askRegistries(client, config, cluster)),
+  };
 }
 
-async function shown({ client, real }: App): Promise<PlanCluster> {
+async function shown(app: App): Promise<PlanCluster> {
+  const { client, real } = app;
+  const swarm = swarmOnShow(app);
   const [cluster, profile] = [await readCluster(client), await profileOf(client)];
-  if (real === undefined) return { cluster, profile, state: await client.lab.state() };
-  return { cluster, profile, ask: (config) => askRegistries(client, config, cluster) };
+  if (real === undefined) return { swarm, cluster, profile, state: await client.lab.state() };
+  return { swarm, cluster, profile, ask: (config) => askRegistries(client, config, cluster) };
 }
 
 function readChoice(app: App): Choice | undefined {

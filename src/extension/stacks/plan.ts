@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import type { LoadedStack } from '../../stack';
 import { checkingStacks, inWords, readContents } from '../../stack/checks';
 import { flawsOf } from '../../stack/plan/flaws';
 import type { Plan } from '../../stack/plan/plan';
@@ -8,12 +9,14 @@ import { setting } from '../cluster/settings';
 import { timers } from '../cluster/simulation';
 import { inSlices } from '../slices';
 import type { StackDocuments } from '../stack-files/documents';
+import type { Swarm, Variables } from '../stack-files/variables';
 import { trials } from '../thread/trials';
 import { notifyProgress } from '../ui/notify';
 import { setTabIcon } from '../ui/older-editors';
-import { readAnswers } from './answers';
+import { confirm } from '../ui/undo';
 import type { StackCall } from './call';
-import { baseName, chooseFile, loadFile, nameStack, readerFor } from './files';
+import { chooseVariables } from './choose-variables';
+import { baseName, chooseFile, loadFile, nameStack, readerFor, usesVariables } from './files';
 import { planPage } from './model/plan-page';
 import type { PlanCluster } from './plan-cluster';
 import { planCluster } from './plan-cluster';
@@ -22,6 +25,8 @@ import { planCluster } from './plan-cluster';
 export class StackPlans implements vscode.Disposable {
   static readonly viewType = 'swarmscope.plan';
   readonly #panels = new Map<string, vscode.WebviewPanel>();
+  /** By file: the swarm of its last plan. */
+  readonly #swarms = new Map<string, Swarm>();
 
   constructor(
     private readonly app: App,
@@ -36,28 +41,44 @@ export class StackPlans implements vscode.Disposable {
     if (stack === undefined) return undefined;
     const target = await planCluster(this.app, !call.isProgram);
     if (!target) return undefined;
+    const variables = await this.documents.variables.of(file, target.swarm);
+    this.#swarms.set(file.toString(), target.swarm);
+    if (variables.problem) {
+      if (call.isProgram) throw new Error(variables.problem);
+      return (await confirm(variables.problem, t('Choose Variables…')))
+        ? this.chooseVariables({ ...call, file })
+        : undefined;
+    }
+    const loaded = await loadFile(file, variables.env);
     const title = t('Testing the stack {0} on a copy of the cluster', stack);
     const plan = await notifyProgress({ title, cancellable: true }, async (_, signal) => {
-      const found = await this.#try(file, stack, target, call.prune, signal);
+      const found = await this.#try(file, { stack, loaded, env: variables.env }, target, call.prune, signal);
       return signal.aborted ? undefined : found;
     });
-    if (plan && !call.isProgram) this.#show(file, plan, target.name);
+    if (plan && !call.isProgram)
+      this.#show(file, plan, target.name, usesVariables(loaded) ? variables.title : undefined);
     return plan;
+  }
+
+  /** Asks for the variables of a file's last plan, and plans again. */
+  async chooseVariables({ file, ...call }: StackCall): Promise<Plan | undefined> {
+    const swarm = file && this.#swarms.get(file.toString());
+    return swarm && (await chooseVariables(this.documents.variables, file, swarm))
+      ? this.run({ ...call, file })
+      : undefined;
   }
 
   async #try(
     file: vscode.Uri,
-    stack: string,
+    { stack, loaded, env }: { stack: string; loaded: LoadedStack; env: Variables['env'] },
     target: PlanCluster,
     prune: boolean | undefined,
     signal: AbortSignal,
   ): Promise<Plan> {
-    // Values that were typed for the simulation say nothing about a real cluster.
-    const { variables } = target.state ? await readAnswers(this.app.context) : {};
-    const loaded = await loadFile(file, variables);
     const plan = await trials.run('planStack', {
       stack,
       loaded,
+      env,
       registry: await target.ask?.(loaded.config),
       // A deployment from the editor offers to send the login.
       withRegistryAuth: true,
@@ -76,7 +97,7 @@ export class StackPlans implements vscode.Disposable {
     return { ...plan, flaws: flawsOf(loaded, found ?? [], (message) => inWords(message, t)) };
   }
 
-  #show(file: vscode.Uri, plan: Plan, cluster: string | undefined): void {
+  #show(file: vscode.Uri, plan: Plan, cluster: string | undefined, variables: string | undefined): void {
     const key = file.toString();
     let panel = this.#panels.get(key);
     if (!panel) {
@@ -84,9 +105,13 @@ export class StackPlans implements vscode.Disposable {
       panel = vscode.window.createWebviewPanel(StackPlans.viewType, '', column, {
         // The page has none, and its policy lets none run.
         enableScripts: true,
-        enableCommandUris: ['deployStack', 'planStack', 'choosePlanCluster', 'openStackFile'].map(
-          (command) => `swarmscope.${command}`,
-        ),
+        enableCommandUris: [
+          'deployStack',
+          'planStack',
+          'choosePlanCluster',
+          'choosePlanVariables',
+          'openStackFile',
+        ].map((command) => `swarmscope.${command}`),
         localResourceRoots: [],
       });
       setTabIcon(panel, 'checklist');
@@ -101,6 +126,7 @@ export class StackPlans implements vscode.Disposable {
         cluster ??
         this.app.real ??
         (this.app.file ? t('the cluster of {0}', this.app.file) : t('the simulated cluster')),
+      variables,
       nonce: crypto.randomUUID(),
       deploys: cluster === undefined && !this.app.readOnly,
       link: (command) => `command:swarmscope.${command}?${argument}`,

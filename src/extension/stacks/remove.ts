@@ -3,6 +3,7 @@ import type { EngineClient } from '../../client/engine-client';
 import { removeStack } from '../../stack';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import { effectsText, removalEffects } from '../commands/effects';
 import type { StackDocuments } from '../stack-files/documents';
 import { notify } from '../ui/notify';
 import { confirm } from '../ui/undo';
@@ -33,10 +34,10 @@ export async function remove(
       secrets.length,
       configs.length,
     );
-    const question = app.real
-      ? t('Remove the stack {0} from the real cluster {1}?', stack, app.real)
-      : t('Remove the stack {0}?', stack);
-    if (!(await confirm(question, t('Remove'), detail))) return undefined;
+    const question = t('Remove the stack {0}?', stack);
+    const effects = app.real && services.map((service) => removalEffects(app.model.objects, service));
+    if (!(await confirm(question, t('Remove'), effects ? effectsText(app.real, effects, [detail]) : detail)))
+      return undefined;
   }
   const title = t('Removing the stack {0}', stack);
   const where = {

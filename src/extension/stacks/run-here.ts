@@ -1,24 +1,25 @@
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { beforeDeploy, stackLabel } from '../../stack';
+import { stackLabel } from '../../stack';
 import type { CompleteStack } from '../../stack/fitting/complete-stack';
 import { completeStack, isMissing, missingText } from '../../stack/fitting/complete-stack';
 import { lackingFor } from '../../stack/fitting/lacking';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { StackDocuments } from '../stack-files/documents';
-import type { Answers } from './answers';
+import { simulation } from '../stack-files/variables';
 import { readAnswers, rememberAnswers } from './answers';
 import type { StackCall } from './call';
+import { isSecretName } from './choose-variables';
 import type { Deployed } from './deploy';
 import { deploy } from './deploy';
-import { baseName, chooseFile, readerFor } from './files';
+import { baseName, chooseFile, nameOf, readerFor, throwRefusal } from './files';
 import { onceFree } from './restore';
 import { askInForm } from './run-form/panel';
 
 /**
- * *Run It Here*: deploys a stack file to the simulated swarm, with all that the file expects there. One form shows what is
- * missing, with an example for each variable. For a stack that runs already, it asks only what is new.
+ * *Run It Here*: deploys a stack file to the simulated swarm, with all that the file expects there. One form shows the stack's
+ * name and what is missing, with an example for each variable. For a stack that runs already, it asks only what is new.
  */
 export async function runHere(app: App, documents: StackDocuments, call: StackCall): Promise<Deployed | undefined> {
   if (app.real !== undefined)
@@ -27,36 +28,44 @@ export async function runHere(app: App, documents: StackDocuments, call: StackCa
   const client = app.session.clientForCommand();
   const file = await chooseFile(documents, call);
   if (!file) return undefined;
-  const stack = call.stack ?? documents.names.of(file);
+  let stack = call.stack ?? documents.names.of(file);
   const { context } = app;
   const known = await readAnswers(context);
   const again = known.stacks.includes(stack) && isRunning(app, stack);
-  let complete = await complement(file, known.variables, !call.isProgram);
+  const { source, env } = await documents.variables.usable(file, simulation);
+  let complete = await complement(file, env, !call.isProgram);
   if (isMissing(complete.missing)) throw new Error(missingText(complete.missing));
-  const { refusal } = beforeDeploy(complete.loaded);
-  if (refusal !== undefined) throw new Error(refusal.trimEnd());
+  await throwRefusal(complete.loaded, complete.env);
   let lacking = await lackingFor(client, complete.loaded.config, stack);
+  let values = Object.fromEntries(complete.gaps.variables.map(({ name, example }) => [name, example]));
   if (!call.isProgram) {
-    const { variables, files } = (again ? complete : await complement(file, {}, true)).gaps;
+    // Values that were typed before can be changed, unless the file of variables overrides them.
+    const untyped = Object.fromEntries(Object.entries(env).filter(([name, value]) => source.values[name] !== value));
+    const { variables, files } = (again ? complete : await complement(file, untyped, true)).gaps;
     const form = {
       title: t('Run {0}', baseName(file)),
+      ...(!again && { stack }),
       fields: variables.map(({ name, isRequired, example }) => ({
         name,
         isRequired,
-        value: known.variables[name] ?? example,
-        isHidden: name in known.variables && /pass|secret|token|key/i.test(name),
+        value: source.values[name] ?? example,
+        isHidden: name in source.values && isSecretName(name),
       })),
       files: again ? files.filter((name) => !known.files.includes(name)) : files,
       commands: lacking.flatMap(({ commands }) => commands),
     };
-    if (form.fields.length + form.files.length + form.commands.length > 0) {
-      const values = await askInForm(context.extensionUri, form);
-      if (!values) return undefined;
-      await rememberAnswers(context, { variables: values, files: form.files });
-      complete = await complement(file, { ...known.variables, ...values }, true);
+    if (!again || form.fields.length + form.files.length + form.commands.length > 0) {
+      const answer = await askInForm(context.extensionUri, form);
+      if (!answer) return undefined;
+      stack = answer.stack ?? stack;
+      values = answer.values;
+      await rememberAnswers(context, { files: form.files });
+      complete = await complement(file, { ...env, ...values }, true);
       lacking = await lackingFor(client, complete.loaded.config, stack);
     }
   }
+  if (Object.keys(values).length > 0)
+    await documents.variables.choose(file, simulation, { ...source, values: { ...source.values, ...values } });
   const added: (() => Promise<unknown>)[] = [];
   for (const { add } of lacking) added.unshift(await add());
   const undo = async () => {
@@ -87,13 +96,12 @@ export async function deployOrUpdate(
   return (again ? runHere : deploy)(app, documents, { ...call, file });
 }
 
-/** Reads the file with what the user answered; with `fillsAll`, examples take the place of all that is missing. */
-function complement(file: vscode.Uri, variables: Answers['variables'], fillsAll: boolean): Promise<CompleteStack> {
-  const name = file.scheme === 'file' ? file.fsPath : file.path;
-  const env = { ...variables, ...(process.env as Record<string, string>) };
+/** Reads the file; with `fillsAll`, examples take the place of all that is missing. */
+function complement(file: vscode.Uri, env: CompleteStack['env'], fillsAll: boolean): Promise<CompleteStack> {
+  const name = nameOf(file);
   return completeStack(
     [name],
     { folder: path.dirname(name), env, read: readerFor(file) },
-    { fillsGaps: true, fillsAll },
+    { fillsGaps: true, fillsAll, readsDotEnv: false },
   );
 }

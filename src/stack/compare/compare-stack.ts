@@ -69,7 +69,8 @@ function isOf({ Spec }: Service, stack: string): boolean {
   return Spec.Labels?.[stackLabel] === stack && Spec.Name.startsWith(scopedName(stack, ''));
 }
 
-function changedFields(
+/** The differences of two specs, with the names that `config` has for things. */
+export function changedFields(
   stored: ServiceSpec,
   wanted: ServiceSpec,
   config: ComposeConfig,

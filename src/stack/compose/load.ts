@@ -93,7 +93,7 @@ export function loadStack(input: StackInput): LoadedStack {
   if (sources.length === 0) {
     return {
       folder: input.folder,
-      config: nothing,
+      config: emptyConfig,
       sources,
       layers: [],
       problems,
@@ -147,7 +147,7 @@ export function loadStack(input: StackInput): LoadedStack {
   };
 }
 
-const nothing: ComposeConfig = {
+export const emptyConfig: ComposeConfig = {
   version: `3.${NEWEST}`,
   services: {},
   networks: {},

@@ -22,7 +22,7 @@ export interface PageOptions {
   readonly deploys?: boolean;
   /** The address of a command for this stack. */
   readonly link: (
-    command: 'deployStack' | 'planStack' | 'choosePlanCluster' | 'chooseVariables' | 'openStackFile',
+    command: 'deployStack' | 'planStack' | 'choosePlanCluster' | 'choosePlanVariables' | 'openStackFile',
   ) => string;
 }
 
@@ -50,7 +50,7 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, variables, de
     `<p class="quiet">${htmlText(t('Tested with {0} on a copy of {1}. The cluster itself stays as it is.', file, cluster))}</p>`,
     `<p class="verdict ${verdictOf(plan).mood}">${htmlText(verdictOf(plan).text)}</p>`,
     ...warnings.emptied.map((text) => `<p class="bad">${htmlText(text)}</p>`),
-    `<nav>${deploys ? button(link('deployStack'), t('Deploy'), isSound(plan) ? 'primary' : '') : ''}${button(link('planStack'), t('Plan Again'))}${variables ? button(link('chooseVariables'), variables) : ''}${button(link('choosePlanCluster'), t('Another Cluster…'))}${button(link('openStackFile'), t('Open {0}', file), isSound(plan) ? '' : 'primary')}</nav>`,
+    `<nav>${deploys ? button(link('deployStack'), t('Deploy'), isSound(plan) ? 'primary' : '') : ''}${button(link('planStack'), t('Plan Again'))}${variables ? button(link('choosePlanVariables'), variables) : ''}${button(link('choosePlanCluster'), t('Another Cluster…'))}${button(link('openStackFile'), t('Open {0}', file), isSound(plan) ? '' : 'primary')}</nav>`,
     refusal === undefined ? '' : `<pre class="bad">${htmlText(refusal.trim())}</pre>`,
     ...failures.map(
       ({ message, evidence, fix }) =>

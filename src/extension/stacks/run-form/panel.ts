@@ -3,11 +3,12 @@ import { t } from '../../../views/model/l10n';
 import { pageHtml } from '../../../views/page-html';
 import { setTabIcon } from '../../ui/older-editors';
 import { showPage } from '../../ui/webview-page';
-import type { Form, ToPage } from './protocol';
+import type { Answer, Form, ToPage } from './protocol';
 import { readFromPage } from './protocol';
 
 const body = `<main><form id="form">
 <h1 id="title"></h1>
+<section id="name"><h2 id="name-title" data-text="name"></h2><p data-text="aboutName"></p><input id="stack" aria-labelledby="name-title" spellcheck="false"></section>
 <section id="variables"><h2 data-text="variables"></h2><p data-text="aboutVariables"></p><div id="fields"></div></section>
 <section id="files"><h2 data-text="files"></h2><p data-text="aboutFiles"></p><ul role="list"></ul></section>
 <section id="commands"><h2 data-text="commands"></h2><p data-text="aboutCommands"></p><pre tabindex="0"></pre></section>
@@ -16,8 +17,8 @@ const body = `<main><form id="form">
 
 let open: vscode.WebviewPanel | undefined;
 
-/** Asks in one form, in a tab of its own; gives the values of the variables, or undefined when the user turns back. */
-export function askInForm(extension: vscode.Uri, form: Form): Promise<Readonly<Record<string, string>> | undefined> {
+/** Asks in one form, in a tab of its own; undefined when the user turns back. */
+export function askInForm(extension: vscode.Uri, form: Form): Promise<Answer | undefined> {
   open?.dispose();
   const panel = vscode.window.createWebviewPanel('swarmscope.runForm', form.title, vscode.ViewColumn.Active);
   open = panel;
@@ -35,7 +36,7 @@ export function askInForm(extension: vscode.Uri, form: Form): Promise<Readonly<R
         void panel.webview.postMessage(content);
         return;
       }
-      if (message?.kind === 'run') resolve(message.values);
+      if (message?.kind === 'run') resolve(message);
       if (message) panel.dispose();
     });
     void showPage(panel.webview, extension, 'run-form', (options) => pageHtml(t('Run It Here'), body, options));
@@ -43,8 +44,11 @@ export function askInForm(extension: vscode.Uri, form: Form): Promise<Readonly<R
 }
 
 const strings = () => ({
+  name: t('Name of the stack'),
+  aboutName: t('All names in the stack start with this name.'),
+  badName: t('Use letters, digits, "-" and "_". Start and end with a letter or digit.'),
   variables: t('Variables'),
-  aboutVariables: t('The file uses these variables. Swarmscope remembers your values for this workspace.'),
+  aboutVariables: t('The file uses these variables. Swarmscope remembers your values for the simulated swarm.'),
   files: t('Missing files'),
   aboutFiles: t('These files don’t exist. The services get empty ones.'),
   commands: t('Additions to the simulated swarm'),

@@ -1,0 +1,114 @@
+import * as vscode from 'vscode';
+import { messageOf } from '../../api/errors';
+import { plainTextOf } from '../../formats/text';
+import { parseDotEnv } from '../../stack/compose/dotenv';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import type { VariableSource } from '../stacks/answers';
+import { readAnswers, rememberAnswers } from '../stacks/answers';
+import { nameOf, readerFor } from '../stacks/files';
+
+type Environment = Readonly<Record<string, string>>;
+
+/** A swarm for which each stack file has its own variables. */
+export interface Swarm {
+  readonly key: string;
+  /** Undefined for the simulation. */
+  readonly name?: string;
+}
+
+export const simulation: Swarm = { key: 'simulation' };
+export const realSwarm = (label: string, name = label): Swarm => ({ key: `real ${label}`, name });
+export const swarmOnShow = ({ real, realLabel = real }: App): Swarm =>
+  realLabel === undefined ? simulation : realSwarm(realLabel, real);
+
+/** The variables of a stack file on one swarm. */
+export interface Variables {
+  readonly source: VariableSource;
+  /** The source's file overrides its values, and both override the editor's environment. */
+  readonly env: Environment;
+  /** Names the source: `Variables: prod.env`. */
+  readonly title: string;
+  /** Set when the chosen file can't be used. Then nothing may be planned or deployed. */
+  readonly problem?: string;
+}
+
+/** Keeps the one source of variables that a stack file has for each swarm. Only the simulation gets a `.env` file unasked. */
+export class StackVariables implements vscode.Disposable {
+  readonly #changed = new vscode.EventEmitter<void>();
+  /** Fires after a choice, after a change of a file of variables, and when another swarm is on show. */
+  readonly onDidChange = this.#changed.event;
+  readonly #watched = new Set<string>();
+  readonly #subscriptions: vscode.Disposable[] = [this.#changed];
+
+  constructor(private readonly app: App) {
+    let shown = swarmOnShow(app).key;
+    const noteSwitch = () => {
+      if (shown === swarmOnShow(app).key) return;
+      shown = swarmOnShow(app).key;
+      this.#changed.fire();
+    };
+    this.#subscriptions.push({ dispose: app.model.onDidChange(noteSwitch) });
+  }
+
+  async of(stackFile: vscode.Uri, swarm = swarmOnShow(this.app)): Promise<Variables> {
+    const { sources, variables } = await readAnswers(this.app.context);
+    const dotEnv = vscode.Uri.joinPath(stackFile, '..', '.env').toString();
+    const isSimulated = swarm.name === undefined;
+    const source =
+      sources[keyOf(stackFile, swarm)] ?? (isSimulated ? { file: dotEnv, values: variables } : { values: {} });
+    const given = { ...(process.env as Environment), ...source.values };
+    const titleOf = (...names: string[]) => {
+      const parts = [...names, ...(Object.keys(source.values).length > 0 ? [t('your values')] : [])];
+      return t('Variables: {0}', parts.join(' + ') || t('environment only'));
+    };
+    if (source.file === undefined) return { source, env: given, title: titleOf() };
+    const file = vscode.Uri.parse(source.file);
+    const name = vscode.workspace.asRelativePath(file);
+    this.#watch(file);
+    try {
+      const text = plainTextOf(await readerFor(file)(nameOf(file)));
+      const own = parseDotEnv(
+        text,
+        (variable) => given[variable],
+        (variable) => {
+          if (!isSimulated) throw new Error(t('It uses the variable {0}, which isn’t set.', variable));
+        },
+      );
+      return { source, env: { ...given, ...own }, title: titleOf(name) };
+    } catch (error) {
+      // The simulation does without a `.env` file. The diagnostics report a mistake in it.
+      if (isSimulated && source.file === dotEnv) return { source, env: given, title: titleOf() };
+      const problem = t('Swarmscope can’t read the variables in {0}: {1}', name, messageOf(error));
+      return { source, env: given, title: titleOf(t('{0} (unreadable)', name)), problem };
+    }
+  }
+
+  /** The same for a plan or a deployment. Throws when the chosen file can't be used. */
+  async usable(stackFile: vscode.Uri, swarm?: Swarm): Promise<Variables> {
+    const variables = await this.of(stackFile, swarm);
+    if (variables.problem) throw new Error(variables.problem);
+    return variables;
+  }
+
+  async choose(stackFile: vscode.Uri, swarm: Swarm, source: VariableSource): Promise<void> {
+    await rememberAnswers(this.app.context, { sources: { [keyOf(stackFile, swarm)]: source } });
+    this.#changed.fire();
+  }
+
+  dispose(): void {
+    for (const subscription of this.#subscriptions) subscription.dispose();
+  }
+
+  #watch(file: vscode.Uri): void {
+    if (this.#watched.has(file.toString())) return;
+    this.#watched.add(file.toString());
+    const folder = new vscode.RelativePattern(vscode.Uri.joinPath(file, '..'), '*');
+    const watcher = vscode.workspace.createFileSystemWatcher(folder);
+    for (const on of [watcher.onDidCreate, watcher.onDidChange, watcher.onDidDelete])
+      on((changed) => changed.path === file.path && this.#changed.fire());
+    this.#subscriptions.push(watcher);
+  }
+}
+
+const keyOf = (stackFile: vscode.Uri, { key }: Swarm): string => JSON.stringify([key, stackFile.toString()]);

@@ -1,0 +1,113 @@
+import * as vscode from 'vscode';
+import { unsetVariables } from '../../stack/plan/unset-variables';
+import { t } from '../../views/model/l10n';
+import type { StackVariables, Swarm, Variables } from '../stack-files/variables';
+import { baseName, loadFile } from './files';
+
+/** Asks for the source of a stack file's variables on one swarm. False when the user cancels. */
+export async function chooseVariables(
+  store: StackVariables,
+  file: vscode.Uri,
+  swarm: Swarm,
+  { onlyFiles = false } = {},
+): Promise<boolean> {
+  const { source } = await store.of(file, swarm);
+  const useFile = async (uri: vscode.Uri | undefined) => {
+    if (uri) await store.choose(file, swarm, { ...source, file: uri.toString() });
+    return uri !== undefined;
+  };
+  const folder = vscode.Uri.joinPath(file, '..');
+  const entries = await vscode.workspace.fs.readDirectory(folder).then(undefined, () => []);
+  const beside = (entries as [string, vscode.FileType][])
+    .filter(([name, type]) => /^\.env|\.env$/.test(name) && !(type & vscode.FileType.Directory))
+    .map(([name]) => vscode.Uri.joinPath(folder, name));
+  const title = titleOf(file, swarm);
+  const files = [
+    ...beside.map((uri) => ({
+      label: `$(file) ${baseName(uri)}`,
+      description: uri.toString() === source.file ? t('current') : '',
+      run: () => useFile(uri),
+    })),
+    {
+      label: `$(folder-opened) ${t('Another file…')}`,
+      run: async () => useFile((await vscode.window.showOpenDialog({ title, defaultUri: folder }))?.[0]),
+    },
+  ];
+  const others = [
+    { label: `$(edit) ${t('Enter values…')}`, run: () => enterValues(store, file, swarm, Object.keys(source.values)) },
+    {
+      label: `$(clear-all) ${t('Use only the editor’s environment')}`,
+      description: t('Forgets the file and your values'),
+      run: () => store.choose(file, swarm, { values: {} }).then(() => true),
+    },
+  ];
+  const placeHolder = t('Swarmscope remembers your choice for this file and swarm.');
+  const picked = await vscode.window.showQuickPick(onlyFiles ? files : [...files, ...others], { title, placeHolder });
+  return picked?.run() ?? false;
+}
+
+const titleOf = (file: vscode.Uri, { name = t('the simulated swarm') }: Swarm): string =>
+  t('Variables of {0} for {1}', baseName(file), name);
+
+/** Asks for the value of each unset variable, and again for those in `typed`. False when the user cancels. */
+async function enterValues(
+  store: StackVariables,
+  file: vscode.Uri,
+  swarm: Swarm,
+  typed: readonly string[] = [],
+): Promise<boolean> {
+  const { source, env } = await store.of(file, swarm);
+  const unset = unsetVariables(await loadFile(file, env), env).map(({ name }) => name);
+  const values = { ...source.values };
+  const names = [...unset, ...typed];
+  if (names.length === 0) throw new Error(t('All variables of {0} have a value already.', baseName(file)));
+  for (const name of names) {
+    const value = await vscode.window.showInputBox({
+      title: titleOf(file, swarm),
+      prompt: t('Value of {0}', name),
+      value: values[name],
+      password: isSecretName(name),
+      ignoreFocusOut: true,
+    });
+    if (value === undefined) return false;
+    values[name] = value;
+  }
+  await store.choose(file, swarm, { ...source, values });
+  return true;
+}
+
+/** Whether an input hides the variable's value. */
+export const isSecretName = (name: string): boolean => /pass|pwd?\b|secret|token|key/i.test(name);
+
+/** The variables for a deployment to a real swarm. Stops at unset ones until the user decides; undefined when the user cancels. */
+export async function settleVariables(
+  store: StackVariables,
+  file: vscode.Uri,
+  swarm: Swarm,
+): Promise<Variables | undefined> {
+  for (;;) {
+    const variables = await store.of(file, swarm);
+    const { env, title, problem } = variables;
+    const unset = unsetVariables(await loadFile(file, env), env);
+    if (unset.length === 0 && !problem) return variables;
+    const [pick, enter, leave] = [t('Choose a File…'), t('Enter Values…'), t('Leave Empty')];
+    const buttons = problem
+      ? [pick]
+      : unset.some(({ isRequired }) => isRequired)
+        ? [pick, enter]
+        : [pick, enter, leave];
+    const names = unset.map(({ name }) => name).join(', ');
+    const question =
+      unset.length === 1
+        ? t('The variable {0} isn’t set for {1}.', names, swarm.name ?? '')
+        : t('The variables {0} aren’t set for {1}.', names, swarm.name ?? '');
+    const detail = `${t('An unset variable becomes empty on the real swarm. docker stack deploy doesn’t read .env.')}\n\n${title}`;
+    const options = { modal: true, ...(!problem && { detail }) };
+    const chosen = await vscode.window.showWarningMessage(problem ?? question, options, ...buttons);
+    if (chosen === undefined) return undefined;
+    if (chosen === leave) return variables;
+    const asking =
+      chosen === pick ? chooseVariables(store, file, swarm, { onlyFiles: true }) : enterValues(store, file, swarm);
+    if (!(await asking)) return undefined;
+  }
+}

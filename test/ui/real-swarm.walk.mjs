@@ -1,0 +1,105 @@
+// Nothing on a real swarm changes by surprise: variables, confirmations, a reload, and a workspace's aliases.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { repo } from '../host/host.mjs';
+import { connect, serve } from './real-engine.mjs';
+
+export const options = { theme: 'dark', settings: { 'swarmscope.speed': 10 }, viewport: { width: 1366, height: 768 } };
+export const follows = 'swarm-terminal';
+
+const stack = `services:
+  db:
+    image: nginx:1.27
+    environment:
+      DB_PASSWORD: \${DB_PASSWORD}
+    volumes: [data:/data]
+    deploy: {replicas: 3}
+volumes:
+  data:
+`;
+
+export default async function walk(workbench, step) {
+  const write = (name, text) => {
+    fs.mkdirSync(path.dirname(path.join(workbench.folder, name)), { recursive: true });
+    fs.writeFileSync(path.join(workbench.folder, name), text);
+  };
+  const hasLens = (title) => workbench.until(async () => (await workbench.lenses()).includes(title), title);
+  const socket = path.join(workbench.dataDir, 'prod.sock');
+  const password = () => {
+    const command = "docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Env}}' vault_db";
+    const args = [path.join(repo, 'dist/swarmscope.js'), 'sh', '--host', `unix://${socket}`, '-c', command];
+    return execFileSync(process.execPath, args, { encoding: 'utf8' }).trim();
+  };
+  const server = await serve(socket);
+  try {
+    await step('.env counts for the simulation; a deployment to a real swarm stops and offers a file', async () => {
+      write('vault/vault-stack.yml', stack);
+      write('vault/.env', 'DB_PASSWORD=development\n');
+      write('vault/prod.env', 'DB_PASSWORD=production\n');
+      await workbench.openContainer('Swarmscope');
+      await workbench.openFile('vault-stack.yml');
+      await hasLens('Variables: vault/.env');
+      await connect(workbench, socket);
+      await hasLens('Variables: environment only');
+      await workbench.lens('Deploy');
+      await workbench.answer('Name of the stack', 'vault');
+      await workbench.dialogText('The variable DB_PASSWORD isn’t set');
+      await workbench.shot('unset');
+      await workbench.dialog('The variable DB_PASSWORD isn’t set', 'Choose a File…');
+      await workbench.pick('Variables of vault-stack.yml', 'prod.env');
+      await workbench.dialog('Variables: vault/prod.env', 'Deploy');
+      await workbench.notification('The stack vault is deployed');
+      await hasLens('Variables: vault/prod.env');
+      assert.equal(password(), '[DB_PASSWORD=production]');
+    });
+
+    await step('a plan warns that an unset variable empties the password, and takes another source', async () => {
+      await workbench.lens('Variables:');
+      await workbench.pick('Variables of vault-stack.yml', 'Use only the editor’s environment');
+      await hasLens('Variables: environment only');
+      await workbench.lens('Plan');
+      const page = await workbench.webview('.verdict');
+      await page.locator('p.bad', { hasText: 'DB_PASSWORD isn’t set, so it empties' }).waitFor();
+      await workbench.shot('plan');
+      await page.getByText('Variables: environment only').click();
+      await workbench.pick('Variables of vault-stack.yml', 'prod.env');
+      await workbench.webview('.verdict:has-text("Nothing would change")');
+    });
+
+    await step('scaling to 0 says what changes, what goes down and which data stays', async () => {
+      await workbench.themeOfShots('light');
+      await workbench.runCommand('Swarmscope: Scale Service…', 'vault_db');
+      await workbench.answer('Number of tasks', '0');
+      const text = await workbench.dialogText('Change the service vault_db?');
+      assert.match(text, /replicas: 3 → 0.*goes down: its 3 tasks stop.*volume vault_data on swarm-1/s);
+      await workbench.shot('scale');
+      await workbench.dialog('Change the service vault_db?', 'Cancel');
+    });
+
+    await step('a reload reconnects, read only, and says so', async () => {
+      write('.vscode/settings.json', JSON.stringify({ 'swarmscope.aliases': { docker: 'echo workspace' } }));
+      await workbench.reload();
+      await workbench.notification(/Reconnected to the real swarm .*, read only/);
+      await workbench.statusItem('READ ONLY');
+      await workbench.row('Services', /vault/);
+      await workbench.shot('reconnected');
+      await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
+      await workbench.welcome('Services');
+    });
+  } finally {
+    server.kill('SIGKILL');
+  }
+
+  await step('Edit Aliases doesn’t copy the workspace’s aliases into the user’s settings', async () => {
+    await workbench.runCommand('Swarmscope: Edit Aliases…', /New alias/);
+    await workbench.answer('Word that you will type', 'mine');
+    await workbench.answer('Command behind mine', 'docker ps');
+    await workbench.quickRow('mine').waitFor();
+    await workbench.press('Escape');
+    const settings = JSON.parse(fs.readFileSync(path.join(workbench.dataDir, 'data/User/settings.json'), 'utf8'));
+    assert.ok('mine' in settings['swarmscope.aliases'] && !('docker' in settings['swarmscope.aliases']));
+    fs.rmSync(path.join(workbench.folder, '.vscode/settings.json'));
+  });
+}

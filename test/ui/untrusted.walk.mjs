@@ -1,0 +1,30 @@
+// A workspace that isn't trusted can't define aliases. It needs a workbench of its own, because the others trust every folder.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
+
+export const isLong = true;
+export const options = {
+  asksForTrust: true,
+  settings: {
+    'security.workspace.trust.enabled': true,
+    'security.workspace.trust.startupPrompt': 'never',
+    'swarmscope.aliases': { mine: 'docker ps' },
+  },
+};
+
+export default async function walk(workbench, step) {
+  await step('its harmless settings count, and its aliases don’t', async () => {
+    const settings = { 'swarmscope.nodes': 4, 'swarmscope.aliases': { mine: 'echo theirs', docker: 'echo theirs' } };
+    fs.mkdirSync(path.join(workbench.folder, '.vscode'), { recursive: true });
+    fs.writeFileSync(path.join(workbench.folder, '.vscode/settings.json'), JSON.stringify(settings));
+    await workbench.reload();
+    await workbench.statusItem('Restricted Mode');
+    await workbench.openContainer('Swarmscope');
+    await workbench.row('Nodes', 'swarm-4');
+    await workbench.runCommand('Swarmscope: Copy Aliases for Docker Commands…');
+    const aliases = (await workbench.choices('Choose aliases')).join();
+    assert.match(aliases, /mine ?docker ps/);
+    assert.doesNotMatch(aliases, /theirs/);
+  });
+}
