@@ -4,13 +4,14 @@ import type { RowObject } from '../../views/model/rows';
 import { networkRequest, withNetwork } from '../../views/model/spec';
 import type { App } from '../app';
 import { namesOf } from '../commands/command';
+import { effectsText, updateEffects } from '../commands/effects';
 import { showConvergence, showProgress } from '../ui/convergence';
 import { confirm } from '../ui/undo';
 
 /** Puts a service on a further network, after a question: all its tasks are replaced. Can be undone. False when declined. */
 export async function attachNetwork(app: App, service: RowObject, network: RowObject): Promise<boolean> {
   const title = t('Add {0} to the network {1}?', service.name, network.name);
-  if (!(await confirm(title, t('Add'), replacementText(app)))) return false;
+  if (!(await confirm(title, t('Add'), replacementText(app, [service], network.id)))) return false;
   const before = await app.client.services.inspect(service.id);
   await update(app, before, withNetwork(before.Spec, network.id));
   const undo = async () => {
@@ -26,7 +27,7 @@ export async function attachNetwork(app: App, service: RowObject, network: RowOb
 export async function attachNewNetwork(app: App, name: string, services: readonly RowObject[]): Promise<boolean> {
   const names = namesOf(services);
   const question = t('Create the network {0} and connect {1}?', name, names);
-  if (app.real && !(await confirm(question, t('Create'), replacementText(app)))) return false;
+  if (app.real && !(await confirm(question, t('Create'), replacementText(app, services, name)))) return false;
   const { Id } = await app.client.networks.create(networkRequest({ name }));
   const ids = services.map(({ id }) => id);
   for (const id of ids) {
@@ -37,9 +38,13 @@ export async function attachNewNetwork(app: App, name: string, services: readonl
   return true;
 }
 
-function replacementText({ real }: App): string {
+function replacementText({ real, model }: App, services: readonly RowObject[], network: string): string {
   const text = t('The swarm replaces its tasks one after another, because running containers can’t change networks.');
-  return real ? `${t('REAL: {0}', real)}. ${text}` : text;
+  if (!real) return text;
+  const effects = services
+    .flatMap(({ id }) => model.objects.services.get(id) ?? [])
+    .map((service) => updateEffects(model.objects, service, withNetwork(service.Spec, network)));
+  return effectsText(real, effects);
 }
 
 async function update(app: App, { ID, Version }: Service, spec: ServiceSpec): Promise<void> {
