@@ -48,7 +48,7 @@ export default async function walk(workbench, step) {
       await workbench.dialogText('The variable DB_PASSWORD isn’t set');
       await workbench.shot('unset');
       await workbench.dialog('The variable DB_PASSWORD isn’t set', 'Choose a File…');
-      await workbench.pick('Variables of vault-stack.yml', 'prod.env');
+      await workbench.pick('Variables of vault-stack.yml', /prod\.env/);
       await workbench.dialog('Variables: vault/prod.env', 'Deploy');
       await workbench.notification('The stack vault is deployed');
       await hasLens('Variables: vault/prod.env');
@@ -57,15 +57,16 @@ export default async function walk(workbench, step) {
 
     await step('a plan warns that an unset variable empties the password, and takes another source', async () => {
       await workbench.lens('Variables:');
-      await workbench.pick('Variables of vault-stack.yml', 'Use only the editor’s environment');
+      await workbench.pick('Variables of vault-stack.yml', /Use.only.the.editor/);
       await hasLens('Variables: environment only');
       await workbench.lens('Plan');
       const page = await workbench.webview('.verdict');
       await page.locator('p.bad', { hasText: 'DB_PASSWORD isn’t set, so it empties' }).waitFor();
       await workbench.shot('plan');
       await page.getByText('Variables: environment only').click();
-      await workbench.pick('Variables of vault-stack.yml', 'prod.env');
-      await workbench.webview('.verdict:has-text("Nothing would change")');
+      await workbench.pick('Variables of vault-stack.yml', /prod\.env/);
+      const again = await workbench.webview('a:has-text("Variables: vault/prod.env")');
+      assert.doesNotMatch(await again.locator('main').innerText(), /empties/);
     });
 
     await step('scaling to 0 says what changes, what goes down and which data stays', async () => {

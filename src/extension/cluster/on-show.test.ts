@@ -24,7 +24,9 @@ vi.mock('./real', () => ({
 
 const told = vi.hoisted((): string[] => []);
 vi.mock('../ui/notify', () => ({ notify: (_: string, text: string) => told.push(text) }));
-vi.mock('../../client/node/docker-contexts', () => ({ listDockerContexts: async () => [{ name: 'production', endpoint: {} }] }));
+vi.mock('../../client/node/docker-contexts', () => ({
+  listDockerContexts: async () => [{ name: 'production', endpoint: {} }],
+}));
 
 const stored = new Map<string, unknown>();
 const state = {

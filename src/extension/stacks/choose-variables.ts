@@ -20,6 +20,8 @@ export async function chooseVariables(
   const entries = await vscode.workspace.fs.readDirectory(folder).then(undefined, () => []);
   const beside = (entries as [string, vscode.FileType][])
     .filter(([name, type]) => /^\.env|\.env$/.test(name) && !(type & vscode.FileType.Directory))
+    // `.env` usually has the values for development, so Enter alone doesn't choose it over another file.
+    .sort(([a], [b]) => Number(a === '.env') - Number(b === '.env'))
     .map(([name]) => vscode.Uri.joinPath(folder, name));
   const title = titleOf(file, swarm);
   const files = [
