@@ -34,7 +34,7 @@ export function withSwarm<T>(place: SwarmPlace, act: (client: EngineClient) => P
 export async function withWritableSwarm<T>(place: SwarmPlace, act: (client: EngineClient) => Promise<T>): Promise<T> {
   const { host, tls } = await endpointOf(place);
   const version = process.env.DOCKER_API_VERSION;
-  const client = new EngineClient(await realTransport(host, tls, { version, keepsLogins: true }));
+  const client = new EngineClient(await realTransport(host, tls, { version }));
   try {
     return await act(client);
   } finally {

@@ -141,9 +141,10 @@ describe('real engines', () => {
       printf 'HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nOK'
     done`;
     await fs.writeFile(ssh, `#!/bin/sh\necho "$*" >>'${log}'\n${script}\n`, { mode: 0o755 });
-    const transport = new DialTransport('x', realEngine({ host: 'ssh://me@[::1]' }, { ssh }));
+    const connect = () => new DialTransport('x', realEngine({ host: 'ssh://me@[::1]' }, { ssh }));
+    const transport = connect();
     const get = (route: string, signal?: AbortSignal) => transport.request({ method: 'GET', path: route, signal });
-    return { transport, get, logins: async () => (await fs.readFile(log, 'utf8')).trim().split('\n') };
+    return { transport, connect, get, logins: async () => (await fs.readFile(log, 'utf8')).trim().split('\n') };
   }
 
   it('get three SSH logins at most, also for logs and for requests that the caller gives up', async () => {
@@ -156,6 +157,16 @@ describe('real engines', () => {
     expect(answers).toEqual(Array(20).fill('OK'));
     expect(await logins()).toEqual(Array(3).fill(expect.stringContaining('-- ::1 docker')));
     transport.close();
+  });
+
+  it('keep an SSH login for the next connection', async () => {
+    const { transport, connect, get, logins } = await countingSsh();
+    await get('/info');
+    transport.close();
+    const next = connect();
+    expect((await next.request({ method: 'GET', path: '/info' })).body).toBe('OK');
+    expect(await logins()).toHaveLength(1);
+    next.close();
   });
 
   it('get no fourth SSH login soon after three have failed', async () => {

@@ -5,19 +5,16 @@ import { dial } from './dial';
 import { configuredHeaders } from './docker-contexts';
 import type { EngineEndpoint, ParsedHost } from './endpoint';
 import { parseHost, shownHost } from './endpoint';
-import { keptSshPool, SshPool } from './ssh-pool';
+import { sshConnections } from './ssh-pool';
 
 /**
  * The way to a real engine over a unix socket, a named pipe, TCP, TLS or SSH. DOCKER_HOST and its relatives in the
  * environment change nothing. Each request has the `HttpHeaders` of Docker's config.json. Throws for an invalid address.
  */
-export function realEngine(
-  endpoint: EngineEndpoint,
-  { ssh, keepsLogins }: { readonly ssh?: string; readonly keepsLogins?: boolean | undefined } = {},
-): Dialler {
+export function realEngine(endpoint: EngineEndpoint, options: { readonly ssh?: string } = {}): Dialler {
   const to = parseHost(endpoint);
   const address = shownHost(endpoint.host);
-  const connections = to.kind !== 'ssh' ? direct(endpoint, to) : keepsLogins ? keptSshPool(to) : new SshPool(to, ssh);
+  const connections = to.kind === 'ssh' ? sshConnections(to, options.ssh) : direct(endpoint, to);
   const configured = configuredHeaders();
   return {
     address,

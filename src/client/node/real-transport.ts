@@ -10,15 +10,13 @@ export interface RealOptions {
   readonly label?: string;
   /** The API's version, instead of the newest that both sides speak. */
   readonly version?: string | undefined;
-  /** SSH connections outlive the transport, and serve the next one to this address until the process ends. */
-  readonly keepsLogins?: boolean;
 }
 
 /** Connects to a real engine, with the API's version in each path and a check of each answer. Rejects for an invalid address. */
 export async function realTransport(host: string, tls?: EngineTls, options: RealOptions = {}): Promise<Transport> {
-  const { label = host, version, keepsLogins } = options;
+  const { label = host, version } = options;
   const { realEngine } = await import('./real-engine');
-  const dialled = new DialTransport(shownHost(label), realEngine({ host, ...(tls && { tls }) }, { keepsLogins }));
+  const dialled = new DialTransport(shownHost(label), realEngine({ host, ...(tls && { tls }) }));
   return new CheckedTransport(
     new VersionedTransport(dialled, version ? async () => version : negotiatedVersion(dialled)),
   );

@@ -7,6 +7,10 @@ import { SshAgent } from './ssh-agent';
 const connections = 3;
 /** Milliseconds until a new login replaces a connection that failed, or that still waits for an unwanted answer. */
 const loginPause = 30_000;
+/** Milliseconds for which unused connections stay open. */
+const idleTime = 60_000;
+
+type Connections = Pick<Dialler, 'dial' | 'close'>;
 
 /** The last lines of a task's log end as soon as any other answer. */
 const isShort = ({ lasting, path }: DialRequest): boolean =>
@@ -18,10 +22,12 @@ interface Waiting {
 }
 
 /** Keeps the logins at a host few. Short requests take turns; a stream takes an idle connection, or else logs in for itself. */
-export class SshPool {
+class SshPool {
   readonly #agent: SshAgent;
   readonly #queue = new Set<Waiting>();
   #busy = 0;
+  #shares = 0;
+  #idle: NodeJS.Timeout | undefined;
   /** The errors of the connections that failed within the last pause. */
   readonly #failures: Error[] = [];
 
@@ -32,8 +38,31 @@ export class SshPool {
     this.#agent = new SshAgent(to, program);
   }
 
-  dial(request: DialRequest): Promise<Dialled> {
-    if (!isShort(request)) return dial(this.to, this.#agent, request);
+  /** Closing the share ends its streams. Without any share, the connections let the process end, and go after a while. */
+  share(): Connections {
+    const closed = new AbortController();
+    this.#shares++;
+    clearTimeout(this.#idle);
+    closed.signal.addEventListener('abort', () => {
+      if (--this.#shares > 0) return;
+      for (const socket of Object.values(this.#agent.sockets).flat()) socket?.unref();
+      this.#idle = setTimeout(() => this.destroy(), idleTime).unref();
+    });
+    return {
+      dial: (request) => {
+        if (isShort(request)) return this.#enqueue(request);
+        const signal = AbortSignal.any([closed.signal, ...(request.signal ? [request.signal] : [])]);
+        return dial(this.to, this.#agent, { ...request, signal });
+      },
+      close: () => closed.abort(),
+    };
+  }
+
+  destroy(): void {
+    this.#agent.destroy();
+  }
+
+  #enqueue(request: DialRequest): Promise<Dialled> {
     const { signal } = request;
     return new Promise((resolve, fail) => {
       signal?.throwIfAborted();
@@ -45,15 +74,6 @@ export class SshPool {
       this.#queue.add(waiting);
       this.#advance();
     });
-  }
-
-  /** Lets the process end although connections are open. */
-  unref(): void {
-    for (const socket of Object.values(this.#agent.sockets).flat()) socket?.unref();
-  }
-
-  close(): void {
-    this.#agent.destroy();
   }
 
   #advance(): void {
@@ -108,13 +128,15 @@ export class SshPool {
   }
 }
 
-const kept = new Map<string, SshPool>();
+const pools = new Map<string, SshPool>();
 
-/** The connections to a host that all steps of a command share. They end with the process. */
-export function keptSshPool(to: SshHost): Pick<Dialler, 'dial' | 'close'> {
-  const key = JSON.stringify(to);
-  const pool = kept.get(key) ?? new SshPool(to);
-  if (!kept.has(key)) process.once('exit', () => pool.close());
-  kept.set(key, pool);
-  return { dial: (request) => pool.dial(request), close: () => pool.unref() };
+/** Takes a share of the connections to a host. The steps of a command, and an editor's plans, all use the same ones. */
+export function sshConnections(to: SshHost, program?: string): Connections {
+  const key = JSON.stringify([to, program]);
+  if (pools.size === 0)
+    process.once('exit', () => {
+      for (const pool of pools.values()) pool.destroy();
+    });
+  if (!pools.has(key)) pools.set(key, new SshPool(to, program));
+  return pools.get(key)!.share();
 }

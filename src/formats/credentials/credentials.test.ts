@@ -57,7 +57,8 @@ db.Config{Host:"db", Password:"§"}
 {:host=>"db", :password=>"§"} {"secret" => "§"} ['api_key'] = '§'
 map[Authorization:[Basic §]] {"token":["§"]}
 <user>me</user><password>§</password>
-password: § user: bob
+password: § user: bob host: db
+password: §, retrying
 Login failed, password: §
 pwd=§ was refused
 DB_PASSWORD := §`),
@@ -89,6 +90,9 @@ failed to read secret: open /run/secrets/db: no such file
 missing key: STRIPE_API_KEY
 failed to fetch token: 401 Unauthorized
 api_key: required
+get secret: rpc error: code = NotFound
+read password: ENOENT: no such file
+refresh token: invalid_grant
 Unexpected token: '}'
 Access denied for user 'me'@'10.0.1.7' (using password: YES)
 dial tcp auth:8080: refused, pull acme/token:1.2

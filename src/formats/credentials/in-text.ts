@@ -73,9 +73,19 @@ export const isComputed = (value: string): boolean =>
     value,
   );
 
-/** A word and more text that isn't the next pair, a state, or a status of HTTP: `permission denied`, `required`, `401 Unauthorized`. */
-const prose =
-  /(?:[A-Z]?[a-z]+(?:n't)?|oauth2|x509)[:,]? (?![\w.-]+(?:=|:\S|: \S+$))[\w"'/(]|(?:required|missing|expired|invalid|empty|unset|undefined|denied|unauthorized|forbidden|null|<?nil>?|[Nn]one|EOF)(?![^\s.,)])|[45]\d\d [A-Z]/y;
+/** The ways in which an error's text goes on behind a credential's name. */
+const prose = new RegExp(
+  [
+    // A word, and more that isn't the next pair: `permission denied`, `rpc error: code`.
+    /(?:[A-Z]?[a-z]+(?:n't)?|E[A-Z]{3,}|oauth2|x509):? (?:(?:error|fail\w*|denied|refused|status|found|set|required|tcp|udp)\b|(?![\w.-]+[=:])[\w"'/])/,
+    /(?:required|missing|expired|malformed|invalid(?:_[a-z]+)?|empty|unset|undefined|denied|[Uu]nauthorized|[Ff]orbidden)(?![^\s.,:)])/,
+    /(?:null|<?nil>?|[Nn]one|EOF|[A-Z][A-Za-z]*(?:Error|Exception))(?![^\s.,:)])/,
+    /[45]\d\d [A-Z]/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'y',
+);
 
 /** Whether the text behind a credential's name and a colon says something about it, instead of giving it. */
 function isAbout(text: string, name: string, span: Span, known: Known): boolean {
