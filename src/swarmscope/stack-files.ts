@@ -49,7 +49,9 @@ export const stackFiles = {
 function readEnvFile(file: string): Readonly<Record<string, string>> {
   const text = readTextFile(file);
   try {
-    return parseDotEnv(text, lookupIn(environment()));
+    return parseDotEnv(text, lookupIn(environment()), (name) =>
+      complain(`${file} uses the variable ${name}, which isn't set and so is empty`),
+    );
   } catch (error) {
     throw new Error(`${file}: ${(error as Error).message}`);
   }

@@ -50,6 +50,11 @@ it('--env-file still works, and names --variables once', async () => {
   expect(output.match(/use --variables instead/g)).toHaveLength(1);
 });
 
+it('names an unset variable that the file of variables uses', async () => {
+  await check(['--variables', write('open.env', 'SHOP_TAG=1${SHOP_MINOR}'), stack]);
+  expect(output).toContain("open.env uses the variable SHOP_MINOR, which isn't set");
+});
+
 const running = write(
   'running.json',
   JSON.stringify({
