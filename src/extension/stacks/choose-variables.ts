@@ -104,8 +104,8 @@ export async function settleVariables(
         ? t('The variable {0} isn’t set for {1}.', names, swarm.name ?? '')
         : t('The variables {0} aren’t set for {1}.', names, swarm.name ?? '');
     const detail = `${t('An unset variable becomes empty on the real swarm. docker stack deploy doesn’t read .env.')}\n\n${title}`;
-    const options = { modal: true, ...(!problem && { detail }) };
-    const chosen = await vscode.window.showWarningMessage(problem ?? question, options, ...buttons);
+    const [text, more] = problem ? [problem, title] : [question, detail];
+    const chosen = await vscode.window.showWarningMessage(text, { modal: true, detail: more }, ...buttons);
     if (chosen === undefined) return undefined;
     if (chosen === leave) return variables;
     const asking =
