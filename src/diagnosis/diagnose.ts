@@ -8,6 +8,7 @@ import type { Observation } from './observation';
 import { tasksByService } from './observation';
 import { ambiguousName } from './rules/ambiguous-name';
 import { certificate } from './rules/certificate';
+import { engineFaults, uncheckedEngines } from './rules/engine-faults';
 import { gossip } from './rules/gossip';
 import { leftovers, probeLabel } from './rules/leftovers';
 import { managerCount } from './rules/manager-count';
@@ -26,6 +27,7 @@ const rules: readonly ((swarm: Observation) => Finding[])[] = [
   noManager,
   nodeDown,
   gossip,
+  engineFaults,
   certificate,
   managerCount,
   subnetFull,
@@ -47,7 +49,7 @@ export function diagnose(swarm: Observation, counts?: (service: Service) => bool
     ...rules.flatMap((rule) => rule(swarm)),
     ...judged.flatMap((service) => diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm)),
   ]).filter((finding) => !counts || (finding.services?.some((id) => ids.has(id)) ?? true));
-  return { findings, unchecked: uncheckedOf(swarm, services, findings) };
+  return { findings, unchecked: [...uncheckedOf(swarm, services, findings), ...uncheckedEngines(swarm)] };
 }
 
 /** Makes one finding of each cause: the later ones become evidence of the first. The worst findings come first. */

@@ -71,6 +71,8 @@ export function addressesOf({ Status, ManagerStatus }: Node): string[] {
   return [...new Set([raft, Status.Addr])].flatMap((address) => (address && address !== '0.0.0.0' ? [address] : []));
 }
 
+export const isEncrypted = (network: NetworkResource | undefined): boolean => 'encrypted' in (network?.Options ?? {});
+
 export const attachmentsOf = ({ Spec }: Service) => Spec.TaskTemplate.Networks ?? Spec.Networks ?? [];
 export const stackOf = ({ Spec }: Service): string | undefined => Spec.Labels?.['com.docker.stack.namespace'];
 export const isJob = ({ Spec: { Mode } }: Service): boolean => Boolean(Mode?.ReplicatedJob || Mode?.GlobalJob);

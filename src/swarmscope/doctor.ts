@@ -31,8 +31,9 @@ Options:
       --cluster SNAPSHOT   Examine a file that 'swarmscope snapshot' has saved
       --format FORMAT      text, json or markdown (default text)
       --what-if            Power off each node in a simulated copy, and show the effects
-      --probe              Test names and traffic between the nodes with a temporary service
+      --probe              Test names, traffic and virtual IPs with a temporary service
       --network NAME       Probe this overlay network instead of a temporary one
+      --probe-port PORT    Publish this free port during the probe, and test the routing mesh
       --probe-image IMAGE  Image with BusyBox for the probe (default ${probeImage})
   -y, --yes                Start the probe without asking
 
@@ -47,6 +48,7 @@ const options = {
   probe: { type: 'boolean' },
   network: { type: 'string' },
   'probe-image': { type: 'string' },
+  'probe-port': { type: 'string' },
   yes: { type: 'boolean', short: 'y' },
   help: { type: 'boolean', short: 'h' },
 } as const;
@@ -71,6 +73,10 @@ export async function doctor(args: readonly string[]): Promise<number> {
   if (positionals.length > 1) throw new UsageError('give one stack at most');
   if (!values.probe && (values.network ?? image) !== undefined)
     throw new UsageError('--network and --probe-image need --probe');
+  const port = values['probe-port'];
+  if (port !== undefined && !values.probe) throw new UsageError('--probe-port needs --probe');
+  if (port !== undefined && !(/^[1-9]\d*$/.test(port) && Number(port) <= 65_535))
+    throw new UsageError(`--probe-port takes a port from 1 to 65535, not '${port}'`);
   if (values.probe && values.cluster !== undefined)
     throw new UsageError('--probe needs a running swarm, not --cluster');
   if (image !== undefined && !isImageReference(image)) throw new UsageError(`'${image}' isn't a valid image name`);
@@ -119,7 +125,8 @@ async function addProbe(report: Report, swarm: Observation, values: Values): Pro
   // A terminal or a pipe that has gone must not end the program before it has cleaned up.
   const ignore = () => {};
   try {
-    const plan = planProbe(swarm, { network: values.network, image: values['probe-image'] });
+    const published = Number(values['probe-port']) || undefined;
+    const plan = planProbe(swarm, { network: values.network, image: values['probe-image'], published });
     return await withWritableSwarm(values, async (client) => {
       showProgress();
       for (const sentence of announcementOf(plan)) process.stderr.write(`${oneLine(english(sentence))}\n`);

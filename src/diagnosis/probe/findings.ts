@@ -3,28 +3,40 @@ import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import type { Finding } from '../finding';
 import { aboutNode, hostnameOf, someOf, theSwarm } from '../finding';
-import { addressesOf } from '../observation';
-import type { ProbePlan } from './probe';
-import type { Step } from './script';
-import { steps } from './script';
+import { addressesOf, isEncrypted } from '../observation';
+import { agreeOnEncryption, encryptionFault } from '../rules/engine-faults';
+import type { Matrix, ProbePlan } from './probe';
+import type { Balanced, Step } from './script';
 
 /** The first step that failed between two nodes. */
 export type Cell = Step | 'ok' | 'unknown';
 
-/** Explains the failed cells with as few nodes as possible. */
-export function probeFindings(plan: ProbePlan, cells: readonly (readonly Cell[])[]): Finding[] {
+/** A failed step, or the reason why only encrypted packets get lost: a firewall, or the versions of the engines. */
+const failures = ['name', 'small', 'esp', 'engines', 'large'] as const;
+type Failure = (typeof failures)[number];
+
+/**
+ * Explains the failed cells with as few nodes as possible. `worksPlain` says whether a cell of an encrypted network works
+ * without the encryption.
+ */
+export function pathFindings(
+  plan: ProbePlan,
+  cells: Matrix['cells'],
+  worksPlain: (row: number, column: number) => boolean,
+): Finding[] {
   const ways = plan.nodes.flatMap((from, row) =>
     plan.nodes.flatMap((to, column) => {
       // A node that has no record of a task can't answer it either.
       const cell = cells[column]![row] === 'name' ? 'name' : cells[row]![column]!;
-      return from === to || cell === 'unknown'
-        ? []
-        : [{ ends: [from, to], cell, isSeen: cell === cells[row]![column] }];
+      if (from === to || cell === 'unknown') return [];
+      const ofEncryption = agreeOnEncryption(from, to) ? 'esp' : 'engines';
+      const failure = cell === 'small' && worksPlain(row, column) ? ofEncryption : cell;
+      return [{ ends: [from, to], failure, isSeen: cell === cells[row]![column] }];
     }),
   );
-  return steps.flatMap((step) => {
+  return failures.flatMap((step) => {
     const findings: Finding[] = [];
-    let failed = ways.filter(({ cell }) => cell === step);
+    let failed = ways.filter(({ failure }) => failure === step);
     while (failed.length > 0) {
       const [node] = [
         ...groupBy(
@@ -54,7 +66,7 @@ export function probeFindings(plan: ProbePlan, cells: readonly (readonly Cell[])
   });
 }
 
-function adviceFor(step: Step, { port, network }: ProbePlan, node: Node, where: Finding['evidence']) {
+function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, where: Finding['evidence']) {
   const [address = 'ADDRESS'] = addressesOf(node);
   const options = network?.Options ?? {};
   switch (step) {
@@ -71,10 +83,22 @@ function adviceFor(step: Step, { port, network }: ProbePlan, node: Node, where: 
         code: 'vxlan-blocked',
         message: say('Names resolve, but no answer arrives {0}: VXLAN packets get lost.', where),
         fix:
-          'encrypted' in options
+          isEncrypted(network)
             ? say('Open {0}/udp and, as the network is encrypted, IP protocol 50 (ESP) {1}.', port, where)
             : say('Open {0}/udp {1}, both ways. If it is open, watch where the packets stop.', port, where),
         command: `sudo tcpdump -ni any udp port ${Number(port)} or esp`,
+      };
+    case 'esp':
+      return {
+        code: 'esp-blocked',
+        message: say('A plain network works {0}, but the encrypted one carries nothing: ESP is blocked.', where),
+        fix: say("Allow IP protocol 50 (ESP) {0}, both ways, also in the provider's firewall.", where),
+        command: 'sudo iptables -I INPUT -p esp -j ACCEPT',
+      };
+    case 'engines':
+      return {
+        ...encryptionFault,
+        message: say('A plain network works {0}, but the encrypted one carries nothing: the engines differ.', where),
       };
     case 'large': {
       const mtu = Number(options['com.docker.network.driver.mtu']) || 1500;
@@ -91,3 +115,60 @@ function adviceFor(step: Step, { port, network }: ProbePlan, node: Node, where: 
     }
   }
 }
+
+/** Explains the balancers that fail, except where a broken path between the nodes already does. */
+export function balancerFindings({ nodes }: ProbePlan, { cells, virtualIP, mesh }: Matrix): Finding[] {
+  const hasBrokenPath = (at: number) =>
+    cells.some((row, other) => [row[at], cells[at]![other]].some((cell) => cell === 'name' || cell === 'small'));
+  const loses = (outcome: Balanced | undefined, at: number) =>
+    outcome === 'silent' || (outcome === 'partly' && !hasBrokenPath(at));
+  const finding = (isHit: (at: number) => boolean, advice: (names: string) => Advice): Finding[] => {
+    const hit = nodes.filter((_, at) => isHit(at));
+    if (hit.length === 0) return [];
+    const subject = hit.length === 1 ? aboutNode(hit[0]!) : theSwarm;
+    return [{ ...advice(someOf(hit.map(hostnameOf))), severity: 'error', subject }];
+  };
+  return [
+    ...finding((at) => virtualIP[at] === 'refused', noIpvs),
+    ...finding((at) => loses(virtualIP[at], at), lostAtVirtualIP),
+    // The mesh needs the same balancer as a virtual IP.
+    ...finding(
+      (at) =>
+        virtualIP[at] !== 'refused' &&
+        !loses(virtualIP[at], at) &&
+        (mesh?.nodes[at] === 'refused' || loses(mesh?.nodes[at], at)),
+      (names) => lostInMesh(names, mesh!.port),
+    ),
+  ];
+}
+
+type Advice = Omit<Finding, 'severity' | 'subject'>;
+
+const noIpvs = (names: string): Advice => ({
+  code: 'no-ipvs',
+  message: say('Virtual IPs refuse connections from {0}: IPVS is missing there, or its table was emptied.', names),
+  evidence: [say("The probe's name resolves there, and its task answers at its own address.")],
+  fix: say(
+    'Load the modules on {0} (for an LXC container, on its host), and restart the engine. Or use endpoint_mode: dnsrr, and publish ports with mode: host.',
+    names,
+  ),
+  command: 'sudo modprobe -a ip_vs ip_vs_rr xt_ipvs && sudo systemctl restart docker',
+});
+
+const lostAtVirtualIP = (names: string): Advice => ({
+  code: 'vip-failed',
+  message: say('Requests from {0} to a virtual IP get lost.', names),
+  evidence: [say("The probe's name resolves there, and its task answers at its own address.")],
+  fix: say(
+    'Look for a balancer without net.ipv4.ip_forward, a kernel without xt_ipvs, or a stale record. Or use endpoint_mode: dnsrr.',
+  ),
+});
+
+const lostInMesh = (names: string, port: number): Advice => ({
+  code: 'mesh-failed',
+  message: say('The routing mesh fails on {0}.', names),
+  evidence: [say('Requests to port {0} failed there, although its virtual IPs work.', port)],
+  fix: say(
+    'Look for a firewall that removed the chain DOCKER-INGRESS, a LAN within the subnet of ingress, or an ingress_sbox without net.ipv4.ip_forward.',
+  ),
+});

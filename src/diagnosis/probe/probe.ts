@@ -9,13 +9,13 @@ import { hostOf } from '../../network/address';
 import type { Diagnosis } from '../finding';
 import { hostnameOf, someOf, verbatim } from '../finding';
 import type { Observation } from '../observation';
-import { isRunning, takesTasks } from '../observation';
+import { isEncrypted, isRunning, takesTasks } from '../observation';
 import { inLanes, rawLogOf, within } from '../requests';
 import { subnetUses } from '../subnets';
 import type { Cell } from './findings';
-import { probeFindings } from './findings';
-import type { Round } from './script';
-import { lastRound, lifetime, script } from './script';
+import { balancerFindings, pathFindings } from './findings';
+import type { Balanced, Balancer, Round } from './script';
+import { lastRound, lifetime, script, serverPort } from './script';
 import type { RunOptions } from './temporary';
 import { newRunName, probeImage, TemporaryRun } from './temporary';
 
@@ -28,6 +28,8 @@ export interface ProbePlan {
   readonly network?: NetworkResource | undefined;
   /** The UDP port of VXLAN. */
   readonly port: number;
+  /** The TCP port that the probe publishes to test the routing mesh. */
+  readonly published?: number | undefined;
   /** Names of the nodes that take no such task. */
   readonly leftOut: readonly string[];
 }
@@ -37,6 +39,10 @@ export interface Matrix {
   readonly nodes: readonly string[];
   /** A row for each node that asks, with a cell for each node that answers. */
   readonly cells: readonly (readonly Cell[])[];
+  /** For each node, the outcome of its requests to the probe's virtual IP. */
+  readonly virtualIP: readonly Balanced[];
+  /** For each node, the outcome of the requests to its published port. Absent when the probe published none. */
+  readonly mesh?: { readonly port: number; readonly nodes: readonly Balanced[] } | undefined;
 }
 
 export interface ProbeResult extends Diagnosis {
@@ -46,13 +52,17 @@ export interface ProbeResult extends Diagnosis {
 /** A /24 has two addresses for each of so many nodes. */
 const mostNodes = 125;
 
+export interface ProbeChoice {
+  /** Name or ID of an existing overlay network. */
+  readonly network?: string | undefined;
+  readonly image?: string | undefined;
+  readonly published?: number | undefined;
+}
+
 /** Sends nothing. Throws an Error that says why this swarm or network can't be probed. */
 export function planProbe(
   swarm: Observation,
-  {
-    network: wanted,
-    image = probeImage,
-  }: { readonly network?: string | undefined; readonly image?: string | undefined } = {},
+  { network: wanted, image = probeImage, published }: ProbeChoice = {},
 ): ProbePlan {
   if (!swarm.nodes) throw new Error("the swarm's nodes can't be listed");
   const fits = (node: Node) => takesTasks(node) && node.Description?.Platform?.OS === 'linux';
@@ -72,24 +82,33 @@ export function planProbe(
       }`,
     );
   }
-  const use = network && subnetUses(swarm).get(network.Id);
-  if (use && use.size - use.used < 2 * nodes.length - use.nodes) {
-    throw new Error(
-      `it needs ${2 * nodes.length - use.nodes} addresses, and ${network.Name} has ${Math.max(0, use.size - use.used)} left`,
-    );
-  }
+  const ingress = published === undefined ? undefined : swarm.networks?.find(({ Ingress }) => Ingress);
+  for (const joined of [network, ingress]) if (joined) checkRoom(swarm, joined, nodes.length);
   const leftOut = swarm.nodes.filter((node) => !fits(node)).map(hostnameOf);
-  return { name: newRunName(), image, nodes, network, port: swarm.self?.Cluster?.DataPathPort || 4789, leftOut };
+  const port = swarm.self?.Cluster?.DataPathPort || 4789;
+  return { name: newRunName(), image, nodes, network, port, published, leftOut };
+}
+
+/** Throws unless a network has addresses for the tasks, for the balancers of new nodes, and for the virtual IP. */
+function checkRoom(swarm: Observation, { Id, Name }: NetworkResource, tasks: number): void {
+  const use = subnetUses(swarm).get(Id);
+  if (!use) return;
+  const [needed, left] = [tasks + Math.max(0, tasks - use.nodes) + 1, Math.max(0, use.size - use.used)];
+  if (left < needed) throw new Error(`it needs ${needed} addresses, and ${Name} has ${left} left`);
 }
 
 export const probeableNetworks = ({ networks = [] }: Observation): NetworkResource[] =>
   networks.filter(({ Driver, Ingress }) => Driver === 'overlay' && !Ingress);
 
 /** The sentences that a user reads before agreeing. */
-export const announcementOf = ({ name, image, nodes, network }: ProbePlan): Message[] => [
+export const announcementOf = ({ name, image, nodes, network, published }: ProbePlan): Message[] => [
   network
     ? say('The probe creates the global service {0} on the existing network {1}.', name, network.Name)
     : say('The probe creates an overlay network and a global service, both named {0}.', name),
+  ...(isEncrypted(network) ? [say('For comparison, it creates a network of that name without encryption.')] : []),
+  published === undefined
+    ? say('It publishes no port.')
+    : say('It publishes port {0}/tcp on all nodes, which hides any other server on that port.', published),
   say('It runs {0} on {1}, without root, capabilities or mounts.', image, someOf(nodes.map(hostnameOf))),
   say(
     'It removes its objects afterwards. If it is killed, its tasks end by themselves after {0} minutes.',
@@ -102,6 +121,8 @@ interface Member {
   readonly node: Node;
   readonly task: Task | undefined;
   readonly address: string;
+  /** Its address on the probe's own network, which has no encryption. */
+  readonly plainAddress: string;
   round?: Round | undefined;
   /** The reason why the node gives no result. */
   trouble?: Message;
@@ -109,22 +130,15 @@ interface Member {
 
 export type ProbeOptions = Omit<RunOptions, 'image'> & { readonly progress?: ((step: Message) => void) | undefined };
 
-/** Tests names, small answers and large answers between all nodes. It writes to the swarm, and cleans up however it ends. */
+/** Tests names and answers between all nodes, and their balancers. It writes to the swarm, and cleans up however it ends. */
 export async function probe(client: EngineClient, plan: ProbePlan, options: ProbeOptions = {}): Promise<ProbeResult> {
   const run = new TemporaryRun(client, plan.name, { ...options, image: plan.image });
   try {
     options.progress?.(say('Starting a task on each node'));
-    const Target = plan.network?.Id ?? (await run.createNetwork());
-    const Env = [`SERVICE=${plan.name}`, `NODES=${plan.nodes.length}`];
-    const service = await run.createService(
-      { Global: {} },
-      script,
-      { Env },
-      { Networks: [{ Target }], Placement: { Constraints: ['node.platform.os==linux'] } },
-    );
+    const service = await deploy(run, plan);
     const members = await started(client, run, plan, service);
     options.progress?.(say('Testing the paths between the nodes'));
-    await listen(client, run, members, options.signal);
+    await listen(client, run, plan, members, options.signal);
     // A task that has ended meanwhile would look like a blocked port.
     const running = new Set((await client.tasks.list({ service: [service] })).filter(isRunning).map(({ ID }) => ID));
     for (const member of members)
@@ -136,11 +150,32 @@ export async function probe(client: EngineClient, plan: ProbePlan, options: Prob
   }
 }
 
+/** Creates the probe's objects, and returns the ID of its service. */
+async function deploy(run: TemporaryRun, { name, nodes, network, published }: ProbePlan): Promise<string> {
+  // A name resolves on the first network that has it, so the service gets an alias on each.
+  const targets = [
+    { variable: 'SERVICE', Target: network?.Id ?? (await run.createNetwork()), alias: `${name}-net` },
+    ...(isEncrypted(network) ? [{ variable: 'PLAIN', Target: await run.createNetwork(), alias: `${name}-plain` }] : []),
+  ];
+  const Env = [
+    ...targets.map(({ variable, alias }) => `${variable}=${alias}`),
+    `NODES=${nodes.length}`,
+    `PORT=${published ?? ''}`,
+  ];
+  const Networks = targets.map(({ Target, alias }) => ({ Target, Aliases: [alias] }));
+  const Ports = published === undefined ? [] : [{ TargetPort: serverPort, PublishedPort: published }];
+  const task = { Networks, Placement: { Constraints: ['node.platform.os==linux'] } };
+  return run.createService({ Global: {} }, script, { Env }, task, { Mode: 'vip', Ports });
+}
+
+const addressOn = (task: Task | undefined, network: string): string =>
+  hostOf(task?.NetworksAttachments?.find(({ Network }) => Network.Spec.Name === network)?.Addresses?.[0] ?? '');
+
 /** Waits up to a minute until each node's task runs or has failed. */
 async function started(
   client: EngineClient,
   run: TemporaryRun,
-  { nodes }: ProbePlan,
+  { name, nodes, network }: ProbePlan,
   service: string,
 ): Promise<Member[]> {
   let tasks: (Task | undefined)[] = [];
@@ -154,7 +189,8 @@ async function started(
     (node, index): Member => ({
       node,
       task: tasks[index],
-      address: hostOf(tasks[index]?.NetworksAttachments?.[0]?.Addresses?.[0] ?? ''),
+      address: addressOn(tasks[index], network?.Name ?? name),
+      plainAddress: addressOn(tasks[index], name),
     }),
   );
   await inLanes(members, async (member) => {
@@ -170,14 +206,19 @@ async function started(
   return members;
 }
 
-/** Reads the logs until each task has reached all others, or has tried for ten seconds and two whole rounds. */
+/** Reads the logs until each task has reached all others and its balancers work, or has tried for ten seconds and two whole rounds. */
 async function listen(
   client: EngineClient,
   run: TemporaryRun,
+  { published }: ProbePlan,
   members: readonly Member[],
   stop?: AbortSignal,
 ): Promise<void> {
   const peers = members.filter(({ trouble }) => !trouble);
+  const balancers: Balancer[] = published === undefined ? ['vip'] : ['vip', 'mesh'];
+  const passes = (round: Round) =>
+    peers.every(({ address }) => !round.failedStep(address)) &&
+    balancers.every((balancer) => round.through(balancer) === 'ok');
   const waiting = new Map(peers.map((member) => [member, { firstRound: Number.POSITIVE_INFINITY, errors: 0 }]));
   for (let second = 1; second <= 40 && waiting.size > 0; second++) {
     await run.pause(1_000);
@@ -190,7 +231,7 @@ async function listen(
         member.round = round;
         seen.firstRound = Math.min(seen.firstRound, round.number);
         const hasTried = second >= 10 && round.number > seen.firstRound + 2;
-        if (hasTried || peers.every(({ address }) => !round.failedStep(address))) waiting.delete(member);
+        if (hasTried || passes(round)) waiting.delete(member);
       } catch (error) {
         stop?.throwIfAborted();
         if (++seen.errors < 3) return;
@@ -240,11 +281,27 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
     unchecked.push(say('{0}/udp between nodes that miss names. Probe again when the gossip works.', plan.port));
   if (cells.flat().includes('small'))
     unchecked.push(say('The MTU between nodes that get no answer. Probe again when small answers arrive.'));
+  const through = (balancer: Balancer) =>
+    members.map(({ trouble, round }): Balanced => (trouble ? 'unknown' : round!.through(balancer)));
+  const virtualIP = through('vip');
+  const mesh = plan.published === undefined ? undefined : { port: plan.published, nodes: through('mesh') };
+  const unasked = members.filter(({ trouble }, at) => !trouble && [virtualIP[at], mesh?.nodes[at]].includes('unknown'));
+  if (unasked.length > 0)
+    unchecked.push(
+      say(
+        'The balancers of {0}: the task there found no address to ask. Probe again.',
+        someOf(unasked.map(({ node }) => hostnameOf(node))),
+      ),
+    );
+  if (!mesh) unchecked.push(say('The routing mesh: the probe published no port. Name a free one with --probe-port.'));
   unchecked.push(
     say(
-      'Other networks with their own MTU or encryption (probe them with --network), virtual IPs and published ports (try them with curl).',
+      'Other networks with their own MTU or encryption (probe them with --network), and the virtual IPs and ports of your own services (try them with curl).',
     ),
   );
-  const matrix = { network: plan.network?.Name ?? plan.name, nodes: plan.nodes.map(hostnameOf), cells };
-  return { matrix, findings: probeFindings(plan, cells), unchecked };
+  const matrix = { network: plan.network?.Name ?? plan.name, nodes: plan.nodes.map(hostnameOf), cells, virtualIP, mesh };
+  const worksPlain = (from: number, to: number) =>
+    isEncrypted(plan.network) && members[from]!.round!.reachesPlain(members[to]!.plainAddress);
+  const findings = [...pathFindings(plan, cells, worksPlain), ...balancerFindings(plan, matrix)];
+  return { matrix, findings, unchecked };
 }

@@ -1,40 +1,77 @@
 /** Seconds after which the probe's tasks end by themselves. */
 export const lifetime = 180;
 
+/** The port on which the probe's tasks serve their files. */
+export const serverPort = 8080;
+
 /**
- * The script of each task. It serves a small and a large file. In each round it looks for the other tasks, fetches the
- * files that it hasn't got yet, and prints all that has worked so far: `round 2 name-10.0.1.3 small-10.0.1.3`.
+ * The script of each task. It serves a small and a large file. In each round it looks for the other tasks of `$SERVICE`,
+ * fetches the files that it hasn't got yet, and prints all that has worked so far: `round 2 name-10.0.1.3 small-10.0.1.3`.
+ * `$PLAIN` names the same tasks on a network without encryption, for comparison.
+ *
+ * It also sends a request for each task to the virtual IP, and to `$PORT` of its own node, which is its gateway. Only the
+ * outcomes of the present round count there: `vip-ok mesh-refused`.
  *
  * One DNS answer has room for a dozen addresses, so it asks several times. `ping` would need root. The large file fills a few
  * packets; a longer one would take a slow path for a broken one.
  */
 export const script = `
 end=$(($(date +%s) + ${lifetime}))
-for tool in nslookup wget httpd timeout; do
+for tool in nslookup wget httpd timeout \${PORT:+ip}; do
   command -v $tool >/dev/null || { echo "the image has no $tool"; exit 1; }
 done
 mkdir /dev/shm/www /dev/shm/ok && cd /dev/shm/ok || exit 1
 echo ok > ../www/small
+echo ok > ../www/plain
 printf '%4096s' x > ../www/large
-httpd -p 8080 -h /dev/shm/www || exit 1
+httpd -p ${serverPort} -h /dev/shm/www || exit 1
 fetch() {
-  [ -e $1-$2 ] || { timeout 3 wget -q -O /dev/null http://$2:8080/$1 2>/dev/null && : > $1-$2; }
+  [ -e $1-$2 ] || { timeout 3 wget -q -O /dev/null http://$2:${serverPort}/$1 2>/dev/null && : > $1-$2; }
 }
 all() {
   set -- $1-*
   [ -e $1 ] && [ $# -ge $NODES ]
 }
-round=0
-until all large || [ $(date +%s) -ge $end ]; do
-  for try in $(seq $((NODES / 4 + 1))); do
-    all name || timeout 3 nslookup -type=a tasks.$SERVICE. 2>/dev/null | while read key address; do
-      case $key$address in Address:*:*) ;; Address:*) : > name-$address ;; esac
-    done
+resolve() {
+  timeout 3 nslookup -type=a $1. 2>/dev/null | while read key address; do
+    case $key$address in Address:*:*) ;; Address:*) echo $address ;; esac
   done
+}
+discover() {
+  for try in $(seq $((NODES / 4 + 1))); do
+    all $1 || for address in $(resolve tasks.$2); do : > $1-$address; done
+  done
+}
+balance() {
+  for try in $(seq $NODES); do
+    case $(timeout 3 wget -q -O - http://$2/small 2>&1) in
+      ok) : > $1-ok ;;
+      *refused*) : > $1-refused ;;
+      *) : > $1-silent ;;
+    esac &
+  done
+  wait
+}
+works() {
+  [ "$(echo $1-*)" = $1-ok ]
+}
+[ -z "$PORT" ] || gateway=$(ip route | while read to via address rest; do [ $to != default ] || echo $address; done)
+round=0
+until { all large && works vip && { [ -z "$gateway" ] || works mesh; }; } || [ $(date +%s) -ge $end ]; do
+  discover name $SERVICE
+  [ -z "$PLAIN" ] || discover peer $PLAIN
+  rm -f vip-* mesh-*
   (
     for file in name-*; do
       [ -e $file ] && fetch small \${file#name-} && fetch large \${file#name-} &
     done
+    for file in peer-*; do
+      [ -e $file ] && fetch plain \${file#peer-} &
+    done
+    if all name || [ $round -ge 2 ]; then
+      for address in $(resolve $SERVICE); do balance vip $address:${serverPort} & done
+      [ -z "$gateway" ] || balance mesh $gateway:$PORT &
+    fi
     wait
   )
   round=$((round + 1))
@@ -48,10 +85,19 @@ left=$((end - $(date +%s)))
 export const steps = ['name', 'small', 'large'] as const;
 export type Step = (typeof steps)[number];
 
+/** A node's balancer for a virtual IP, and the one for the routing mesh. */
+export type Balancer = 'vip' | 'mesh';
+
+/** The outcome of the requests through a balancer. `partly`: only some got an answer. */
+export type Balanced = 'ok' | 'partly' | 'refused' | 'silent' | 'unknown';
+
 export interface Round {
   readonly number: number;
   /** The first step towards an address that hasn't worked. */
   failedStep(address: string): Step | undefined;
+  /** Whether an address on the network without encryption has answered. */
+  reachesPlain(address: string): boolean;
+  through(balancer: Balancer): Balanced;
 }
 
 export function lastRound(log: readonly string[]): Round | undefined {
@@ -61,6 +107,11 @@ export function lastRound(log: readonly string[]): Round | undefined {
     words && {
       number: Number(words[1]),
       failedStep: (address) => steps.find((step) => !passed.has(`${step}-${address}`)),
+      reachesPlain: (address) => passed.has(`plain-${address}`),
+      through(balancer) {
+        const seen = (['ok', 'silent', 'refused'] as const).filter((outcome) => passed.has(`${balancer}-${outcome}`));
+        return seen[0] === 'ok' && seen.length > 1 ? 'partly' : (seen[0] ?? 'unknown');
+      },
     }
   );
 }

@@ -48,12 +48,13 @@ export class TemporaryRun {
     script: string,
     container: Pick<ContainerSpec, 'Env' | 'DNSConfig'>,
     task: Pick<TaskSpec, 'Networks' | 'Placement'>,
+    EndpointSpec: ServiceSpec['EndpointSpec'] = { Mode: 'dnsrr' },
   ): Promise<string> {
     const spec: ServiceSpec = {
       Name: this.name,
       Labels: { [probeLabel]: this.name },
       Mode,
-      EndpointSpec: { Mode: 'dnsrr' },
+      EndpointSpec,
       TaskTemplate: {
         ...task,
         ContainerSpec: {

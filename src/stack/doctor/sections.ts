@@ -2,6 +2,7 @@
 import { verbatim } from '../../diagnosis/finding';
 import type { Cell } from '../../diagnosis/probe/findings';
 import type { Matrix } from '../../diagnosis/probe/probe';
+import type { Balanced } from '../../diagnosis/probe/script';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { Report } from './report';
@@ -36,7 +37,7 @@ export function headlineOf({ findings, examined }: Report): Message {
 
 export const tablesOf = ({ whatIf, probe }: Report): Table[] => [
   ...(whatIf ? [lossTable(whatIf)] : []),
-  ...(probe ? [matrixTable(probe)] : []),
+  ...(probe ? [matrixTable(probe), balancerTable(probe)] : []),
 ];
 
 const plain = (text: Message): TableCell => ({ lines: [text] });
@@ -79,3 +80,18 @@ function matrixTable({ network, nodes, cells }: Matrix): Table {
     legend: say('Each cell shows the name, a small answer and a large answer: ✓ works, ✗ fails, ? not checked.'),
   };
 }
+
+const outcomes: Readonly<Record<Balanced, TableCell>> = {
+  ok: plain(say('works')),
+  partly: bad([say('loses requests')]),
+  refused: bad([say('refused')]),
+  silent: bad([say('no answer')]),
+  unknown: plain(say('not checked')),
+};
+
+const balancerTable = ({ nodes, virtualIP, mesh }: Matrix): Table => ({
+  title: say('Balancers'),
+  header: [say('Node'), say('Virtual IP'), mesh ? say('Routing mesh, port {0}', mesh.port) : say('Routing mesh')],
+  rows: nodes.map((node, at) => [plain(verbatim(node)), outcomes[virtualIP[at]!], outcomes[mesh?.nodes[at] ?? 'unknown']]),
+  legend: say("The task on each node asks the probe's virtual IP, and the published port of its own node."),
+});

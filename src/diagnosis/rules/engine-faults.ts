@@ -1,0 +1,117 @@
+import type { NetworkResource, Node } from '../../api';
+import { groupBy } from '../../formats/collections';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { compareNatural } from '../../formats/natural';
+import type { Finding } from '../finding';
+import { hostnameOf, someOf, theSwarm } from '../finding';
+import type { Observation } from '../observation';
+import { byID, isDown, isEncrypted, isRunning } from '../observation';
+
+/** A fault of discovery in some releases of the engine. */
+interface EngineFault {
+  /** The upstream report. */
+  readonly report: string;
+  /** The first and the last faulty release of each range. */
+  readonly releases: readonly (readonly [first: string, last: string])[];
+  /** Whether the fault affects a network, given the numbers of its nodes with and without the fault. */
+  affects(network: NetworkResource, faulty: number, others: number): boolean;
+  message(networks: string): Message;
+  readonly fix: Message;
+}
+
+/** These engines derive other IPsec parameters than the rest, and agree with each other. Fixed by moby/moby#51951 and #51963. */
+const otherEncryption: EngineFault = {
+  report: 'moby/moby#51798',
+  releases: [
+    ['25.0.13', '25.0.14'],
+    ['28.2.2', '28.2.2'],
+    ['29.0.0', '29.2.0'],
+  ],
+  affects: (network, faulty, others) => isEncrypted(network) && faulty > 0 && others > 0,
+  message: (networks) => say('Encrypted networks carry nothing between some of these engine versions: {0}.', networks),
+  fix: say('Run the same engine version on all nodes, preferably 29.2.1 or later.'),
+};
+
+/** Fixed by reverts in 28.3.0, and by moby/moby#50230. */
+const lostPeers: EngineFault = {
+  report: 'moby/moby#50129',
+  releases: [
+    ['25.0.11', '25.0.11'],
+    ['28.2.0', '28.2.2'],
+  ],
+  affects: ({ Driver }, faulty, others) => Driver === 'overlay' && faulty > 0 && faulty + others > 1,
+  message: (networks) => say('Some engines lose tasks of other nodes after updates. Affected networks: {0}.', networks),
+  fix: say('Upgrade these engines to 28.3.0 or later, or from 25.0.11 to 25.0.15.'),
+};
+
+/** Fixed by moby/moby#51515. */
+const noLocalNames: EngineFault = {
+  report: 'moby/moby#51491',
+  releases: [['29.0.0', '29.0.0']],
+  affects: ({ Driver }, faulty) => /^(?:bridge|macvlan|ipvlan)$/.test(Driver) && faulty > 0,
+  message: (networks) => say('Engine 29.0.0 resolves no container names outside of overlays: {0}.', networks),
+  fix: say('Upgrade these engines to 29.2.1 or later.'),
+};
+
+const versionOf = (node: Node): string | undefined =>
+  /^v?(\d+\.\d+\.\d+)/.exec(node.Description?.Engine?.EngineVersion ?? '')?.[1];
+
+function has(node: Node, { releases }: EngineFault): boolean {
+  const version = versionOf(node) ?? '';
+  return releases.some(([first, last]) => compareNatural(first, version) <= 0 && compareNatural(version, last) <= 0);
+}
+
+/** False when the versions of two engines can't read each other's encrypted packets. */
+export const agreeOnEncryption = (a: Node, b: Node): boolean =>
+  !versionOf(a) || !versionOf(b) || has(a, otherEncryption) === has(b, otherEncryption);
+
+const findingOf = ({ report, fix }: EngineFault) => ({ code: 'engine-fault', cause: report, fix });
+
+/** The probe's finding shares these parts, so that both become one. */
+export const encryptionFault = findingOf(otherEncryption);
+
+/** Tasks use a network in a way that the engines of their nodes are known to break. */
+export function engineFaults({ nodes = [], networks = [], tasks = [] }: Observation): Finding[] {
+  const faults = [otherEncryption, lostPeers, noLocalNames].filter((fault) => nodes.some((node) => has(node, fault)));
+  if (faults.length === 0) return [];
+  const uses = tasks.filter(isRunning).flatMap(({ NodeID, ServiceID = '', NetworksAttachments }) => {
+    const node = byID(nodes, NodeID);
+    if (!node || isDown(node) || !versionOf(node)) return [];
+    return (NetworksAttachments ?? []).map(({ Network }) => ({ node, service: ServiceID, network: Network.ID }));
+  });
+  const usesOf = groupBy(uses, ({ network }) => network);
+  // Every node takes part in the routing mesh.
+  const nodesOn = ({ Id, Ingress }: NetworkResource): Node[] =>
+    Ingress && usesOf.has(Id)
+      ? nodes.filter((node) => !isDown(node) && versionOf(node))
+      : [...new Set(usesOf.get(Id)?.map(({ node }) => node))];
+  return faults.flatMap((fault): Finding[] => {
+    const hit = networks.filter((network) => {
+      const members = nodesOn(network);
+      const faulty = members.filter((node) => has(node, fault)).length;
+      return fault.affects(network, faulty, members.length - faulty);
+    });
+    if (hit.length === 0) return [];
+    const shown = hit.flatMap(nodesOn).filter((node) => fault === otherEncryption || has(node, fault));
+    const versions = [...groupBy(shown, versionOf)].map(([version = '', group]) =>
+      say('Engine {0} runs on {1}.', version, someOf(group.map(hostnameOf))),
+    );
+    return [
+      {
+        ...findingOf(fault),
+        severity: 'warning',
+        subject: theSwarm,
+        message: fault.message(someOf(hit.map(({ Name }) => Name))),
+        evidence: [...versions, say('Known fault: {0}', fault.report)],
+        services: [...new Set(hit.flatMap(({ Id }) => usesOf.get(Id)!.map(({ service }) => service)))],
+      },
+    ];
+  });
+}
+
+/** A manager doesn't list the local networks of other nodes, so their use stays open. */
+export function uncheckedEngines({ nodes = [] }: Observation): Message[] {
+  const names = someOf(nodes.filter((node) => has(node, noLocalNames)).map(hostnameOf));
+  return names ? [say("Local networks on {0}, where engine 29.0.0 doesn't resolve names. Upgrade it.", names)] : [];
+}
