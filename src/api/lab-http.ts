@@ -94,4 +94,6 @@ export interface LabHttpResponse {
   readonly backend?: string;
   /** A container refused at a port that it publishes on its node, outside the routing mesh. */
   readonly isProxied?: boolean;
+  /** The balancer of a node refused, so no container was asked. */
+  readonly isOfBalancer?: boolean;
 }

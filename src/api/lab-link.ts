@@ -30,12 +30,34 @@ export function readCard(files: { read(path: string): string | undefined }): Net
   return { ...(mtu > 0 && { mtu }), offloads: files.read(cardFiles.offloads) !== 'off' };
 }
 
+/** The name of the namespace in which a node balances a network. */
+export const balancerNamespace = (networkID: string, isIngress: boolean): string =>
+  isIngress ? 'ingress_sbox' : `lb_${networkID.slice(0, 9)}`;
+
+/** A machine keeps the values of `ipvsadm --set` there, as lines of `NAMESPACE TCP TCPFIN UDP`, until it loses its power. */
+export const ipvsFile = '/run/network/ipvs-timeouts';
+
+/** IPVS forgets a TCP connection after so many seconds without a packet (DISC-76). */
+export const ipvsTimeout = 900;
+
+/** The timeouts of IPVS in a namespace, in seconds. */
+export function readIpvsTimeouts(
+  files: { read(path: string): string | undefined },
+  namespace: string,
+): readonly [tcp: number, tcpfin: number, udp: number] {
+  const line = files.read(ipvsFile)?.split('\n').findLast((text) => text.startsWith(`${namespace} `));
+  const [, tcp, tcpfin, udp] = line?.split(' ').map(Number) ?? [];
+  return [tcp || ipvsTimeout, tcpfin || 120, udp || 300];
+}
+
 /** An open connection through a virtual server. */
 export interface KeptConnection {
   /** The address of its task. */
   readonly backend?: string;
   /** Seconds since its last packet. */
   readonly idle: number;
+  /** The client doesn't connect again by itself, so the end of the task is a reset for it. */
+  readonly isBound?: boolean;
 }
 
 /** `GET /lab/nodes/{id}/log`: a line of an engine's log about a present trouble. */

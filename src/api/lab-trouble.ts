@@ -18,6 +18,7 @@ export type Trouble =
   | ({ readonly kind: 'esp-blocked'; readonly network: string } & Between)
   | ({ readonly kind: 'large-packets'; readonly network: string; readonly largest: number } & Between)
   | { readonly kind: 'checksum-offload'; readonly node: string }
+  | { readonly kind: 'no-ipvs'; readonly node: string }
   | { readonly kind: 'idle-timeout'; readonly service: string; readonly seconds: number; readonly isDropped?: boolean }
   | ({ readonly kind: 'kept-connection'; readonly address: string; readonly backend: string } & OfProxy)
   | ({ readonly kind: 'outdated-task-list'; readonly address: string; readonly seconds: number } & OfProxy)

@@ -394,6 +394,8 @@ export type LabFaultRequest =
   | LabPacketLimit
   /** The node's card computes wrong checksums for VXLAN, until `ethtool` takes that work from it. */
   | { readonly kind: 'checksum offload'; readonly node: string }
+  /** The node's kernel lacks IPVS, until `modprobe` loads it. The node refuses virtual IPs and ports of the routing mesh. */
+  | { readonly kind: 'no ipvs'; readonly node: string }
   /** A task's container ends, and a node keeps its records until its engine starts again. Without `node`, all nodes do. */
   | { readonly kind: 'stale record'; readonly container: string; readonly node?: string }
   /** The groups do not reach one another; nodes in no group stay with the first. */

@@ -1,7 +1,8 @@
 // Programs that report on a machine. They take their numbers from those of `free`, `df`, `top` and `uptime`.
 
 import { bootTime } from '../cli/shell/descriptors';
-import { ownMachine } from '../cli/tools/own-machine';
+import { waitFor } from '../cli/shell/wait-for';
+import { ipvsFaults, labOf, ownMachine } from '../cli/tools/own-machine';
 import { second } from '../sim';
 import type { Process, Program } from '../unix';
 import { sleep } from '../unix';
@@ -119,19 +120,24 @@ const modulesFile = '/run/modprobe.loaded';
 const modulesOf = ({ fs }: Process): readonly string[] =>
   (fs.read(modulesFile) ?? 'ip_vs_rr ip_vs vxlan veth nf_nat nf_conntrack br_netfilter bridge overlay').split(' ');
 
-/** `modprobe` takes any name, and changes only the list of `lsmod`. */
+const isOfIpvs = (module: string): boolean => module.startsWith('ip_vs');
+
+/** `modprobe` takes any name, and changes the list of `lsmod`. Loading IPVS heals a machine that lacks it. */
 const modprobe: Program = function* (process): Run {
   const long = { all: 'a', 'dry-run': 'n', remove: 'r' };
   const { has, operands } = readOptions(process.argv.slice(1), { flags: 'anr', long });
   const names = operands.slice(0, has('a') || has('r') ? undefined : 1).map((name) => name.replaceAll('-', '_'));
   const others = modulesOf(process).filter((name) => !names.includes(name));
-  if (!has('n') && (yield* ownMachine(process)))
-    process.fs.write(modulesFile, [...(has('r') ? [] : names), ...others].join(' '));
+  if (has('n') || !(yield* ownMachine(process))) return 0;
+  process.fs.write(modulesFile, [...(has('r') ? [] : names), ...others].join(' '));
+  if (!has('r') && names.some(isOfIpvs))
+    for (const id of yield* ipvsFaults(process)) yield* waitFor(labOf(process).removeFault(id));
   return 0;
 };
 
-const lsmod: Program = (process) => {
-  const lines = modulesOf(process).map((name) => `${name.padEnd(19)}    16384  0\n`);
+const lsmod: Program = function* (process): Run {
+  const lacksIpvs = (yield* ipvsFaults(process)).length > 0;
+  const lines = modulesOf(process).filter((name) => !(lacksIpvs && isOfIpvs(name))).map((name) => `${name.padEnd(19)}    16384  0\n`);
   process.stdout(`Module                  Size  Used by\n${lines.join('')}`);
   return 0;
 };

@@ -2,9 +2,6 @@ import type { KeptConnection } from '../api';
 import type { Micros } from '../sim';
 import { second } from '../sim';
 
-/** IPVS forgets a TCP connection after so many seconds without a packet (DISC-76). */
-export const ipvsTimeout = 900;
-
 /** The open connections of one client through virtual servers. Each stays with the task that it got first (DISC-75). */
 export class Connections {
   readonly #open = new Map<string, { readonly backend: string; readonly usedAt: Micros }>();

@@ -1,5 +1,5 @@
 import type { LabPacketLimit, LabPlane, NetworkCard } from '../api';
-import { vxlanPort } from '../api';
+import { ipvsTimeout, vxlanPort } from '../api';
 import { Links } from './gossip/links';
 import { Loss } from './gossip/loss';
 
@@ -9,6 +9,8 @@ export interface Underlay {
   areConnected(a: string, b: string, plane?: LabPlane): boolean;
   cardOf(node: string): NetworkCard;
   dataPathPortOf(node: string): number;
+  /** Seconds after which the balancer in a namespace forgets an idle connection. */
+  idleLimitOf(node: string, namespace: string): number;
 }
 
 /** The ways that packets between containers of different nodes take: VXLAN, and for encrypted networks ESP around it. */
@@ -19,7 +21,9 @@ export class DataPlane {
   limits: readonly LabPacketLimit[] = [];
   /** Nodes whose cards compute wrong checksums for VXLAN. */
   badCards: ReadonlySet<string> = new Set();
-  underlay: Underlay = { areConnected: () => true, cardOf: () => ({}), dataPathPortOf: () => vxlanPort };
+  /** Nodes whose kernels lack IPVS (DISC-114). */
+  withoutIpvs: ReadonlySet<string> = new Set();
+  underlay: Underlay = { areConnected: () => true, cardOf: () => ({}), dataPathPortOf: () => vxlanPort, idleLimitOf: () => ipvsTimeout };
 
   reaches(a: number, b: number, encrypted: boolean): boolean {
     return this.vxlan.reaches(a, b) && (!encrypted || this.esp.reaches(a, b));

@@ -270,7 +270,7 @@ export class NetworkFabric {
   }
 
   /** The machines below the overlays, and their faults that stop only some packets. */
-  setUnderlay(given: Pick<DataPlane, 'underlay' | 'limits' | 'badCards'>): void {
+  setUnderlay(given: Pick<DataPlane, 'underlay' | 'limits' | 'badCards' | 'withoutIpvs'>): void {
     Object.assign(this.#dataPlane, given);
   }
 
@@ -304,7 +304,7 @@ export class NetworkFabric {
     const number = this.#number(node);
     if (!this.#db.isMember(networkID, number)) return [];
     return destinations(this.#db.table(networkID), this.#db.sight(networkID, number), serviceID)
-      .filter(({ record }) => record.staleFrom !== undefined)
+      .filter(({ record }) => record.staleFrom !== undefined && !record.serviceDisabled)
       .map(({ record }) => ({ kind: 'stale-record', node, service: record.serviceName, address: record.endpointIP }));
   }
 

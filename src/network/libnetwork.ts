@@ -178,8 +178,11 @@ export interface Tunnel {
   drops(way: 'there' | 'back', bytes: () => number): Trouble | undefined;
 }
 
-/** A connection stays with the backend at this address while that one takes connections. True stands for the last one. */
+/** A connection stays with the backend at this address while that one exists. True stands for the last one that was chosen. */
 export type Stay = boolean | string;
+
+/** The `Stay` of an open connection whose backend isn't known. */
+export const openEarlier = 'open';
 
 /** Where a connection goes, and how it gets there. */
 export interface Route {
@@ -191,8 +194,12 @@ export interface Route {
   readonly reached: boolean;
   /** The node finds no container with the address, which the client learns after a few seconds. */
   readonly isAbsent?: boolean;
+  /** The node's balancer has no backend for the connection, and refuses it. */
+  readonly isRefused?: boolean;
   /** The service whose virtual server chose the container. */
   readonly service?: string;
+  /** Seconds after which that server forgets an idle connection. */
+  readonly idleLimit?: () => number;
   /** That server has other backends too. */
   readonly hasOthers?: boolean;
   /** Absent where the container is on the same node. */
@@ -320,6 +327,8 @@ export interface NetworkController {
   routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: Stay): Route | undefined;
   /** The next backend for a VIP or address asked for from a sandbox, by round robin (DISC-70, DISC-72). */
   routeAddress(sandboxID: string, address: string, stays?: Stay): Route | undefined;
+  /** Whether this node's balancer has an address on a network as a virtual IP (DISC-111). */
+  isVirtualIP(networkID: string, address: string): boolean;
   /**
    * Takes an endpoint out of a network that an unclean end left there, by the container's ID or name: `docker network
    * disconnect -f`. False when there is none (TALK-3).

@@ -20,6 +20,7 @@ Commands:
   block NODE 4789|7946|2377|esp        Close a port of the swarm on a node, as a firewall does
   mtu NODE [BYTES]                     Drop overlay packets above BYTES (1400) on the path to a node
   offload NODE                         Let a node's network card write wrong checksums
+  no-ipvs NODE                         Take IPVS from a node's kernel, as in an LXC container
   stale TASK [NODE]                    End a task, while one node or all keep its address
   partition A,B C                      Separate groups of nodes from each other
   heal                                 Remove all faults
@@ -126,6 +127,9 @@ export async function act(client: LabClient, words: readonly string[]): Promise<
       return;
     case 'offload':
       await client.addFault({ kind: 'checksum offload', node: hostname(need('a node')) });
+      return;
+    case 'no-ipvs':
+      await client.addFault({ kind: 'no ipvs', node: hostname(need('a node')) });
       return;
     case 'stale':
       await client.addFault({

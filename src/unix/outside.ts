@@ -164,9 +164,10 @@ export function* askHttp(process: Process, address: string, port: number, given:
   const own = connections.get(process.signals) ?? new Connections();
   connections.set(process.signals, own);
   const kept = given.isSequel && own.to(address, port, process.sim.now);
+  const { keepAlive, isBound, ...rest } = given;
   const request = kept
-    ? { ...given, kept: { ...kept, idle: Math.min(kept.idle, given.keepAlive || kept.idle) } }
-    : given;
+    ? { ...rest, kept: { ...kept, idle: Math.min(kept.idle, keepAlive || kept.idle), ...(isBound && { isBound }) } }
+    : rest;
   const outcome = process.outside
     ? yield* process.outside.http(process, address, port, request)
     : yield* throughProxy(process, request, process.http(address, port, request));

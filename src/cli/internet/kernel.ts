@@ -1,4 +1,5 @@
 import type { NetworkResource, PortConfig } from '../../api';
+import { balancerNamespace } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { hostOf } from '../../network/address';
 import { mtuOf } from '../../network/controller/endpoint';
@@ -48,7 +49,7 @@ function ofOverlay(
     .map(({ EndpointIP, Info }) => ({ address: EndpointIP, node: Info?.['Host IP'] ?? '' }))
     .sort((a, b) => byNumbers(a.address, b.address));
   return [
-    { kind: 'balancer', name: Ingress ? 'ingress_sbox' : `lb_${Id.slice(0, 9)}`, links, services },
+    { kind: 'balancer', name: balancerNamespace(Id, Ingress), links, services },
     {
       kind: 'overlay',
       name: `1-${Id.slice(0, 10)}`,

@@ -1,3 +1,4 @@
+import { ipvsFile, readIpvsTimeouts } from '../../api';
 import type { Process, Program } from '../../unix';
 import { normalizePath } from '../../unix/files/file-system';
 import { ofMachineMark } from '../../unix/gnu';
@@ -7,9 +8,9 @@ import { onTerminal } from '../../unix/process';
 import type { Run } from '../../unix/run-command';
 import { call, derive, finish } from '../../unix/run-command';
 import { namespaceFolder } from '../shell/descriptors';
-import { isInLogin } from './login';
+import { isInLogin, keep } from './login';
 import { sandboxOf } from './namespace-links';
-import { ownMachine } from './own-machine';
+import { ipvsFaults, ownMachine } from './own-machine';
 
 /** The namespaces that commands have entered, by their way to the network. */
 const entered = new WeakMap<object, Namespace>();
@@ -47,6 +48,16 @@ function unsimulated(): never {
   throw new Error('in this namespace, the simulation has only ip, bridge, brctl, iptables and ipvsadm');
 }
 
+/** The engine gives each balancer these settings of `net.ipv4.vs` (DISC-113). */
+const ipvsSettings = new Map(
+  Object.entries({ conn_reuse_mode: 0, conntrack: 1, expire_nodest_conn: 1, expire_quiescent_template: 1 }).map(
+    ([name, value]) => [`/proc/sys/net/ipv4/vs/${name}`, `${value}\n`],
+  ),
+);
+
+const filesIn = ({ fs }: Process, { kind }: Namespace): Process['fs'] =>
+  kind === 'balancer' ? { ...fs, read: (path) => ipvsSettings.get(path) ?? fs.read(path) } : fs;
+
 /** Runs a command of the machine in a network namespace. */
 function enter(process: Process, namespace: Namespace, argv: readonly string[]): Run {
   if (namespace.name === 'default') return call(derive(process, { argv }), 'nsenter');
@@ -59,7 +70,7 @@ function enter(process: Process, namespace: Namespace, argv: readonly string[]):
   };
   entered.set(outside, namespace);
   if (namespace.kind !== 'container')
-    return call(derive(process, { argv, outside, sandbox: sandboxOf(namespace) }), 'nsenter');
+    return call(derive(process, { argv, outside, sandbox: sandboxOf(namespace), fs: filesIn(process, namespace) }), 'nsenter');
   const ownProgram: Process['ownProgram'] = (command, asking) => {
     const [, name] = ofNetwork.exec(command) ?? [];
     if (name === undefined) return process.ownProgram?.(command, asking);
@@ -191,11 +202,30 @@ export function* ipvsTable(process: Process): Run<string> {
   return text;
 }
 
-/** `ipvsadm -L`: a virtual server for each service. The machine's own namespace has none. */
+/** `ipvsadm -L`: a virtual server for each service. The machine's own namespace has none. It also shows and sets the timeouts. */
 export const ipvsadm: Program = function* (process) {
-  if (!process.argv.slice(1).every((word) => /^(?:-[Lln]+|--list|--numeric)$/.test(word))) {
-    process.stderr('ipvsadm: the simulation only lists virtual servers: ipvsadm -L -n\n');
+  const words = process.argv.slice(1);
+  const isSetting = /^--set \d+ \d+ \d+$/.test(words.join(' '));
+  if (!isSetting && !words.every((word) => /^(?:-[Lln]+|--list|--numeric|--timeout)$/.test(word))) {
+    process.stderr('ipvsadm: the simulation only lists virtual servers (-L -n), and has --timeout and --set\n');
     return 2;
+  }
+  if ((yield* ipvsFaults(process)).length > 0) {
+    process.stderr("Can't initialize ipvs: Protocol not available\n");
+    return 2;
+  }
+  const { name = 'default' } = enteredBy(process) ?? {};
+  const timeouts = readIpvsTimeouts(process.fs, name);
+  if (isSetting) {
+    // 0 keeps a value.
+    const line = [name, ...timeouts.map((old, at) => Number(words[at + 1]) || old)].join(' ');
+    process.fs.write(ipvsFile, `${process.fs.read(ipvsFile) ?? ''}${line}\n`);
+    yield* keep(process, process.hostname);
+    return 0;
+  }
+  if (words.includes('--timeout')) {
+    process.stdout(`Timeout (tcp tcpfin udp): ${timeouts.join(' ')}\n`);
+    return 0;
   }
   process.stdout(`${ipvsHead}  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn\n`);
   const namespace = yield* namespaceOf(process);

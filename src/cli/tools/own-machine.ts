@@ -68,6 +68,13 @@ export function* cutsBy(process: Process, by: string): Run<readonly (Cut & { rea
   return faults.flatMap((one) => ('by' in one && one.node === process.hostname && one.by === by ? [one] : []));
 }
 
+/** The IDs of the faults that take IPVS from the machine. */
+export function* ipvsFaults(process: Process): Run<readonly string[]> {
+  const { Hostname } = (yield* ownMachine(process)) ?? {};
+  const faults = Hostname ? yield* waitFor(labOf(process).faults()) : [];
+  return faults.flatMap((fault) => (fault.kind === 'no ipvs' && fault.node === Hostname ? fault.id : []));
+}
+
 /** Puts other cuts in their place. */
 export function* setCuts(process: Process, by: string, wanted: readonly Cut[]): Run<void> {
   if (!(yield* ownMachine(process))) return;

@@ -1,7 +1,7 @@
 // Requests and pings of all clients pass here, where the network may lose them after their route was found.
 import type { Broken, Trouble } from '../../api';
-import { ipvsTimeout } from '../../network/connections';
 import type { Route, Stay, Tunnel } from '../../network/libnetwork';
+import { openEarlier } from '../../network/libnetwork';
 import { noteTroubles } from '../../network/troubles';
 import type { HttpOutcome, HttpRequest } from '../../unix';
 import { byteLength } from '../../unix/files/file-facts';
@@ -11,7 +11,8 @@ import type { Container } from './container';
 /** Bytes of the headers of IP and TCP, and of IP and ICMP. */
 const [tcpHeaders, pingHeaders] = [52, 28];
 
-export const stayOf = ({ kept, isSequel }: HttpRequest): Stay | undefined => kept?.backend ?? isSequel;
+export const stayOf = ({ kept, isSequel }: HttpRequest): Stay | undefined =>
+  kept?.backend ?? (isSequel || (kept !== undefined && kept.idle > 0 && openEarlier));
 
 /** Seconds of silence after which a container's kernel sends a probe. */
 export function keepAliveOf(container: Container | undefined): number {
@@ -29,16 +30,16 @@ export function deliver(
   answer: (request: HttpRequest) => HttpOutcome,
 ): HttpOutcome {
   if (!route) return answer(request);
-  const { tunnel, service, containerAddress: backend } = route;
+  const { tunnel, service, containerAddress: backend, idleLimit = () => Number.POSITIVE_INFINITY } = route;
   const fail = (trouble: Trouble, why: string, broken?: Broken, hops = route.hops.slice(0, -1)): HttpOutcome => {
     noteTroubles(() => trouble);
     return { kind: broken === 'reset' ? 'refused' : 'unreachable', broken, hops: [...hops, why] };
   };
   const expiry = () =>
     service !== undefined &&
-    keepAlive() >= ipvsTimeout &&
-    ({ kind: 'idle-timeout', service, seconds: ipvsTimeout } as const);
-  const forgotten = kept && kept.idle >= ipvsTimeout && expiry();
+    keepAlive() >= idleLimit() &&
+    ({ kind: 'idle-timeout', service, seconds: idleLimit() } as const);
+  const forgotten = kept && kept.idle >= idleLimit() && expiry();
   if (forgotten)
     return fail(
       { ...forgotten, isDropped: true },
@@ -46,6 +47,8 @@ export function deliver(
       'reset',
       route.hops.slice(0, 1),
     );
+  if (kept?.isBound && kept.backend !== backend)
+    return { kind: 'refused', broken: 'reset', hops: [route.hops[0]!, 'connection reset: its task has ended'] };
   const garbled = tunnel?.badChecksum;
   if (garbled) return fail(garbled, 'no answer: the packets have wrong checksums');
   const unsent = tunnel?.drops('there', () => sizeOf(request) + request.path.length);

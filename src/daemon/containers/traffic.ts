@@ -170,6 +170,7 @@ export class Traffic {
     request: HttpRequest,
     hops: readonly string[],
   ): HttpOutcome {
+    if (route?.isRefused) return { kind: 'refused', isOfBalancer: true, hops };
     if (!target || target.status === 'paused')
       return { kind: 'unreachable', hops, ...(route?.isAbsent && { cause: 'absent' }) };
     const keepAlive = () =>
@@ -341,13 +342,14 @@ export class Traffic {
     const near = interfaces.find((one) => one.address !== '' && overlaps(one.address, `${address}/32`));
     if (!near && !onHost && !sandbox.defaultRoute) return 'no route';
     if (near && (hostOf(near.address) === address || this.#isGateway(near.networkID, address))) return ownTtl;
-    const { container: target, isBalanced, isPaused, route } = this.#behind(container, address) ?? {};
+    // The node's own balancer answers, whatever becomes of the tasks (DISC-111).
+    if (near && this.context.networks.isVirtualIP(near.networkID, address)) return ownTtl;
+    const { container: target, isPaused, route } = this.#behind(container, address) ?? {};
     // The kernel answers for a paused container.
     if (isPaused) return ownTtl;
     if (target) {
       if (this.#loses(container, address) || dropsPing(route?.tunnel, ping?.size)) return 'silence';
-      // The balancer itself answers for a service's address.
-      if (ping && near && !isBalanced)
+      if (ping && near)
         tell(target.sandbox, { kind: 'ping', peer: hostOf(near.address), isIncoming: true, ping, isAnswered: true });
       return ownTtl;
     }

@@ -85,6 +85,7 @@ export class FakeNetwork implements NetworkController {
   readonly balancerOn = () => undefined;
   usage = () => ({});
   routePort = () => undefined;
+  isVirtualIP = () => false;
   cleanStale = () => false;
   configure = () => {};
   usePools = () => {};

@@ -51,7 +51,8 @@ export function checkFault(request: unknown, names: FaultNames): LabFaultRequest
       };
     }
     case 'checksum offload':
-      return { kind: 'checksum offload', node: node() };
+    case 'no ipvs':
+      return { kind: given.kind, node: node() };
     case 'stale record':
       return {
         kind: 'stale record',

@@ -1,5 +1,5 @@
 import type { LabCut, LabFault, LabPlane } from '../../api';
-import { cardFiles, filterFile, isBetween, readCard } from '../../api';
+import { cardFiles, filterFile, ipvsFile, isBetween, readCard, readIpvsTimeouts } from '../../api';
 import { familiarName, parseReference } from '../../daemon';
 import type { Cluster } from '../cluster';
 import { EngineError } from '../http';
@@ -113,7 +113,7 @@ export class Faults {
   forgetOwnCuts(node: string): void {
     const own = this.list().filter((fault) => 'by' in fault && fault.node === node && !('lasts' in fault));
     for (const { id } of own) this.remove(id);
-    for (const file of [filterFile, ...Object.values(cardFiles)])
+    for (const file of [filterFile, ipvsFile, ...Object.values(cardFiles)])
       this.#cluster.machine(node).daemon.disk.files.remove(file);
   }
 
@@ -227,9 +227,11 @@ export class Faults {
       underlay: {
         areConnected: (a, b, plane) => this.reaches(a, b, plane),
         cardOf: (node) => readCard(this.#cluster.machine(node).daemon.disk.files),
+        idleLimitOf: (node, namespace) => readIpvsTimeouts(this.#cluster.machine(node).daemon.disk.files, namespace)[0],
         dataPathPortOf: (node) => this.#cluster.machine(node).dataPathPort,
       },
       limits: [...narrow, ...faults.filter((fault) => fault.kind === 'large packets')],
+      withoutIpvs: new Set(faults.flatMap((fault) => (fault.kind === 'no ipvs' ? fault.node : []))),
       badCards: new Set(faults.flatMap((fault) => (fault.kind === 'checksum offload' ? fault.node : []))),
     });
     this.#cluster.reachabilityChanged();

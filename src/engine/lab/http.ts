@@ -46,9 +46,9 @@ function readUrl(url: unknown): Target {
 }
 
 function readKept(kept: KeptConnection): KeptConnection {
-  const { idle, backend } = Object(kept);
+  const { idle, backend, isBound } = Object(kept);
   if (typeof idle !== 'number' || idle < 0) throw new EngineError(400, 'kept.idle must be a number of seconds');
-  return { idle, ...(typeof backend === 'string' && { backend }) };
+  return { idle, ...(typeof backend === 'string' && { backend }), ...(isBound === true && { isBound }) };
 }
 
 function readRequest(
@@ -151,7 +151,7 @@ function fromNode(
 
 function show(address: string, outcome: HttpOutcome): LabHttpResponse {
   if (outcome.kind !== 'answer') {
-    const { kind, hops, cause, isProxied, broken } = outcome;
+    const { kind, hops, cause, isProxied, isOfBalancer, broken } = outcome;
     return {
       outcome: kind,
       address,
@@ -159,6 +159,7 @@ function show(address: string, outcome: HttpOutcome): LabHttpResponse {
       ...(cause && { cause }),
       ...(broken && { broken }),
       ...(isProxied && { isProxied }),
+      ...(isOfBalancer && { isOfBalancer }),
     };
   }
   const { status, headers, spellings, body, hops, secure, tls, raw, took, held, proxy } = outcome;

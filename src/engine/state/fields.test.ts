@@ -101,7 +101,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   'network/gossip/loss.ts Loss': ['#changes', ''],
   // Faults say what is cut.
   'network/gossip/links.ts Links': ['', '#cut #groups #broken'],
-  'network/data-plane.ts DataPlane': ['loss', 'vxlan esp limits badCards underlay'],
+  'network/data-plane.ts DataPlane': ['loss', 'vxlan esp limits badCards withoutIpvs underlay'],
   'network/records/endpoint-table.ts EndpointTable': [
     'entries #bindings #leftovers #log #readers #sequence',
     '#index #aliased #unindexed #dropped',

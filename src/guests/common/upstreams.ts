@@ -19,7 +19,10 @@ export class KeepAlive {
     if (request.isProbe) return process.http(address, port, request);
     const { proxy, idleLimit, setting } = this.terms;
     const kept = this.#connections.to(address, port, process.sim.now, idleLimit);
-    const outcome = process.http(address, port, { ...request, isSequel: false, kept });
+    let outcome = process.http(address, port, { ...request, isSequel: false, kept });
+    // A server that stops closes its idle connections, and the proxy opens a new one.
+    if (kept && outcome.kind === 'refused' && !outcome.broken)
+      outcome = process.http(address, port, { ...request, isSequel: false, kept: undefined });
     // The client's header `Connection` is only about its own connection.
     const { backend, hasOthers } =
       outcome.kind === 'answer' && staysOpen({ ...request, headers: {} }, outcome) ? outcome : {};

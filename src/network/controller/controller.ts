@@ -260,6 +260,11 @@ export class Controller implements NetworkController, SandboxHost {
     return undefined;
   }
 
+  isVirtualIP(networkID: string, address: string): boolean {
+    const network = this.findNetwork(networkID);
+    return network?.scope === 'swarm' && !isOfOneNode(network) && this.#overlays.router.isVirtualIP(network, address);
+  }
+
   /** The endpoint of a container on this node that has an address on a network. */
   endpointAt(networkID: string, address: string): SandboxEndpoint | undefined {
     for (const resource of this.nodeEndpoints.on(networkID).keys()) {

@@ -1,3 +1,4 @@
+import { balancerNamespace } from '../../api';
 import type { LocalNetwork, Route, Stay } from '../libnetwork';
 import type { FirewallMarks } from '../loadbalancer/firewall-marks';
 import { destinations, RoundRobin, serviceOfPort, serviceOfVip } from '../loadbalancer/virtual-server';
@@ -28,7 +29,7 @@ export class Router {
       `iptables: DNAT to ingress-sbox, ${network.name} ${balancer}`,
     ];
     const route = this.#balance(network, service.seen.record.serviceID, service.seen.record.virtualIP, way, stays);
-    return route && { ...route, targetPort: service.targetPort };
+    return { ...route, targetPort: service.targetPort };
   }
 
   /** A connection from a container on this node: to a VIP by round robin, to a container's address straight. */
@@ -36,6 +37,10 @@ export class Router {
     const { table, sight } = this.#view(network);
     const way = [`${from} on ${this.#node.name}`];
     const service = serviceOfVip(table, sight, address);
+    if (service && network.ingress) {
+      const hops = [...way, `no answer: the virtual IP on ${network.name} serves only published ports`];
+      return { containerAddress: address, reached: false, hops };
+    }
     if (service) return this.#balance(network, service.record.serviceID, address, way, stays);
     const found = this.#surroundings.locate(network.id, address);
     return found && this.#arrive(network, found.node, address, way);
@@ -45,6 +50,11 @@ export class Router {
   straight(network: LocalNetwork, from: string, address: string): Route | undefined {
     const found = this.#surroundings.locate(network.id, address);
     return found && this.#arrive(network, found.node, address, [`${from} on ${this.#node.name}`]);
+  }
+
+  isVirtualIP(network: LocalNetwork, address: string): boolean {
+    const { table, sight } = this.#view(network);
+    return serviceOfVip(table, sight, address) !== undefined;
   }
 
   forget(networkID: string): void {
@@ -57,25 +67,37 @@ export class Router {
     address: string,
     way: readonly string[],
     stays?: Stay,
-  ): Route | undefined {
+  ): Route {
+    const { name: node } = this.#node;
+    const refusal = (why: string) => ({ containerAddress: address, reached: false, isRefused: true, hops: [...way, why] });
+    const { dataPlane } = this.#surroundings;
+    if (dataPlane.withoutIpvs.has(node)) {
+      noteTroubles(() => ({ kind: 'no-ipvs', node }));
+      return refusal(`connection refused: ${node} has no IPVS`);
+    }
     const { table, sight } = this.#view(network);
-    const backends = destinations(table, sight, serviceID);
+    // A task that has ended has closed its connections, even before its node has reported that.
+    const backends = destinations(table, sight, serviceID).filter(
+      ({ record }) => !record.serviceDisabled || this.#surroundings.locate(network.id, record.endpointIP),
+    );
     const chosen = this.pointers.next(network.id, serviceID, backends, stays);
-    if (!chosen) return undefined;
+    if (!chosen) return refusal('connection refused: all tasks are stopping, and serve only their open connections');
     const { endpointIP, serviceName: service, name, staleFrom } = chosen.record;
     const mark = this.#marks.markOf(network.id, serviceID);
     const server = `IPVS on ${this.#node.name}: ${address}, mark ${mark}, round robin, to ${endpointIP}`;
-    const hops = [...way, server];
+    const hops = [...way, chosen.record.serviceDisabled ? `${server}, which stops but keeps this connection` : server];
+    const idleLimit = () => dataPlane.underlay.idleLimitOf(node, balancerNamespace(network.id, network.ingress));
     if (staleFrom === undefined)
       return {
         ...this.#arrive(network, chosen.entry.owner, endpointIP, hops, name),
         service,
-        hasOthers: backends.length > 1,
+        idleLimit,
+        hasOthers: backends.some((other) => other !== chosen && !other.record.serviceDisabled),
       };
     noteTroubles(() => ({ kind: 'stale-record', node: this.#node.name, service, address: endpointIP }));
     // Another task may have got the address since.
     const heir = this.#surroundings.locate(network.id, endpointIP);
-    if (heir) return { ...this.#arrive(network, heir.node, endpointIP, hops), service };
+    if (heir) return { ...this.#arrive(network, heir.node, endpointIP, hops), service, idleLimit };
     hops.push('no answer: no container has this address');
     return { containerAddress: endpointIP, reached: false, isAbsent: true, hops };
   }

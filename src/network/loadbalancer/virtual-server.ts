@@ -1,15 +1,16 @@
 import type { Stay } from '../libnetwork';
+import { openEarlier } from '../libnetwork';
 import type { Seen, Sight } from '../records/endpoint-record';
 import type { EndpointTable } from '../records/endpoint-table';
 
-/** Backends of a service that take connections, in the order in which this node met them (DISC-72). */
+/** Backends of a service, the one that this node met last in front (DISC-72). Those that stop take no new connections. */
 export function destinations(table: EndpointTable, sight: Sight, serviceID: string): Seen[] {
   const result: Seen[] = [];
   for (const entry of table.index.service(serviceID)?.entries ?? []) {
     const seen = sight.see(entry);
-    if (seen && !seen.record.serviceDisabled) result.push(seen);
+    if (seen) result.push(seen);
   }
-  return result.sort((a, b) => a.since - b.since || a.entry.head.sequence - b.entry.head.sequence);
+  return result.sort((a, b) => b.since - a.since || b.entry.head.sequence - a.entry.head.sequence);
 }
 
 /** The round-robin pointers of one node's virtual servers, one for each network and service (DISC-70, DISC-72). */
@@ -25,16 +26,24 @@ export class RoundRobin {
     for (const [key, destination] of last) this.#last.set(key, destination);
   }
 
-  /** The destination after the last one; the first when that one is gone or there was none. */
+  /**
+   * The backend of an open connection, even one that stops (DISC-110). A new connection gets the destination after the last
+   * one, or the first when that one is gone or there was none.
+   */
   next(networkID: string, serviceID: string, list: readonly Seen[], stays: Stay = false): Seen | undefined {
     const kept = stays && list.find(({ record }) => record.endpointIP === stays);
     if (kept) return kept;
     const key = `${networkID} ${serviceID}`;
     const last = this.#last.get(key);
     const place = last === undefined ? -1 : list.findIndex((seen) => seen.entry.key === last);
-    const chosen = list[stays === true && place >= 0 ? place : (place + 1) % list.length];
-    if (chosen) this.#last.set(key, chosen.entry.key);
-    return chosen;
+    const first = stays === true && place >= 0 ? place : place + 1;
+    for (let step = 0; step < list.length; step++) {
+      const chosen = list[(first + step) % list.length]!;
+      if (chosen.record.serviceDisabled) continue;
+      this.#last.set(key, chosen.entry.key);
+      return chosen;
+    }
+    return stays === openEarlier ? list[0] : undefined;
   }
 
   forget(networkID: string): void {

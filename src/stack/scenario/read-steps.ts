@@ -76,6 +76,7 @@ const actions: Readonly<Record<string, (value: Value, stacks: NamedStacks) => Ac
     const [node, largest] = [value.at('node').text(), value.at('bytes').whole(200, 65_535)];
     return { do: 'break', fault: { kind: 'large packets', node, largest } };
   },
+  'no-ipvs': (value) => ({ do: 'break', fault: { kind: 'no ipvs', node: value.text() } }),
   offload: (value) => ({ do: 'break', fault: { kind: 'checksum offload', node: value.text() } }),
   stale: (value) => {
     if (!value.isMap) return { do: 'stale', task: value.text() };

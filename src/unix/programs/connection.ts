@@ -19,17 +19,20 @@ const arpTimeout: Micros = 3_070_000;
 
 export type Failure = 'refused' | 'timeout' | Unreached;
 
+type Unanswered = Exclude<HttpOutcome, { kind: 'answer' }>;
+
+/** The failure that a client learns of when it tries for `limit`, and the time until then (DISC-112). */
+export function failureWithin({ kind, cause, after = arpTimeout }: Unanswered, limit: Micros): [Failure, Micros] {
+  if (kind === 'refused') return [kind, 0];
+  if (cause === 'unrouted') return [cause, 0];
+  return cause === 'absent' && limit > after ? [cause, after] : ['timeout', limit];
+}
+
 /** Waits until a client that tries for `limit` learns that it gets no connection. */
-export function* failureOf(
-  { sim }: Process,
-  { kind, cause }: Exclude<HttpOutcome, { kind: 'answer' }>,
-  limit = kernelTimeout,
-): Run<Failure> {
-  if (kind === 'refused') return kind;
-  if (cause === 'unrouted') return cause;
-  const isTold = cause === 'absent' && limit > arpTimeout;
-  yield sleep(sim, isTold ? arpTimeout : limit);
-  return isTold ? 'absent' : 'timeout';
+export function* failureOf({ sim }: Process, outcome: Unanswered, limit = kernelTimeout): Run<Failure> {
+  const [failure, took] = failureWithin(outcome, limit);
+  if (took > 0) yield sleep(sim, took);
+  return failure;
 }
 
 export const errorNumbers = { refused: 111, absent: 113, unrouted: 101, timeout: 110 };
@@ -95,7 +98,7 @@ function* replyTo(
   const request = parseRequest(text);
   const heard = request ? undefined : yield* listenerReply(process, address, port, text);
   if (heard !== undefined) return { text: heard, closes: true };
-  const outcome = request && (yield* askHttp(process, address, port, { ...request, isSequel: true }));
+  const outcome = request && (yield* askHttp(process, address, port, { ...request, isSequel: true, isBound: true }));
   if (outcome && outcome.kind !== 'answer') return { text: '', closes: true };
   const [status, headers, body] = outcome ? [outcome.status, outcome.headers, outcome.body] : [400, {}, ''];
   const version = /HTTP\/(\d\.\d)/.exec(text)?.[1] ?? '1.0';

@@ -22,6 +22,8 @@ export interface HttpRequest {
   readonly check?: { readonly container: string; log(stream: 'stdout' | 'stderr', line: string): void } | undefined;
   /** It uses the connection that its client has just opened, so a balancer leads it to the same task. */
   readonly isSequel?: boolean | undefined;
+  /** Its client is a session that doesn't connect again when the task of its connection has ended. */
+  readonly isBound?: boolean | undefined;
   /** Its client probes a connection after so many seconds of silence. */
   readonly keepAlive?: number | undefined;
   /** The open connection that carries it. Its server doesn't get this. */
@@ -124,6 +126,9 @@ export type HttpOutcome =
       readonly broken?: Broken | undefined;
       /** The port is a container's published one. On loopback, docker-proxy accepts the connection before the container refuses it. */
       readonly isProxied?: boolean | undefined;
+      readonly isOfBalancer?: boolean | undefined;
+      /** The time after which the client learns that an address is absent, where its kernel still had an entry for it. */
+      readonly after?: Micros | undefined;
     };
 
 /** The method of a request that stands for the start of TLS. The answer's body has the server's certificates, where they are known. */

@@ -26,7 +26,7 @@ export class KeptConnections {
     const isSequel = this.addressOf(place) === address;
     let outcome = yield* askHttp(process, address, place.port, isSequel ? { ...request, isSequel } : request);
     // A client of HTTP connects again when it finds its idle connection closed.
-    if (outcome.kind === 'refused' && outcome.broken) outcome = yield* askHttp(process, address, place.port, request);
+    if (outcome.kind === 'refused' && isSequel) outcome = yield* askHttp(process, address, place.port, request);
     if (staysOpen(request, outcome)) this.#addresses.set(`${place.host}:${place.port}`, address);
     else this.#addresses.delete(`${place.host}:${place.port}`);
     return outcome;

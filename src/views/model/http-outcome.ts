@@ -2,13 +2,15 @@ import type { LabHttpResponse } from '../../api';
 import { t } from './l10n';
 
 /** The end of an HTTP request in a few words. */
-export function outcomeText({ outcome, status = 0, raw, broken }: LabHttpResponse): string {
+export function outcomeText({ outcome, status = 0, raw, broken, isOfBalancer }: LabHttpResponse): string {
   if (broken) return broken === 'reset' ? t('the connection was reset') : t('connected, but no answer arrives');
   switch (outcome) {
     case 'answer':
       return raw === undefined ? t('status {0}', status) : t('connected, but the server gives no answer in HTTP');
     case 'refused':
-      return t('connection refused: no program listens on this port');
+      return isOfBalancer
+        ? t('connection refused by the node’s balancer')
+        : t('connection refused: no program listens on this port');
     case 'unreachable':
       return t('no answer: the packets don’t arrive');
     case 'unresolved':

@@ -1,5 +1,5 @@
 import type { Micros } from '../../../sim';
-import { second } from '../../../sim';
+import { millisecond, second } from '../../../sim';
 import { valueIn } from './conf';
 
 export interface Backend {
@@ -9,6 +9,15 @@ export interface Backend {
   readonly args: readonly string[];
 }
 
+const units = { ms: millisecond, s: second, m: 60 * second, h: 3_600 * second, d: 86_400 * second };
+
+/** Reads a time such as `10`, `500ms` or `1m30s`. */
+export function timeIn(text = ''): Micros | undefined {
+  const parts = [...text.matchAll(/(\d+)(ms|[smhd])?/g)];
+  const times = parts.map(([, number, unit = 's']) => Number(number) * units[unit as keyof typeof units]);
+  return times.length > 0 ? times.reduce((sum, time) => sum + time) : undefined;
+}
+
 /** nginx leaves a server of a group out for `fail_timeout`, once it has failed `max_fails` times. */
 export class Failures {
   readonly #counts = new Map<string, { readonly count: number; readonly at: Micros }>();
@@ -16,8 +25,7 @@ export class Failures {
   isOut(group: string, { address, port, args }: Backend, now: Micros): boolean {
     const { count = 0, at = 0 } = this.#counts.get(`${group} ${address}:${port}`) ?? {};
     const most = Number(valueIn(args, 'max_fails') || 1);
-    const [, number, unit = 's'] = /^(\d+)([smh])?/.exec(valueIn(args, 'fail_timeout') || '10') ?? [];
-    return most > 0 && count >= most && now - at <= Number(number) * 60 ** 'smh'.indexOf(unit) * second;
+    return most > 0 && count >= most && now - at <= (timeIn(valueIn(args, 'fail_timeout')) ?? 10 * second);
   }
 
   note(group: string, { address, port }: Omit<Backend, 'args'>, hasFailed: boolean, now: Micros): void {

@@ -1,13 +1,16 @@
 import type { HttpReply } from '../../../daemon/guest';
+import { millisecond, second } from '../../../sim';
 import { hashText } from '../../../sim/hash';
 import type { HttpRequest, Process } from '../../../unix';
 import { hostAddresses, httpRequest } from '../../../unix';
+import { delayAnswer } from '../../../unix/answer-time';
+import { errorNumbers, failureText, failureWithin, kernelTimeout } from '../../../unix/programs/connection';
 import { passedHeaders } from '../../common/forward';
 import { Turns } from '../../common/round-robin';
 import { KeepAlive, noteCachedAddress } from '../../common/upstreams';
 import type { Directive } from './conf';
 import { all, ConfigurationError, valueIn } from './conf';
-import { Failures } from './failures';
+import { Failures, timeIn } from './failures';
 import { keepAliveTerms, keepsAlive, resolving } from './keep-alive';
 import { logError, refuseUrl } from './log';
 import type { Question, Scope } from './request';
@@ -15,7 +18,12 @@ import { expanded, inherited, noteUpstream, setting } from './request';
 import { page } from './response';
 import { throughSocket } from './socket';
 
+const connectTimeout = 60 * second;
+
 const usualPorts: Readonly<Record<string, number>> = { https: 443, fastcgi: 9000 };
+
+const placeOf = (scheme: string, authority: string): string =>
+  (/:\d+$/.test(authority) ? authority : `${authority}:${usualPorts[scheme] ?? 80}`).toLowerCase();
 
 /** The servers behind nginx: their addresses, their turns, and the requests that it passes on to them. */
 export class Upstreams {
@@ -27,12 +35,25 @@ export class Upstreams {
   /** The addresses that the names in its files had when it read them. */
   readonly #found = new Map<string, readonly string[]>();
 
+  /** Each `HOST:PORT` that a location names without a variable. A variable with that value gets the same addresses (DISC-115). */
+  readonly #fixed = new Set<string>();
+
   /** `directives`: those within `http` and `stream`. */
   constructor(
     private readonly process: Process,
     private readonly directives: readonly Directive[],
   ) {
     this.#kept = new KeepAlive(process, keepAliveTerms);
+    this.#noteFixed(directives);
+  }
+
+  #noteFixed(block: readonly Directive[], isLocation = false): void {
+    for (const { name, args, block: inner } of block) {
+      if (inner) this.#noteFixed(inner, isLocation || name === 'location');
+      const [, scheme = 'http', authority] = /^(?:(https?):\/\/)?([^/]+)/.exec(args[0] ?? '') ?? [];
+      if (isLocation && name.endsWith('_pass') && authority && !args[0]!.includes('$'))
+        this.#fixed.add(placeOf(scheme, authority));
+    }
   }
 
   /** It has looked names up, which a server that is opened later would find at other addresses. */
@@ -100,7 +121,8 @@ export class Upstreams {
     const query = args === '' ? '' : `?${args}`;
     const hasVariables = (pass.args[0] ?? '').includes('$');
     const host = authority.replace(/:\d+$/, '');
-    if (hasVariables && !/^[\d.]+$/.test(host) && !this.#upstream(host) && !setting(scope, 'resolver')) {
+    const isLookedUp = hasVariables && !this.#fixed.has(placeOf(scheme, authority));
+    if (isLookedUp && !/^[\d.]+$/.test(host) && !this.#upstream(host) && !setting(scope, 'resolver')) {
       logError(this.process, question, `no resolver defined to resolve ${host}`);
       return page(502);
     }
@@ -116,7 +138,7 @@ export class Upstreams {
       else headers[name.toLowerCase()] = text;
     }
     const sent = httpRequest(target, { method: request.method, headers, body: request.body, isProbe: request.isProbe });
-    const reply = this.passTo(question, scheme, authority, sent, hasVariables);
+    const reply = this.passTo(question, scheme, authority, sent, isLookedUp);
     const passed = { ...reply.headers };
     for (const { args } of all(scope.flat(), 'proxy_hide_header')) delete passed[args[0]!.toLowerCase()];
     const [from = 'default', to = ''] = setting(scope, 'proxy_redirect') ?? [];
@@ -134,6 +156,8 @@ export class Upstreams {
     const servers = this.#backends(authority, usualPorts[scheme] ?? 80, fill, isVariable);
     if (servers.length === 0) logError(this.process, question, 'no live upstreams while connecting to upstream');
     const keeps = keepsAlive(this.#upstream(authority), setting(question.scope ?? [], 'proxy_http_version')?.[0], sent);
+    const patience = timeIn(setting(question.scope ?? [], `${scheme === 'fastcgi' ? scheme : 'proxy'}_connect_timeout`)?.[0]) ?? connectTimeout;
+    let status = 502;
     for (const { host, address, port } of servers) {
       if (host === 'unix') return throughSocket(this.process, scheme, sent, hops);
       if (address === undefined) {
@@ -150,21 +174,26 @@ export class Upstreams {
       });
       hops.push(...outcome.hops);
       this.#failures.note(authority, { address, port }, outcome.kind !== 'answer', this.process.sim.now);
-      noteUpstream(question, `${address}:${port}`, outcome.kind === 'answer' ? outcome : { status: 502 });
       if (outcome.kind === 'answer') {
+        noteUpstream(question, `${address}:${port}`, outcome);
         question.isPassed = true;
         const { server: _, date: __, ...rest } = passedHeaders(outcome.headers);
         return { status: outcome.status, headers: rest, spellings: outcome.spellings, body: outcome.body };
       }
+      const [failure, took] = failureWithin(outcome, Math.min(patience, kernelTimeout));
+      status = failure === 'timeout' ? 504 : 502;
+      noteUpstream(question, `${address}:${port}`, { status });
       if (outcome.kind === 'unreachable' && outcome.broken) {
         logError(this.process, question, 'upstream timed out (110: Connection timed out) while reading upstream');
         return page(504);
       }
-      const why = outcome.kind === 'refused' ? '111: Connection refused' : '113: Host is unreachable';
+      delayAnswer(took / millisecond);
+      const what = failure === 'timeout' ? 'upstream timed out' : 'connect() failed';
+      const why = `${errorNumbers[failure]}: ${failureText(this.process, failure)}`;
       const place = `upstream: "${scheme}://${address}:${port}${scheme === 'fastcgi' ? '' : sent.path}"`;
-      logError(this.process, question, `connect() failed (${why}) while connecting to upstream`, place);
+      logError(this.process, question, `${what} (${why}) while connecting to upstream`, place);
     }
-    return page(502);
+    return page(status);
   }
 
   /** The servers for an authority in turn. Each address of a name is a server of its own. */

@@ -95,7 +95,7 @@ export function* askSql<Answer>(process: Process, place: SqlPlace, body: string,
     process,
     address,
     port,
-    httpRequest('/', { isProbe: true, isSequel: connected.has(process), keepAlive }),
+    httpRequest('/', { isProbe: true, isSequel: connected.has(process), isBound: true, keepAlive }),
   );
   if (tried.kind !== 'answer') throw yield* unanswered(process, tried, address);
   connected.add(process);
