@@ -16,6 +16,7 @@ import type {
 import { spansNodes } from '../api';
 import type { Micros } from '../sim';
 import type { StoredController } from './controller/controller';
+import type { NeighbourCache } from './controller/neighbour-cache';
 import type { StoredSandbox } from './controller/sandbox';
 import type { StoredMarks } from './loadbalancer/firewall-marks';
 
@@ -194,14 +195,15 @@ export interface Route {
   readonly reached: boolean;
   /** The node finds no container with the address, which the client learns after a few seconds. */
   readonly isAbsent?: boolean;
-  /** The node's balancer has no backend for the connection, and refuses it. */
-  readonly isRefused?: boolean;
+  /** The node's balancer has no backend for the connection, and the client learns that after this time. */
+  readonly refusedAfter?: Micros;
   /** The service whose virtual server chose the container. */
   readonly service?: string;
   /** Seconds after which that server forgets an idle connection. */
   readonly idleLimit?: () => number;
   /** That server has other backends too. */
   readonly hasOthers?: boolean;
+  readonly isOnOverlay?: boolean;
   /** Absent where the container is on the same node. */
   readonly tunnel?: Tunnel;
   readonly hops: readonly string[];
@@ -253,6 +255,7 @@ export interface Sandbox {
   lookup(question: string, type: string, options?: LookupOptions): Lookup;
   /** Until when local answers stay as they are, if no event runs and no request changes anything: infinite mostly. */
   steadyUntil(): Micros;
+  readonly arp: NeighbourCache;
   /** Text of /etc/resolv.conf and /etc/hosts inside (DISC-2, DISC-3, DISC-6). */
   resolvConf(): string;
   hosts(): string;

@@ -7,6 +7,7 @@ import type {
   SandboxEndpoint,
   SandboxOptions,
 } from '../../network/libnetwork';
+import { NeighbourCache } from '../../network/controller/neighbour-cache';
 import { NetworkError } from '../../network/libnetwork';
 
 /** A network of the node for tests: addresses count upward, names are those of containers. */
@@ -114,6 +115,7 @@ export class FakeNetwork implements NetworkController {
 
 export class FakeSandbox implements Sandbox {
   readonly networks = [];
+  readonly arp = new NeighbourCache();
   readonly id: string;
   endpoints: readonly SandboxEndpoint[] = [];
 

@@ -113,9 +113,10 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   ],
   'network/controller/endpoints.ts Endpoints': ['#listed #interfaces', '#surroundings #node #local #newId'],
   'network/controller/sandbox.ts ContainerSandbox': [
-    'id #options #endpoints #gateway #started #active #keepsResolver #names #hostsLeft',
+    'id #options #endpoints #gateway #started #active #keepsResolver #names #hostsLeft #arp',
     '#host #outstanding #outstandingQuietly #known',
   ],
+  'network/controller/neighbour-cache.ts NeighbourCache': ['#entries', ''],
   'network/controller/local-networks.ts LocalNetworks': ['#promised #networks', '#ipam #profile'],
   'network/controller/overlays.ts Overlays': [
     '#marks #overlays router #ingressGateway',

@@ -1,4 +1,5 @@
 import { balancerNamespace } from '../../api';
+import { second } from '../../sim';
 import type { LocalNetwork, Route, Stay } from '../libnetwork';
 import type { FirewallMarks } from '../loadbalancer/firewall-marks';
 import { destinations, RoundRobin, serviceOfPort, serviceOfVip } from '../loadbalancer/virtual-server';
@@ -69,7 +70,7 @@ export class Router {
     stays?: Stay,
   ): Route {
     const { name: node } = this.#node;
-    const refusal = (why: string) => ({ containerAddress: address, reached: false, isRefused: true, hops: [...way, why] });
+    const refusal = (why: string, refusedAfter = 0) => ({ containerAddress: address, reached: false, refusedAfter, hops: [...way, why] });
     const { dataPlane } = this.#surroundings;
     if (dataPlane.withoutIpvs.has(node)) {
       noteTroubles(() => ({ kind: 'no-ipvs', node }));
@@ -81,7 +82,11 @@ export class Router {
       ({ record }) => !record.serviceDisabled || this.#surroundings.locate(network.id, record.endpointIP),
     );
     const chosen = this.pointers.next(network.id, serviceID, backends, stays);
-    if (!chosen) return refusal('connection refused: all tasks are stopping, and serve only their open connections');
+    if (!chosen) {
+      // A container takes IPVS's refusal only when it sends its first packet again (DISC-110).
+      const why = 'connection refused: all tasks are stopping, and serve only their open connections';
+      return refusal(why, network.ingress ? 0 : second);
+    }
     const { endpointIP, serviceName: service, name, staleFrom } = chosen.record;
     const mark = this.#marks.markOf(network.id, serviceID);
     const server = `IPVS on ${this.#node.name}: ${address}, mark ${mark}, round robin, to ${endpointIP}`;
@@ -108,7 +113,7 @@ export class Router {
     const there = node(target);
     const end = `${name ? `${name} ` : ''}${address} on ${there.name}`;
     if (target === this.#node.number) {
-      return { containerAddress: address, reached: true, hops: [...way, `overlay ${network.name}, same node`, end] };
+      return { containerAddress: address, reached: true, isOnOverlay: true, hops: [...way, `overlay ${network.name}, same node`, end] };
     }
     const tunnel = new OverlayTunnel(this.#surroundings, network, this.#node, there);
     const isAbsent = network.scope === 'swarm' && tunnel.lacksPeer;
@@ -117,7 +122,7 @@ export class Router {
     if (!reached) noteTroubles(() => tunnel.blocks);
     const packet = `${network.encrypted ? 'ESP, ' : ''}VXLAN ${network.name}: ${this.#node.address} to ${there.address}`;
     const last = reached ? end : `no answer: ${there.name} is not reachable from ${this.#node.name}`;
-    return { containerAddress: address, reached, isAbsent, tunnel, hops: [...way, packet, last] };
+    return { containerAddress: address, reached, isAbsent, isOnOverlay: true, tunnel, hops: [...way, packet, last] };
   }
 
   #view(network: LocalNetwork) {

@@ -31,6 +31,7 @@ import type { EndpointOwner, Endpoints } from './endpoints';
 import type { GatewayBridge } from './gateway-bridge';
 import { gatewayName } from './gateway-bridge';
 import { hostsFile, machineHostsFile, ownLines, withoutNames } from './hosts-file';
+import { NeighbourCache } from './neighbour-cache';
 import type { Surroundings } from './surroundings';
 
 /** What a sandbox needs of its controller. */
@@ -92,6 +93,7 @@ export interface StoredSandbox {
   /** How many interfaces got a name, by its beginning, where some of them are gone. */
   readonly interfaceNames?: Readonly<Record<string, number>>;
   readonly hostsLeft?: string;
+  readonly arp?: NeighbourCache['state'];
 }
 
 /** Names in order of coming, each beginning counted by itself. */
@@ -133,6 +135,7 @@ export class ContainerSandbox implements Sandbox {
   #names: InterfaceNames | undefined;
   /** /etc/hosts since a network was left, where that takes more than the lines of that network. */
   #hostsLeft: string | undefined;
+  #arp: NeighbourCache | undefined;
 
   constructor(id: string, options: SandboxOptions, host: SandboxHost) {
     this.id = id;
@@ -156,6 +159,7 @@ export class ContainerSandbox implements Sandbox {
     if (this.#keepsResolver) stored.keepsResolver = true;
     if (names) stored.interfaceNames = names;
     if (this.#hostsLeft !== undefined) stored.hostsLeft = this.#hostsLeft;
+    if (this.#arp) stored.arp = this.#arp.state;
     return stored;
   }
 
@@ -175,6 +179,7 @@ export class ContainerSandbox implements Sandbox {
     this.#keepsResolver = stored.keepsResolver ?? false;
     if (stored.interfaceNames) this.#names = new InterfaceNames(stored.interfaceNames);
     this.#hostsLeft = stored.hostsLeft;
+    this.#arp = stored.arp && new NeighbourCache(stored.arp);
   }
 
   get containerID(): string {
@@ -183,6 +188,11 @@ export class ContainerSandbox implements Sandbox {
 
   get endpoints(): readonly SandboxEndpoint[] {
     return this.#placed().map((endpoint) => this.#show(endpoint));
+  }
+
+  get arp(): NeighbourCache {
+    this.#arp ??= new NeighbourCache();
+    return this.#arp;
   }
 
   get compresses(): boolean {

@@ -15,17 +15,17 @@ import { answerText, parseRequest } from './http-client';
 export const kernelTimeout: Micros = 134 * second;
 
 /** A kernel asks three times with ARP before it gives up. */
-const arpTimeout: Micros = 3_070_000;
+export const arpTimeout: Micros = 3_070_000;
 
 export type Failure = 'refused' | 'timeout' | Unreached;
 
 type Unanswered = Exclude<HttpOutcome, { kind: 'answer' }>;
 
 /** The failure that a client learns of when it tries for `limit`, and the time until then (DISC-112). */
-export function failureWithin({ kind, cause, after = arpTimeout }: Unanswered, limit: Micros): [Failure, Micros] {
-  if (kind === 'refused') return [kind, 0];
-  if (cause === 'unrouted') return [cause, 0];
-  return cause === 'absent' && limit > after ? [cause, after] : ['timeout', limit];
+export function failureWithin({ kind, cause, after }: Unanswered, limit: Micros): [Failure, Micros] {
+  const failure = kind === 'refused' ? kind : cause;
+  const took = after ?? (failure === 'absent' ? arpTimeout : 0);
+  return failure && (took === 0 || took < limit) ? [failure, took] : ['timeout', limit];
 }
 
 /** Waits until a client that tries for `limit` learns that it gets no connection. */

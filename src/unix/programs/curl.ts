@@ -182,7 +182,7 @@ function* requestOnce(
     );
     const left = Number.isFinite(limit) ? Math.max(0, limit * second - (sim.now - begun)) : kernelTimeout;
     const failure = yield* failureOf(process, outcome, left);
-    const waited = failure === 'refused' ? 0 : Math.floor((sim.now - begun) / millisecond);
+    const waited = failure === 'refused' && !outcome.after ? 0 : Math.floor((sim.now - begun) / millisecond);
     const text =
       failure === 'timeout' && Number.isFinite(limit)
         ? `Connection timed out after ${waited} milliseconds`

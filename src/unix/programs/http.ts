@@ -127,7 +127,7 @@ export type HttpOutcome =
       /** The port is a container's published one. On loopback, docker-proxy accepts the connection before the container refuses it. */
       readonly isProxied?: boolean | undefined;
       readonly isOfBalancer?: boolean | undefined;
-      /** The time after which the client learns that an address is absent, where its kernel still had an entry for it. */
+      /** The time after which the client learns of the failure, where that isn't the usual one. */
       readonly after?: Micros | undefined;
     };
 

@@ -1,0 +1,42 @@
+import type { Micros } from '../../sim';
+import { millisecond, second } from '../../sim';
+
+/** The times that a first connection hung on a real kernel, once the address had gone (DISC-112). */
+const hangs = { virtualIP: 10_300 * millisecond, container: 34 * second };
+
+/** The kernel drops unused entries once it has more than these (`gc_thresh1`). */
+const mostEntries = 128;
+
+export interface Neighbour {
+  readonly kind: keyof typeof hangs;
+  /** The time at which the kernel gives up, once a connection has found no answer. */
+  readonly failsAt?: Micros;
+}
+
+/** The ARP entries of a container on its overlays. While one lasts, the kernel sends to a dead address without an error. */
+export class NeighbourCache {
+  readonly #entries: Map<string, Neighbour>;
+
+  constructor(stored: Readonly<Record<string, Neighbour>> = {}) {
+    this.#entries = new Map(Object.entries(stored));
+  }
+
+  get state(): Readonly<Record<string, Neighbour>> {
+    return Object.fromEntries(this.#entries);
+  }
+
+  confirm(address: string, kind: Neighbour['kind']): void {
+    const [oldest] = this.#entries.set(address, { kind }).keys();
+    if (this.#entries.size > mostEntries) this.#entries.delete(oldest!);
+  }
+
+  /** Notes a connection to a dead address, and returns how long its entry still lasts. */
+  miss(address: string, now: Micros): Micros {
+    const entry = this.#entries.get(address);
+    if (!entry) return 0;
+    const { kind, failsAt = now + hangs[kind] } = entry;
+    if (failsAt > now) this.#entries.set(address, { kind, failsAt });
+    else this.#entries.delete(address);
+    return Math.max(0, failsAt - now);
+  }
+}
