@@ -1,4 +1,4 @@
-# Virtual IPs and the routing mesh do this in a healthy swarm.
+# Virtual IPs and the routing mesh do this, even in a healthy swarm.
 cluster: {nodes: 3}
 stacks: {app: balancers-stack.yml}
 
@@ -13,6 +13,20 @@ tests:
             - {from: client, url: "http://tasks.db:5432", idle: 16m, cause: none}
             - {from: client, url: "http://direct:5432", idle: 16m, cause: none}
             - {from: client, url: "http://probing:5432", idle: 16m, cause: none}
+        within: 1m
+
+  a node without IPVS refuses virtual IPs:
+    steps:
+      - deploy: app
+      - no-ipvs: swarm-1
+      - no-ipvs: swarm-2
+      - no-ipvs: swarm-3
+      - expect:
+          request:
+            - {from: client, url: "http://db:5432", fails: true, cause: no-ipvs}
+            - {url: "http://swarm-1:8080", fails: true, cause: no-ipvs}
+            - {from: client, url: "http://direct:5432", cause: none}
+            - {url: "http://swarm-1:8081", cause: none}
         within: 1m
 
   the routing mesh hides the client and carries no IPv6:

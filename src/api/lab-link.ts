@@ -45,7 +45,10 @@ export function readIpvsTimeouts(
   files: { read(path: string): string | undefined },
   namespace: string,
 ): readonly [tcp: number, tcpfin: number, udp: number] {
-  const line = files.read(ipvsFile)?.split('\n').findLast((text) => text.startsWith(`${namespace} `));
+  const line = files
+    .read(ipvsFile)
+    ?.split('\n')
+    .findLast((text) => text.startsWith(`${namespace} `));
   const [, tcp, tcpfin, udp] = line?.split(' ').map(Number) ?? [];
   return [tcp || ipvsTimeout, tcpfin || 120, udp || 300];
 }

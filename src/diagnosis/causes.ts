@@ -37,7 +37,12 @@ const traced = {
     doctor: ['vxlan-blocked'],
     page: pages.nodes,
     explain: ({ from, to, port }) =>
-      say('Port {2}/udp (VXLAN) is closed between {0} and {1}. Names resolve, but requests hang.', from, to, port),
+      say(
+        'Port {2}/udp (VXLAN) is closed between {0} and {1}. Names resolve, but requests hang. A ping to a virtual IP proves nothing: {0} answers it itself.',
+        from,
+        to,
+        port,
+      ),
     fix: ({ port }) => say('Open {0}/udp between all nodes, for example: ufw allow {0}/udp', port),
   },
   'gossip-port-closed': {
@@ -52,9 +57,15 @@ const traced = {
     fix: () => say('Open 7946/tcp and 7946/udp between all nodes, for example: ufw allow 7946'),
   },
   'esp-blocked': {
+    doctor: ['esp-blocked'],
     page: pages.nodes,
     explain: ({ from, to, network }) =>
-      say('The network {2} is encrypted, and its ESP packets don’t pass between {0} and {1}.', from, to, network),
+      say(
+        'The network {2} is encrypted, and its ESP packets don’t pass between {0} and {1}. A ping to a virtual IP proves nothing: {0} answers it itself.',
+        from,
+        to,
+        network,
+      ),
     fix: () => say('Allow IP protocol 50 between all nodes, for example: ufw allow proto esp from any'),
   },
   'large-packets': {
@@ -75,6 +86,20 @@ const traced = {
     explain: ({ node }) =>
       say('The network card of {0} writes wrong checksums into VXLAN packets. Ping works, but TCP doesn’t.', node),
     fix: ({ node }) => say('Run this on {0} after each boot: ethtool -K eth0 tx-checksum-ip-generic off', node),
+  },
+  'no-ipvs': {
+    doctor: ['no-ipvs'],
+    page: pages.balancers,
+    explain: ({ node }) =>
+      say(
+        'The kernel of {0} has no IPVS. Names resolve, but virtual IPs and the routing mesh refuse connections there.',
+        node,
+      ),
+    fix: ({ node }) =>
+      say(
+        'Load the modules on {0} (for an LXC container, on its host) with modprobe -a ip_vs ip_vs_rr xt_ipvs, and restart the engine. Or use endpoint_mode: dnsrr, and publish ports with mode: host.',
+        node,
+      ),
   },
   'idle-timeout': {
     check: ['idle-connection'],
@@ -247,6 +272,9 @@ const observed = {
   'swarm-locked': { page: pages.doctor },
   'certificate-expiry': { page: pages.doctor },
   'no-ingress': { page: pages.doctor },
+  'engine-fault': { page: 'upgrade-29.md#engines-with-known-faults' },
+  'vip-failed': { page: pages.doctor },
+  'mesh-failed': { page: pages.doctor },
   'probe-leftovers': { page: pages.doctor },
   'probe-failed': { page: pages.doctor },
   'what-if-failed': { page: pages.doctor },

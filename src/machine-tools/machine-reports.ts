@@ -137,7 +137,9 @@ const modprobe: Program = function* (process): Run {
 
 const lsmod: Program = function* (process): Run {
   const lacksIpvs = (yield* ipvsFaults(process)).length > 0;
-  const lines = modulesOf(process).filter((name) => !(lacksIpvs && isOfIpvs(name))).map((name) => `${name.padEnd(19)}    16384  0\n`);
+  const lines = modulesOf(process)
+    .filter((name) => !(lacksIpvs && isOfIpvs(name)))
+    .map((name) => `${name.padEnd(19)}    16384  0\n`);
   process.stdout(`Module                  Size  Used by\n${lines.join('')}`);
   return 0;
 };

@@ -23,7 +23,12 @@ export class DataPlane {
   badCards: ReadonlySet<string> = new Set();
   /** Nodes whose kernels lack IPVS (DISC-114). */
   withoutIpvs: ReadonlySet<string> = new Set();
-  underlay: Underlay = { areConnected: () => true, cardOf: () => ({}), dataPathPortOf: () => vxlanPort, idleLimitOf: () => ipvsTimeout };
+  underlay: Underlay = {
+    areConnected: () => true,
+    cardOf: () => ({}),
+    dataPathPortOf: () => vxlanPort,
+    idleLimitOf: () => ipvsTimeout,
+  };
 
   reaches(a: number, b: number, encrypted: boolean): boolean {
     return this.vxlan.reaches(a, b) && (!encrypted || this.esp.reaches(a, b));

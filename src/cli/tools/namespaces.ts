@@ -70,7 +70,10 @@ function enter(process: Process, namespace: Namespace, argv: readonly string[]):
   };
   entered.set(outside, namespace);
   if (namespace.kind !== 'container')
-    return call(derive(process, { argv, outside, sandbox: sandboxOf(namespace), fs: filesIn(process, namespace) }), 'nsenter');
+    return call(
+      derive(process, { argv, outside, sandbox: sandboxOf(namespace), fs: filesIn(process, namespace) }),
+      'nsenter',
+    );
   const ownProgram: Process['ownProgram'] = (command, asking) => {
     const [, name] = ofNetwork.exec(command) ?? [];
     if (name === undefined) return process.ownProgram?.(command, asking);

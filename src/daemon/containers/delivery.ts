@@ -1,12 +1,16 @@
 // Requests and pings of all clients pass here, where the network may lose them after their route was found.
 import type { Broken, Trouble } from '../../api';
+import { hostOf } from '../../network/address';
 import type { Route, Stay, Tunnel } from '../../network/libnetwork';
 import { openEarlier } from '../../network/libnetwork';
 import { noteTroubles } from '../../network/troubles';
+import type { Micros } from '../../sim';
 import type { HttpOutcome, HttpRequest } from '../../unix';
 import { byteLength } from '../../unix/files/file-facts';
+import { arpTimeout } from '../../unix/programs/connection';
 import { tlsHello } from '../../unix/programs/http';
 import type { Container } from './container';
+import type { ContainerContext } from './context';
 
 /** Bytes of the headers of IP and TCP, and of IP and ICMP. */
 const [tcpHeaders, pingHeaders] = [52, 28];
@@ -65,6 +69,23 @@ export function deliver(
   // Web servers close idle connections themselves, long before IPVS does.
   if (outcome.raw !== undefined || request.isSurvey) noteTroubles(expiry);
   return service === undefined ? outcome : { ...outcome, backend, hasOthers: route.hasOthers };
+}
+
+export const absent = (host: string, after?: Micros): HttpOutcome => ({
+  kind: 'unreachable',
+  cause: 'absent',
+  ...(after && { after }),
+  hops: [`no answer: ${host}`],
+});
+
+/** The outcome for an address on a container's network that has no owner. One that the container has used hangs longer. */
+export function absentFrom({ sandbox }: Container, host: string, { wire, hostname, sim }: ContainerContext): HttpOutcome {
+  const hasService = () =>
+    [...(wire.swarm(hostname, 'a manager')?.all('service') ?? [])].some(({ Endpoint }) =>
+      Endpoint?.VirtualIPs?.some(({ Addr = '' }) => hostOf(Addr) === host),
+    );
+  const hang = sandbox!.arp.miss(host, sim.now, hasService);
+  return absent(host, hang > arpTimeout ? hang : undefined);
 }
 
 /** Whether a ping with so many bytes of data, or its answer, is too large for the path. */

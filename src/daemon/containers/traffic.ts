@@ -11,7 +11,6 @@ import { holdAnswer, timed } from '../../unix/answer-time';
 import type { Connection, Ping, Tap } from '../../unix/capture';
 import { isCaptured, tell, telling } from '../../unix/capture';
 import type { Echo } from '../../unix/process';
-import { arpTimeout } from '../../unix/programs/connection';
 import type { Holder } from '../../unix/programs/http';
 import { certificatesIn, tlsHello, wantsTls } from '../../unix/programs/http';
 import type { Server } from '../guest';
@@ -21,7 +20,7 @@ import { guestNamed } from '../installed-guests';
 import type { Crossing } from '../tunnels';
 import type { Container } from './container';
 import type { ContainerContext } from './context';
-import { deliver, dropsPing, keepAliveOf, stayOf } from './delivery';
+import { absent, absentFrom, deliver, dropsPing, keepAliveOf, stayOf } from './delivery';
 import { describedAnswer, foreignAnswer } from './described-answer';
 import type { Around } from './listening';
 import { isReady, serverOn } from './listening';
@@ -46,9 +45,6 @@ function fromOutside(host: string, port: number, { headers }: HttpRequest): Http
       }
     : { kind: 'refused', hops };
 }
-
-/** `cached`: the time for which the client's kernel still has an ARP entry for the address. */
-const absent = (host: string, cached = 0): HttpOutcome => ({ kind: 'unreachable', cause: 'absent', ...(cached > arpTimeout && { after: cached }), hops: [`no answer: ${host}`] });
 
 function metricsOf(text: string, { path }: HttpRequest, hostname: string): HttpOutcome {
   const hops = [`the engine of ${hostname}`];
@@ -143,8 +139,7 @@ export class Traffic {
     if (found) {
       const { container: target, hops, isBalanced, route } = found;
       const sent = { ...request, client: this.#sourceOf(container, host, isBalanced) };
-      if (target && route?.isOnOverlay)
-        container.sandbox!.arp.confirm(host, isBalanced ? 'virtualIP' : 'container');
+      if (target && route?.isOnOverlay) container.sandbox!.arp.confirm(host, isBalanced ? 'virtualIP' : 'container');
       return this.#tunnelled(this.#crossing(container, host, found.address), { port, request }, () =>
         this.#deliver(route, container, target, port, sent, hops),
       );
@@ -158,7 +153,7 @@ export class Traffic {
       return { kind: 'refused', hops: [`${host}: connection refused`] };
     if (near && this.#isFree(near.networkID, host)) {
       noteTroubles(() => this.#hiding(near.networkID, host, request));
-      return absent(host, container.sandbox!.arp.miss(host, this.context.sim.now));
+      return absentFrom(container, host, this.context);
     }
     const { hostname, wire } = this.context;
     const source = wire.addressOf(hostname);
@@ -174,7 +169,8 @@ export class Traffic {
     request: HttpRequest,
     hops: readonly string[],
   ): HttpOutcome {
-    if (route?.refusedAfter !== undefined) return { kind: 'refused', isOfBalancer: true, after: route.refusedAfter, hops };
+    if (route?.refusedAfter !== undefined)
+      return { kind: 'refused', isOfBalancer: true, after: route.refusedAfter, hops };
     if (!target || target.status === 'paused')
       return { kind: 'unreachable', hops, ...(route?.isAbsent && { cause: 'absent' }) };
     const keepAlive = () =>

@@ -1,4 +1,5 @@
 import type { DnsReply } from '../../api';
+import { NeighbourCache } from '../../network/controller/neighbour-cache';
 import type {
   EndpointOptions,
   LocalNetwork,
@@ -7,7 +8,6 @@ import type {
   SandboxEndpoint,
   SandboxOptions,
 } from '../../network/libnetwork';
-import { NeighbourCache } from '../../network/controller/neighbour-cache';
 import { NetworkError } from '../../network/libnetwork';
 
 /** A network of the node for tests: addresses count upward, names are those of containers. */

@@ -1,6 +1,7 @@
 import type { Node } from '../../api';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
+import { describeTrouble } from '../causes';
 import type { Finding } from '../finding';
 import { aboutNode, hostnameOf, someOf, theSwarm } from '../finding';
 import { addressesOf, isEncrypted } from '../observation';
@@ -82,10 +83,9 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
       return {
         code: 'vxlan-blocked',
         message: say('Names resolve, but no answer arrives {0}: VXLAN packets get lost.', where),
-        fix:
-          isEncrypted(network)
-            ? say('Open {0}/udp and, as the network is encrypted, IP protocol 50 (ESP) {1}.', port, where)
-            : say('Open {0}/udp {1}, both ways. If it is open, watch where the packets stop.', port, where),
+        fix: isEncrypted(network)
+          ? say('Open {0}/udp and, as the network is encrypted, IP protocol 50 (ESP) {1}.', port, where)
+          : say('Open {0}/udp {1}, both ways. If it is open, watch where the packets stop.', port, where),
         command: `sudo tcpdump -ni any udp port ${Number(port)} or esp`,
       };
     case 'esp':
@@ -148,10 +148,7 @@ const noIpvs = (names: string): Advice => ({
   code: 'no-ipvs',
   message: say('Virtual IPs refuse connections from {0}: IPVS is missing there, or its table was emptied.', names),
   evidence: [say("The probe's name resolves there, and its task answers at its own address.")],
-  fix: say(
-    'Load the modules on {0} (for an LXC container, on its host), and restart the engine. Or use endpoint_mode: dnsrr, and publish ports with mode: host.',
-    names,
-  ),
+  fix: describeTrouble({ kind: 'no-ipvs', node: names }).fix,
   command: 'sudo modprobe -a ip_vs ip_vs_rr xt_ipvs && sudo systemctl restart docker',
 });
 

@@ -6,8 +6,9 @@ import { diagnose } from '../diagnose';
 import { read } from '../read';
 import { probeLabel } from '../rules/leftovers';
 import type { TestSwarm } from '../testing/swarm';
-import { intercepted, testSwarm, troubles } from '../testing/swarm';
+import { intercepted, testSwarm, troubles, withEngines } from '../testing/swarm';
 import { askForReal } from './ask';
+import { balancerFindings } from './findings';
 import { planProbe, probe } from './probe';
 
 const timeOf = (swarm: TestSwarm) => ({ pause: (milliseconds: number) => swarm.pass(milliseconds / 1_000) });
@@ -36,6 +37,56 @@ describe('the probe', () => {
     expect(matrix.cells.map(String)).toEqual([`ok,ok,${step}`, `ok,ok,${step}`, `${step},${step},ok`]);
     expect(troubles(findings)).toEqual([expect.stringMatching(pattern)]);
     expect(await objectsOf(swarm.client)).toEqual(['ingress']);
+  });
+
+  it('DISC-114: finds a node without IPVS, and tests the mesh only with a port', async () => {
+    const swarm = await testSwarm();
+    const healthy = await probed(swarm, { published: 18_080 });
+    expect([healthy.matrix.virtualIP.join(), healthy.matrix.mesh?.nodes.join()]).toEqual(['ok,ok,ok', 'ok,ok,ok']);
+    expect(healthy.findings).toEqual([]);
+    await swarm.client.lab.addFault({ kind: 'no ipvs', node: 'swarm-2' });
+    const sick = await probed(swarm, { published: 18_080 });
+    expect([sick.matrix.virtualIP.join(), sick.matrix.mesh?.nodes.join()]).toEqual(['ok,refused,ok', 'ok,refused,ok']);
+    expect(troubles(sick.findings)).toEqual([expect.stringMatching(/^error no-ipvs swarm-2.*dnsrr.*modprobe/)]);
+    const created: ServiceSpec[] = [];
+    const client = intercepted(swarm.client, ({ body }) => body && created.push(body as ServiceSpec));
+    const { matrix, unchecked } = await probed(swarm, {}, client);
+    expect([matrix.mesh, created.at(-1)!.EndpointSpec?.Ports]).toEqual([undefined, []]);
+    expect(unchecked.map(english).join()).toContain('published no port');
+  });
+
+  it.each([
+    ['esp', 'esp-blocked', 'ok,ok,ok'],
+    ['data', 'vxlan-blocked', 'partly,partly,partly'],
+  ] as const)('tells a closed plane "%s" from the other on an encrypted network', async (plane, code, mesh) => {
+    const swarm = await testSwarm();
+    await swarm.network('safe', undefined, { Options: { encrypted: '' } });
+    await swarm.client.lab.addFault({ kind: 'cut', node: 'swarm-3', plane });
+    const { matrix, findings } = await probed(swarm, { network: 'safe', published: 18_080 });
+    expect(findings.map(({ code, subject }) => [code, subject.name])).toEqual([[code, 'swarm-3']]);
+    expect(matrix.mesh?.nodes.join()).toBe(mesh);
+    expect(await objectsOf(swarm.client)).toEqual(['ingress', 'safe']);
+  });
+
+  it("doesn't blame the firewall where the engines' versions can't agree on the encryption", async () => {
+    const swarm = await testSwarm();
+    await swarm.network('safe', undefined, { Options: { encrypted: '' } });
+    await swarm.client.lab.addFault({ kind: 'cut', node: 'swarm-3', plane: 'esp' });
+    const plan = planProbe(await read(swarm.client), { network: 'safe' });
+    const nodes = withEngines(plan.nodes, { 'swarm-3': '29.1.3' });
+    const { findings } = await probe(swarm.client, { ...plan, nodes }, timeOf(swarm));
+    expect(findings.map(({ code }) => code)).toEqual(['engine-fault']);
+  });
+
+  it('names a mesh or a virtual IP that fails although all paths work', async () => {
+    const plan = planProbe(await read((await testSwarm()).client));
+    const cells = plan.nodes.map(() => plan.nodes.map(() => 'ok' as const));
+    const mesh = { port: 80, nodes: ['silent', 'partly', 'ok'] } as const;
+    const findings = balancerFindings(plan, { network: '', nodes: [], cells, virtualIP: ['silent', 'ok', 'ok'], mesh });
+    expect(findings.map(({ code, subject }) => `${code} ${subject.name}`)).toEqual([
+      'vip-failed swarm-1',
+      'mesh-failed swarm-2',
+    ]);
   });
 
   it('runs without privileges, names the nodes that it leaves out, and removes only its own objects', async () => {
@@ -80,7 +131,7 @@ describe('the probe', () => {
     await swarm.client.lab.addFault({ kind: 'failing pull', image: 'box:1' });
     await expect(probed(swarm, { image: 'box:1' })).rejects.toThrow(/no node could run box:1: No such image/);
     await expect(probed(swarm, { network: 'ingress' })).rejects.toThrow('These are: tiny');
-    await expect(probed(swarm, { network: 'tiny' })).rejects.toThrow('needs 6 addresses, and tiny has 5');
+    await expect(probed(swarm, { network: 'tiny' })).rejects.toThrow('needs 7 addresses, and tiny has 5');
     expect(await objectsOf(swarm.client)).toEqual(['ingress', 'tiny']);
   });
 });

@@ -299,7 +299,13 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
       'Other networks with their own MTU or encryption (probe them with --network), and the virtual IPs and ports of your own services (try them with curl).',
     ),
   );
-  const matrix = { network: plan.network?.Name ?? plan.name, nodes: plan.nodes.map(hostnameOf), cells, virtualIP, mesh };
+  const matrix = {
+    network: plan.network?.Name ?? plan.name,
+    nodes: plan.nodes.map(hostnameOf),
+    cells,
+    virtualIP,
+    mesh,
+  };
   const worksPlain = (from: number, to: number) =>
     isEncrypted(plan.network) && members[from]!.round!.reachesPlain(members[to]!.plainAddress);
   const findings = [...pathFindings(plan, cells, worksPlain), ...balancerFindings(plan, matrix)];

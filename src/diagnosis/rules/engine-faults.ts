@@ -66,7 +66,7 @@ function has(node: Node, { releases }: EngineFault): boolean {
 export const agreeOnEncryption = (a: Node, b: Node): boolean =>
   !versionOf(a) || !versionOf(b) || has(a, otherEncryption) === has(b, otherEncryption);
 
-const findingOf = ({ report, fix }: EngineFault) => ({ code: 'engine-fault', cause: report, fix });
+const findingOf = ({ report, fix }: EngineFault) => ({ code: 'engine-fault', cause: report, fix }) as const;
 
 /** The probe's finding shares these parts, so that both become one. */
 export const encryptionFault = findingOf(otherEncryption);

@@ -1,5 +1,5 @@
 import { onTestFinished } from 'vitest';
-import type { ContainerSpec, NetworkCreateRequest, NodeSpec, ServiceSpec, TaskSpec } from '../../api';
+import type { ContainerSpec, NetworkCreateRequest, Node, NodeSpec, ServiceSpec, TaskSpec } from '../../api';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import type { Transport, TransportRequest } from '../../client/transport';
@@ -77,6 +77,13 @@ export function intercepted({ transport }: EngineClient, before: (request: Trans
   };
   return new EngineClient(watched);
 }
+
+/** The same nodes with other versions of the engine, by host name. The others have 28.5.2. */
+export const withEngines = (nodes: readonly Node[], versions: Readonly<Record<string, string>>): Node[] =>
+  nodes.map((node) => {
+    const Engine = { EngineVersion: versions[node.Description!.Hostname!] ?? '28.5.2' };
+    return { ...node, Description: { ...node.Description, Engine } } as Node;
+  });
 
 /** Errors and warnings, each as one text. */
 export const troubles = (findings: readonly Finding[]): string[] =>

@@ -50,7 +50,9 @@ export function nameTroubles(asker: FoundContainer, name: string, isResolved: bo
   const { id, network, services } = named;
   const troubles = services.flatMap((service) => serviceTroubles(engine, service, id, isRequest));
   const isBalanced = !/^tasks\./i.test(name) && services.some(({ Spec }) => Spec.EndpointSpec?.Mode !== 'dnsrr');
-  const lacksIpvs = engine.cluster.faults.list().some((fault) => fault.kind === 'no ipvs' && fault.node === engine.name);
+  const lacksIpvs = engine.cluster.faults
+    .list()
+    .some((fault) => fault.kind === 'no ipvs' && fault.node === engine.name);
   if (isResolved && isBalanced && lacksIpvs) troubles.unshift({ kind: 'no-ipvs', node: engine.name });
   const names = services.map(({ Spec }) => Spec.Name).sort();
   if (names.length > 1) troubles.unshift({ kind: 'ambiguous-name', name: named.name, network, services: names });

@@ -62,7 +62,7 @@ export function pageStrings(): Record<string, string> {
     waits: t('waits'),
     starts: t('starts'),
     runs: t('runs'),
-    stops: t('stops'),
+    stops: t('stops (serves only open connections)'),
     unseen: t('ran, not watched'),
     failed: t('failed'),
     watched: t('a failure counts'),

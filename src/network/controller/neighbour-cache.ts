@@ -1,15 +1,15 @@
 import type { Micros } from '../../sim';
 import { millisecond, second } from '../../sim';
 
-/** The times that a first connection hung on a real kernel, once the address had gone (DISC-112). */
+/** The times that a connection hung on a real kernel, once the address had gone (DISC-112). */
 const hangs = { virtualIP: 10_300 * millisecond, container: 34 * second };
 
 /** The kernel drops unused entries once it has more than these (`gc_thresh1`). */
 const mostEntries = 128;
 
-export interface Neighbour {
+interface Neighbour {
   readonly kind: keyof typeof hangs;
-  /** The time at which the kernel gives up, once a connection has found no answer. */
+  /** The time at which the kernel gives up, once a connection has found no container. */
   readonly failsAt?: Micros;
 }
 
@@ -30,11 +30,12 @@ export class NeighbourCache {
     if (this.#entries.size > mostEntries) this.#entries.delete(oldest!);
   }
 
-  /** Notes a connection to a dead address, and returns how long its entry still lasts. */
-  miss(address: string, now: Micros): Micros {
+  /** Notes a connection to a dead address, and returns how long it hangs. `hasService`: a service still owns that virtual IP. */
+  miss(address: string, now: Micros, hasService: () => boolean): Micros {
     const entry = this.#entries.get(address);
     if (!entry) return 0;
     const { kind, failsAt = now + hangs[kind] } = entry;
+    if (kind === 'virtualIP') return hasService() ? hangs.virtualIP : 0;
     if (failsAt > now) this.#entries.set(address, { kind, failsAt });
     else this.#entries.delete(address);
     return Math.max(0, failsAt - now);

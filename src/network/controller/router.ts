@@ -62,15 +62,14 @@ export class Router {
     this.pointers.forget(networkID);
   }
 
-  #balance(
-    network: LocalNetwork,
-    serviceID: string,
-    address: string,
-    way: readonly string[],
-    stays?: Stay,
-  ): Route {
+  #balance(network: LocalNetwork, serviceID: string, address: string, way: readonly string[], stays?: Stay): Route {
     const { name: node } = this.#node;
-    const refusal = (why: string, refusedAfter = 0) => ({ containerAddress: address, reached: false, refusedAfter, hops: [...way, why] });
+    const refusal = (why: string, refusedAfter = 0) => ({
+      containerAddress: address,
+      reached: false,
+      refusedAfter,
+      hops: [...way, why],
+    });
     const { dataPlane } = this.#surroundings;
     if (dataPlane.withoutIpvs.has(node)) {
       noteTroubles(() => ({ kind: 'no-ipvs', node }));
@@ -113,7 +112,12 @@ export class Router {
     const there = node(target);
     const end = `${name ? `${name} ` : ''}${address} on ${there.name}`;
     if (target === this.#node.number) {
-      return { containerAddress: address, reached: true, isOnOverlay: true, hops: [...way, `overlay ${network.name}, same node`, end] };
+      return {
+        containerAddress: address,
+        reached: true,
+        isOnOverlay: true,
+        hops: [...way, `overlay ${network.name}, same node`, end],
+      };
     }
     const tunnel = new OverlayTunnel(this.#surroundings, network, this.#node, there);
     const isAbsent = network.scope === 'swarm' && tunnel.lacksPeer;

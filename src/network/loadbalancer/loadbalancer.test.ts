@@ -25,26 +25,26 @@ function cluster() {
 }
 
 describe('G: load balancing', () => {
-  it('DISC-70, DISC-72: round robin in the order in which the node met the backends, per node', () => {
+  it('DISC-70, DISC-72: round robin from the newest backend to the oldest, per node', () => {
     const { bed, net, clients, on } = cluster();
-    const [a, b, c] = [0, 1, 2].map((index) => on(index, net));
+    const [a, b, c] = [2, 1, 0].map((index) => on(index, net));
     const route = (index: number) => bed.nodes[index]!.routeAddress(clients[index]!.id, '10.0.1.2');
     expect(addressesBy(() => route(0), 4)).toEqual([a, b, c, a]);
     expect(addressesBy(() => route(1), 2)).toEqual([a, b]);
     expect(addressesBy(() => route(0), 2)).toEqual([b, c]);
   });
 
-  it('DISC-61, DISC-70: disabled backends have weight 0; with none left nothing answers', () => {
+  it('DISC-61, DISC-70: disabled backends have weight 0; with none left it refuses', () => {
     const { bed, net, clients, web, on } = cluster();
     const route = () => bed.nodes[0]!.routeAddress(clients[0]!.id, '10.0.1.2');
-    expect(route()?.containerAddress).toBe(on(0, net));
+    expect(route()?.containerAddress).toBe(on(2, net));
     web[1]!.deactivate();
     bed.settle();
-    expect(addressesBy(route, 3)).toEqual([on(2, net), on(0, net), on(2, net)]);
+    expect(addressesBy(route, 3)).toEqual([on(0, net), on(2, net), on(0, net)]);
     web[0]!.deactivate();
     web[2]!.deactivate();
     bed.settle();
-    expect(route()).toBeUndefined();
+    expect(route()).toMatchObject({ reached: false, refusedAfter: 1_000_000 });
     expect(clients[0]!.resolve('web', 'A').reply.answers).toHaveLength(1);
   });
 

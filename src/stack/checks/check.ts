@@ -40,6 +40,7 @@ import { checkAllowLists, checkProxyNetworks, checkUpstreams } from './rules/pro
 import { checkRabbitHostnames } from './rules/rabbit-hostname';
 import { checkReferences } from './rules/references';
 import { checkRefusals } from './rules/refusals';
+import { checkSharedUpstreams } from './rules/shared-upstream';
 import { checkSlips } from './rules/slips';
 import { checkSubnets } from './rules/subnets';
 import { checkUpdates } from './rules/updates';
@@ -138,6 +139,7 @@ export function* checkingStacks(
       checkProxies,
       () => checkProxyNetworks(view, report, neighbours),
       () => checkUpstreams(view, report, names, contents),
+      () => checkSharedUpstreams(view, report, contents),
       () => checkAllowLists(view, report, neighbours, contents),
       () => checkSharedNames(view, report, neighbours),
       // Last: it leaves out what the others have found wrong.

@@ -92,6 +92,10 @@ const outcomes: Readonly<Record<Balanced, TableCell>> = {
 const balancerTable = ({ nodes, virtualIP, mesh }: Matrix): Table => ({
   title: say('Balancers'),
   header: [say('Node'), say('Virtual IP'), mesh ? say('Routing mesh, port {0}', mesh.port) : say('Routing mesh')],
-  rows: nodes.map((node, at) => [plain(verbatim(node)), outcomes[virtualIP[at]!], outcomes[mesh?.nodes[at] ?? 'unknown']]),
+  rows: nodes.map((node, at) => [
+    plain(verbatim(node)),
+    outcomes[virtualIP[at]!],
+    outcomes[mesh?.nodes[at] ?? 'unknown'],
+  ]),
   legend: say("The task on each node asks the probe's virtual IP, and the published port of its own node."),
 });

@@ -56,7 +56,7 @@ const notes: Readonly<Record<string, Message>> = {
     'Time after the start in which failures don’t count, until the first check succeeds.',
   ),
   stop_grace_period: say(
-    'Time between the stop signal and the kill; 10 seconds by default. The name of the task goes away 2 seconds before the signal.',
+    'Time between the stop signal and the kill; 10 seconds by default. The name of the task goes away 2 seconds before the signal. Open connections last until the task ends.',
   ),
   hostname: say('One more name on all networks of the service. You can use templates such as "{{.Task.Slot}}".'),
   // Networks: API-101

@@ -62,6 +62,8 @@ export function faultText(fault: LabFault, containerName: (id: string) => string
       };
     case 'checksum offload':
       return { label: t('{0} has a faulty checksum offload', fault.node), detail: t('Ping works, TCP doesn’t') };
+    case 'no ipvs':
+      return { label: t('{0} has no IPVS', fault.node), detail: t('Names resolve, virtual IPs refuse') };
     case 'stale record':
       return { label: t('The address of {0} outlives it', containerName(fault.container)), detail: fault.node ?? '' };
     case 'slow node':
@@ -97,6 +99,7 @@ export function faultIcon(kind: LabFault['kind']): string {
     case 'packet loss':
     case 'large packets':
     case 'checksum offload':
+    case 'no ipvs':
       return 'pulse';
     case 'stale record':
       return 'history';

@@ -159,7 +159,7 @@ function barOf(task: Course, end: number, watch: number, delay: number): Bar {
   };
 }
 
-/** Counts the tasks that run at each time. One that stops still serves until it is told to, so it counts until then. */
+/** Counts the tasks that run at each time. A task that stops serves only its open connections (DISC-110), so it doesn't count. */
 function runningOf(bars: readonly Bar[], end: number): [number, number][] {
   const steps = new Map<number, number>([[0, 0]]);
   const step = (at: number, by: number) => steps.set(at, (steps.get(at) ?? 0) + by);

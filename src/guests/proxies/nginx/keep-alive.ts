@@ -10,7 +10,7 @@ export const keepAliveTerms = {
 
 /** The settings that make nginx look a name up while it runs. */
 export const resolving = (host: string, port: number): string =>
-  `resolver 127.0.0.11 valid=5s; set $backend ${host}; proxy_pass http://$backend:${port};`;
+  `resolver 127.0.0.11 valid=5s; set $backend ${host}; proxy_pass http://$backend:${port}; (in every location that names ${host})`;
 
 /** nginx keeps a connection only for an upstream with `keepalive`, and only if the request lets the server keep it too. */
 export function keepsAlive(

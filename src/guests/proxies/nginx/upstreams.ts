@@ -156,7 +156,9 @@ export class Upstreams {
     const servers = this.#backends(authority, usualPorts[scheme] ?? 80, fill, isVariable);
     if (servers.length === 0) logError(this.process, question, 'no live upstreams while connecting to upstream');
     const keeps = keepsAlive(this.#upstream(authority), setting(question.scope ?? [], 'proxy_http_version')?.[0], sent);
-    const patience = timeIn(setting(question.scope ?? [], `${scheme === 'fastcgi' ? scheme : 'proxy'}_connect_timeout`)?.[0]) ?? connectTimeout;
+    const patience =
+      timeIn(setting(question.scope ?? [], `${scheme === 'fastcgi' ? scheme : 'proxy'}_connect_timeout`)?.[0]) ??
+      connectTimeout;
     let status = 502;
     for (const { host, address, port } of servers) {
       if (host === 'unix') return throughSocket(this.process, scheme, sent, hops);

@@ -112,7 +112,7 @@ export const discoveryPages = {
     title: 'nginx keeps the address of a task that has gone',
     what: 'After an update or a crash of the service behind it, nginx answers 502 or 504 until it starts again.',
     rule: 'nginx looks up the names in its settings once. `tasks.NAME` and `dnsrr` give addresses of tasks, and each new task has another one.',
-    mend: 'Use the virtual address of the service, or add `resolver 127.0.0.11 valid=5s` and put the name into a variable.',
+    mend: 'Use the virtual address of the service, or add `resolver 127.0.0.11 valid=5s` and put the name into a variable in each `proxy_pass` to it.',
   },
   'hidden-client': {
     title: 'The allow list doesn’t see the client’s address',

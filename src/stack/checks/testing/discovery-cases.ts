@@ -26,6 +26,10 @@ const withNginx = (file: string) =>
   );
 const files = {
   '/stack/tasks.conf': btoa('allow 192.0.2.1; proxy_pass http://tasks.api:80;'),
+  '/stack/both.conf': btoa('proxy_pass http://api/a; set $to "http://api:80"; proxy_pass $to$request_uri;'),
+  '/stack/apart.conf': btoa(
+    'proxy_pass http://api; set $to api; proxy_pass http://$to:81; set $to other; proxy_pass http://$to;',
+  ),
   '/stack/vip.conf': btoa('allow 127.0.0.1; proxy_pass http://api; server tasks.api resolve; # server tasks.api;'),
 };
 const onSubnet = (subnet: string) =>
@@ -47,7 +51,10 @@ export const discoveryCases = {
       fine: twoNetworks(route).replace('.swarm', '.swarm.network=s_default'),
     },
   ],
-  'stale-upstream': [{ files, bad: withNginx('tasks'), marks: 'web', fine: withNginx('vip') }],
+  'stale-upstream': [
+    { files, bad: withNginx('tasks'), marks: 'web', fine: withNginx('vip') },
+    { files, bad: withNginx('both'), marks: 'web', fine: withNginx('apart') },
+  ],
   'hidden-client': [
     { bad: published('"80:80"'), marks: allowList, fine: published('{target: 80, published: 80, mode: host}') },
     { files, bad: withNginx('tasks'), marks: 'ports', fine: withNginx('vip') },

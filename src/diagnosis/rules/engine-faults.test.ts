@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest';
+import { english } from '../../formats/message';
+import { diagnose } from '../diagnose';
+import { read } from '../read';
+import { testSwarm, troubles, withEngines } from '../testing/swarm';
+
+/** A swarm whose only network has tasks on swarm-1 and swarm-2. The result diagnoses it with other engines. */
+async function swarmOn(network: { Driver?: string; Scope?: string; Options?: Record<string, string> }) {
+  const swarm = await testSwarm();
+  await swarm.network('net', undefined, network);
+  await swarm.create('web', { network: 'net', on: 'swarm-1' });
+  await swarm.create('api', { network: 'net', on: 'swarm-2' });
+  await swarm.pass(60);
+  const observation = await read(swarm.client);
+  return (...versions: string[]) => {
+    const named = Object.fromEntries(versions.map((version, at) => [`swarm-${at + 1}`, version]));
+    const { findings, unchecked } = diagnose({ ...observation, nodes: withEngines(observation.nodes!, named) });
+    return { found: troubles(findings).join('\n'), unchecked: unchecked.map(english).join('\n') };
+  };
+}
+
+it('warns of an encrypted network only between engines that derive different keys', async () => {
+  const encrypted = await swarmOn({ Options: { encrypted: '' } });
+  expect(encrypted('28.5.2+dfsg4', '29.1.3').found).toMatch(
+    /^warning engine-fault.*: net\..*Engine 29\.1\.3 runs on swarm-2.*#51798/,
+  );
+  for (const pair of ['29.2.0 29.2.1', '25.0.14 25.0.15', '28.2.2 28.3.0'])
+    expect(encrypted(...pair.split(' ')).found, pair).toContain('#51798');
+  for (const versions of ['29.0.1 29.2.0', '28.5.2 29.2.1', '28.5.2 29.10.0', '28.5.2 28.5.2 29.1.3', 'dev 29.1.3'])
+    expect(encrypted(...versions.split(' ')).found, versions).toBe('');
+  expect((await swarmOn({}))('28.5.2', '29.1.3').found).toBe('');
+});
+
+it('warns of engines that lose the tasks of other nodes, where they share an overlay', async () => {
+  const plain = await swarmOn({});
+  for (const version of ['28.2.0', '28.2.2', '25.0.11']) expect(plain(version).found, version).toContain('#50129');
+  for (const versions of ['28.1.1', '28.3.0', '25.0.12', '28.5.2 28.5.2 28.2.2'])
+    expect(plain(...versions.split(' ')).found, versions).toBe('');
+});
+
+it("warns of 29.0.0 on a bridge, and says that it can't see the local ones", async () => {
+  const bridge = await swarmOn({ Driver: 'bridge', Scope: 'swarm' });
+  expect(bridge('29.0.0').found).toContain('#51491');
+  expect(bridge('29.0.1')).toEqual({ found: '', unchecked: expect.not.stringContaining('29.0.0') });
+  expect((await swarmOn({}))('29.0.0')).toEqual({ found: '', unchecked: expect.stringContaining('29.0.0') });
+});

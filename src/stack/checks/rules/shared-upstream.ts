@@ -1,0 +1,39 @@
+import { say } from '../diagnostic';
+import type { Report } from '../report';
+import type { StackView } from '../stack-view';
+import type { FileContents } from './files';
+import { settingFiles } from './proxy-paths';
+
+/** The host and port of a `proxy_pass`; undefined for an address, or while a variable is left in them. */
+function placeOf(url: string): { readonly host: string; readonly key: string } | undefined {
+  const [, scheme, host, port] = /^(https?):\/\/([\w.-]+)(?::(\d+))?(?:$|\/|\$(?:request_)?uri)/.exec(url) ?? [];
+  if (host === undefined || /^[\d.]+$/.test(host)) return undefined;
+  return { host, key: `${host.toLowerCase()}:${port ?? (scheme === 'https' ? 443 : 80)}` };
+}
+
+/** nginx asks no resolver for a variable whose host and port another `proxy_pass` names directly (DISC-115). */
+export function checkSharedUpstreams(view: StackView, report: Report, contents: FileContents): void {
+  for (const [name, service] of contents.size > 0 ? view.services : []) {
+    if (!/nginx|openresty/.test(service.image ?? '')) continue;
+    const text = settingFiles(view, service, contents).replace(/["']/g, '');
+    const groups = [...text.matchAll(/\bupstream\s+([\w.-]+)/g)].map(([, group]) => group);
+    const values = [...text.matchAll(/\bset\s+\$(\w+)\s+([^\s;]+)\s*;/g)];
+    const passes = [...text.matchAll(/\bproxy_pass\s+([^\s;]+)/g)];
+    const fixed = new Set(passes.flatMap(([, url = '']) => (url.includes('$') ? [] : (placeOf(url)?.key ?? []))));
+    const hosts = passes.flatMap(({ 1: url = '', index }) => {
+      const filled = url.replace(/\$\{(\w+)\}|\$(\w+)/g, (whole, braced, plain) => {
+        const given = values.filter(([, variable]) => variable === (braced ?? plain));
+        return (given.findLast((value) => value.index < index) ?? given[0])?.[2] ?? whole;
+      });
+      const place = placeOf(url) ? undefined : placeOf(filled);
+      return place && fixed.has(place.key) && !groups.includes(place.host) ? place.host : [];
+    });
+    for (const host of new Set(hosts)) {
+      const message = say(
+        'nginx doesn’t look up "{0}" again for the variable, because another proxy_pass has that name without one. Use the variable in each proxy_pass to "{0}".',
+        host,
+      );
+      report.add(view, ['services', name], 'warning', 'stale-upstream', message, { key: true });
+    }
+  }
+}
