@@ -164,10 +164,10 @@ export function* askHttp(process: Process, address: string, port: number, given:
   const own = connections.get(process.signals) ?? new Connections();
   connections.set(process.signals, own);
   const kept = given.isSequel && own.to(address, port, process.sim.now);
-  const { keepAlive, isBound, ...rest } = given;
+  const { keepAlive, isBound } = given;
   const request = kept
-    ? { ...rest, kept: { ...kept, idle: Math.min(kept.idle, keepAlive || kept.idle), ...(isBound && { isBound }) } }
-    : rest;
+    ? { ...given, kept: { ...kept, idle: Math.min(kept.idle, keepAlive || kept.idle), ...(isBound && { isBound }) } }
+    : given;
   const outcome = process.outside
     ? yield* process.outside.http(process, address, port, request)
     : yield* throughProxy(process, request, process.http(address, port, request));

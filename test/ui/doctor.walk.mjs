@@ -29,6 +29,7 @@ export default async function walk(workbench, step) {
     await workbench.pick('Choose the network to probe', 'A temporary network');
     await shows('From / to');
     assert.equal(await page.getByRole('cell', { name: '✓✓✓' }).count(), 9);
+    assert.equal(await page.getByRole('cell', { name: 'works' }).count(), 3);
     await press('What If');
     await shows('no task moves');
     await workbench.shot('healthy');

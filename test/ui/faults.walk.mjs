@@ -68,6 +68,9 @@ export default async function walk(workbench, step) {
     await workbench.pick('Choose a fault', /checksum offload/);
     await workbench.pick(/node/i, /^swarm-1/);
     await workbench.row('Faults', 'swarm-1 has a faulty checksum offload');
+    await workbench.runCommand('Swarmscope: Break Something…', /^Take IPVS/);
+    await workbench.pick(/node/i, /^swarm-3/);
+    await workbench.row('Faults', 'swarm-3 has no IPVS');
     await workbench.themeOfShots('light');
     await workbench.shot('network-light');
     await workbench.themeOfShots('dark');

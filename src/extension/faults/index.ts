@@ -40,10 +40,12 @@ const dropLargePackets: Ask = async (app, input) => {
   return node && largest ? { kind: 'large packets', node: node.name, largest } : undefined;
 };
 
-const breakChecksums: Ask = async (app, input) => {
-  const node = await target(app, 'node', input);
-  return node && { kind: 'checksum offload', node: node.name };
-};
+const ofNode =
+  (kind: 'checksum offload' | 'no ipvs'): Ask =>
+  async (app, input) => {
+    const node = await target(app, 'node', input);
+    return node && { kind, node: node.name };
+  };
 
 const slowNode: Ask = async (app, input) => {
   const node = await target(app, 'node', input);
@@ -93,7 +95,8 @@ const asks: Readonly<Record<string, { readonly kind: LabFault['kind']; readonly 
   cutNode: { kind: 'cut', ask: cut },
   closePort: { kind: 'cut', ask: closePort },
   dropLargePackets: { kind: 'large packets', ask: dropLargePackets },
-  breakChecksums: { kind: 'checksum offload', ask: breakChecksums },
+  breakChecksums: { kind: 'checksum offload', ask: ofNode('checksum offload') },
+  removeIpvs: { kind: 'no ipvs', ask: ofNode('no ipvs') },
   leaveStaleRecord: { kind: 'stale record', ask: ofContainer('stale record') },
   slowNode: { kind: 'slow node', ask: slowNode },
   losePackets: { kind: 'packet loss', ask: losePackets },
@@ -198,6 +201,8 @@ function askTitle(id: string): string {
       return t('Drop large packets (MTU)…');
     case 'breakChecksums':
       return t('Break a node’s checksum offload…');
+    case 'removeIpvs':
+      return t('Take IPVS from a node…');
     case 'leaveStaleRecord':
       return t('End a task and keep its address…');
     case 'slowNode':

@@ -90,8 +90,8 @@ export function verdictText(plan: Plan): string {
   ].join(', ');
 }
 
-export const outageText = ({ milliseconds }: Outage): string =>
-  milliseconds === undefined ? 'stays down' : `is down for about ${seconds(Math.max(100, milliseconds))}`;
+export const outageText = ({ milliseconds, keepsConnections }: Outage): string =>
+  milliseconds === undefined ? 'stays down' : `is down for about ${seconds(Math.max(100, milliseconds))}${keepsConnections ? '; open connections last until the old task ends' : ''}`;
 
 /** The doubts, with the images that none of them names. */
 export function notChecked({ doubts, assumedImages = [], meantImages = {} }: Plan): string[] {

@@ -23,6 +23,8 @@ export interface Outage {
   readonly service: string;
   /** Absent if it doesn't come back. */
   readonly milliseconds?: number;
+  /** An old task uses its grace period meanwhile, and serves its open connections (DISC-110). */
+  readonly keepsConnections?: true;
 }
 
 export const outagesOf = ({ rollouts, pending }: Plan): Outage[] =>
@@ -32,17 +34,23 @@ export const outagesOf = ({ rollouts, pending }: Plan): Outage[] =>
       // A task that crashes again and again may run at the last moment.
       const failing = new Set(pending.flatMap((one) => (one.service === service ? one.slot : [])));
       const isBack = capacity.at(-1)!.running > 0 && tasks.some(({ slot }) => !failing.has(slot));
-      return isBack ? { service, milliseconds: silentTime(tasks) } : { service };
+      if (!isBack) return { service };
+      const milliseconds = silentTime(tasks, leavesAfter);
+      const keepsConnections = milliseconds - silentTime(tasks, Infinity) > promptStop;
+      return { service, milliseconds, ...(keepsConnections && { keepsConnections }) };
     });
 
-/** A task gets no more requests this many milliseconds after it was told to stop, however long it then runs (ORCH-120). */
+/** A task gets no new connections this many milliseconds after it was told to stop, however long it then runs (ORCH-120). */
 const leavesAfter = 1_000;
 
-/** The milliseconds in which no task gets requests. */
-function silentTime(tasks: readonly TaskCourse[]): number {
+/** A task that heeds its stop signal has ended within this many milliseconds. */
+const promptStop = 3_000;
+
+/** The milliseconds in which no task serves, if each does so for `lasts` after it was told to stop. */
+function silentTime(tasks: readonly TaskCourse[], lasts: number): number {
   const spans = tasks.flatMap(({ states, stopAt = Infinity }) => {
     const at = states.findIndex(({ state }) => state === 'running');
-    return at < 0 ? [] : { from: states[at]!.at, to: Math.min(states[at + 1]?.at ?? Infinity, stopAt + leavesAfter) };
+    return at < 0 ? [] : { from: states[at]!.at, to: Math.min(states[at + 1]?.at ?? Infinity, stopAt + lasts) };
   });
   let [sum, served] = [0, 0];
   for (const { from, to } of spans.sort((a, b) => a.from - b.from)) {
