@@ -83,6 +83,14 @@ describe('the verdict of a plan', () => {
     }
   });
 
+  it('DISC-110: says that open connections outlast the start of an outage, where the old task uses its grace period', async () => {
+    const slow = { image: 'alpine', command: ['sleep', '9d'], stop_grace_period: '30s' };
+    const textOf = async (before: object) =>
+      planText(await plan(web({ ...before, environment: { A: '1' } }), await swarmAfter(web(before))));
+    expect(await textOf(slow)).toMatch(/is down for about 3\d.*; open connections last until the old task ends/);
+    expect(await textOf({ image: 'nginx' })).toMatch(/is down for about [\d.]+s\n/);
+  });
+
   it('comes first, before the outage of a single replica and the assumptions', async () => {
     const deploy = { resources: { limits: { memory: '512M' } } };
     const stack = web({ deploy, stop_grace_period: '1m', networks: ['back'] }, { networks: { back: {} } });
