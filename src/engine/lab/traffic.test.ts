@@ -28,12 +28,12 @@ async function said(script: string): Promise<string[]> {
 it('DISC-110: an open connection lasts as long as its task, and new ones are refused meanwhile', async () => {
   const lines = await said(`create web --stop-grace-period 20s nginx sh -c 'nginx -g "daemon off;" & wait'; sleep 2
     docker exec -d client sh -c "for i in \\$(seq 60); do $request; sleep 1; done | nc web 80 >/log"
-    sleep 2; docker service update -d --force web; sleep 5; timed web
+    sleep 2; docker service update -d --force web; sleep 5; timed web; timed web
     for kept in '' ',"kept":{"idle":5}'; do
       echo = $(lab http '{"from":"client","url":"http://web"'$kept'}' | jq -r .outcome)
     done
     sleep 60; echo = $(inside 'grep -c ^HTTP /log')`);
-  expect(lines).toEqual(['(7) after 1000', 'refused', 'answer', expect.stringMatching(/^2[3-6]$/)]);
+  expect(lines).toEqual(['(7) after 0', '(7) after 1000', 'refused', 'answer', expect.stringMatching(/^2[3-6]$/)]);
 });
 
 it("DISC-111: the client's node answers a ping to a virtual IP", async () => {

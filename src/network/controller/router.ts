@@ -1,4 +1,5 @@
 import { balancerNamespace } from '../../api';
+import type { Micros } from '../../sim';
 import { second } from '../../sim';
 import type { LocalNetwork, Route, Stay } from '../libnetwork';
 import type { FirewallMarks } from '../loadbalancer/firewall-marks';
@@ -13,6 +14,7 @@ export class Router {
   readonly #node: FabricNode;
   readonly #marks: FirewallMarks;
   readonly pointers = new RoundRobin();
+  #refusedAt = Number.NEGATIVE_INFINITY;
 
   constructor(surroundings: Surroundings, node: FabricNode, marks: FirewallMarks) {
     this.#surroundings = surroundings;
@@ -82,9 +84,8 @@ export class Router {
     );
     const chosen = this.pointers.next(network.id, serviceID, backends, stays);
     if (!chosen) {
-      // A container takes IPVS's refusal only when it sends its first packet again (DISC-110).
       const why = 'connection refused: all tasks are stopping, and serve only their open connections';
-      return refusal(why, network.ingress ? 0 : second);
+      return refusal(why, network.ingress ? 0 : this.#refusalDelay());
     }
     const { endpointIP, serviceName: service, name, staleFrom } = chosen.record;
     const mark = this.#marks.markOf(network.id, serviceID);
@@ -104,6 +105,14 @@ export class Router {
     if (heir) return { ...this.#arrive(network, heir.node, endpointIP, hops), service, idleLimit };
     hops.push('no answer: no container has this address');
     return { containerAddress: endpointIP, reached: false, isAbsent: true, hops };
+  }
+
+  /** IPVS refuses by ICMP, which the kernel sends once a second. A client that gets none tries again after a second (DISC-110). */
+  #refusalDelay(): Micros {
+    const { now } = this.#surroundings.sim;
+    const delay = now - this.#refusedAt < second ? second : 0;
+    this.#refusedAt = now + delay;
+    return delay;
   }
 
   /** Over the bridge of the overlay, or in a VXLAN packet to the node of the address. */

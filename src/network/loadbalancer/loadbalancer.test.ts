@@ -44,7 +44,7 @@ describe('G: load balancing', () => {
     web[0]!.deactivate();
     web[2]!.deactivate();
     bed.settle();
-    expect(route()).toMatchObject({ reached: false, refusedAfter: 1_000_000 });
+    expect([route(), route()]).toMatchObject([{ refusedAfter: 0 }, { refusedAfter: 1_000_000 }]);
     expect(clients[0]!.resolve('web', 'A').reply.answers).toHaveLength(1);
   });
 
