@@ -123,7 +123,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
     '#surroundings #node #endpoints #gateway',
   ],
   'network/controller/gateway-bridge.ts GatewayBridge': ['#network', '#local #endpoints #make'],
-  'network/controller/router.ts Router': ['pointers', '#surroundings #node #marks'],
+  'network/controller/router.ts Router': ['pointers', '#surroundings #node #marks #refusedAt'],
   'network/loadbalancer/firewall-marks.ts FirewallMarks': ['#joined #stays #marks #next', ''],
   'network/loadbalancer/virtual-server.ts RoundRobin': ['#last', ''],
   'network/eras/old-discovery.ts OldDiscovery': ['store #stale', 'era #sim'],
