@@ -79,7 +79,11 @@ export const absent = (host: string, after?: Micros): HttpOutcome => ({
 });
 
 /** The outcome for an address on a container's network that has no owner. One that the container has used hangs longer. */
-export function absentFrom({ sandbox }: Container, host: string, { wire, hostname, sim }: ContainerContext): HttpOutcome {
+export function absentFrom(
+  { sandbox }: Container,
+  host: string,
+  { wire, hostname, sim }: ContainerContext,
+): HttpOutcome {
   const hasService = () =>
     [...(wire.swarm(hostname, 'a manager')?.all('service') ?? [])].some(({ Endpoint }) =>
       Endpoint?.VirtualIPs?.some(({ Addr = '' }) => hostOf(Addr) === host),

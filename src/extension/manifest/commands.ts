@@ -365,6 +365,13 @@ export const commands = {
     changes: 'swarm',
     palette: false,
   },
+  removeIpvs: {
+    title: ['Take IPVS Away…', '移除 IPVS…'],
+    icon: 'pulse',
+    enablement: simulated,
+    changes: 'swarm',
+    palette: false,
+  },
   leaveStaleRecord: {
     title: ['Leave a Stale Record…', '留下过期记录…'],
     icon: 'history',

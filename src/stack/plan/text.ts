@@ -91,7 +91,9 @@ export function verdictText(plan: Plan): string {
 }
 
 export const outageText = ({ milliseconds, keepsConnections }: Outage): string =>
-  milliseconds === undefined ? 'stays down' : `is down for about ${seconds(Math.max(100, milliseconds))}${keepsConnections ? '; open connections last until the old task ends' : ''}`;
+  milliseconds === undefined
+    ? 'stays down'
+    : `is down for about ${seconds(Math.max(100, milliseconds))}${keepsConnections ? '; open connections last until the old task ends' : ''}`;
 
 /** The doubts, with the images that none of them names. */
 export function notChecked({ doubts, assumedImages = [], meantImages = {} }: Plan): string[] {
