@@ -31,16 +31,10 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, variables, de
   const { stack, refusal, rollouts, pending, lostNames, doubts } = plan;
   const { assumedImages = [], failures = [], flaws = [] } = plan;
   const warnings = warningTexts(plan);
-  const outages = outagesOf(plan).map(({ service, milliseconds, keepsConnections }) =>
+  const outages = outagesOf(plan).map(({ service, milliseconds }) =>
     milliseconds === undefined
       ? t('{0} stays down.', service)
-      : keepsConnections
-        ? t(
-            '{0} is down for about {1}. Open connections last until the old task ends.',
-            service,
-            durationText(milliseconds),
-          )
-        : t('{0} is down for about {1}.', service, durationText(milliseconds)),
+      : t('{0} is down for about {1}.', service, durationText(milliseconds)),
   );
   // A job runs again, and an update goes on, with the same spec.
   const changed = new Set(plan.objects.map(({ name }) => name));
