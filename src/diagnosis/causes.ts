@@ -277,6 +277,7 @@ const observed = {
   'mesh-failed': { page: pages.doctor },
   'probe-leftovers': { page: pages.doctor },
   'probe-failed': { page: pages.doctor },
+  'wait-timeout': { page: pages.doctor },
   'what-if-failed': { page: pages.doctor },
 } as const satisfies Readonly<Record<string, Codes>>;
 

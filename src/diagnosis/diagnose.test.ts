@@ -17,7 +17,7 @@ const Healthcheck = { Test: ['CMD', 'false'], Interval: 2e9, Retries: 2 };
 const hostPort = { EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 8080, PublishMode: 'host' }] } } as const;
 
 describe('a healthy swarm', () => {
-  it('has no trouble with jobs, one-shots, timers, old failures, a rollback and a drained node', async () => {
+  it('has no trouble with jobs, one-shots, timers, old failures and a drained node, and a warning for a rollback', async () => {
     const swarm = await testSwarm();
     await swarm.network('front');
     await swarm.create('agent', { ...global, network: 'front' });
@@ -34,19 +34,20 @@ describe('a healthy swarm', () => {
     await swarm.pass(30);
     await swarm.update('web', {
       replicas: 3,
-      script: 'exit 1',
+      script: 'echo bad flag; exit 1',
       UpdateConfig: { Parallelism: 1, FailureAction: 'rollback' },
     });
     await swarm.changeNode('swarm-3', { Availability: 'drain' });
     await swarm.pass(120);
-    await finds(swarm);
+    const rolledBack = /^warning rolled-back web.*Log: bad flag/;
+    await finds(swarm, rolledBack);
     expect(diagnose(await read(swarm.client)).findings.map(({ severity, code }) => `${severity} ${code}`)).toEqual([
+      'warning rolled-back',
       'note single-manager',
-      'note rolled-back',
     ]);
     await swarm.client.lab.power('swarm-3', 'off');
     await swarm.pass(60);
-    await finds(swarm);
+    await finds(swarm, rolledBack);
   });
 
   it('has none at any moment of a start and an update', async () => {

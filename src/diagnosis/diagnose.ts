@@ -12,6 +12,7 @@ import { engineFaults, uncheckedEngines } from './rules/engine-faults';
 import { gossip } from './rules/gossip';
 import { leftovers, probeLabel } from './rules/leftovers';
 import { managerCount } from './rules/manager-count';
+import { noIngress } from './rules/no-ingress';
 import { noManager } from './rules/no-manager';
 import { nodeDown } from './rules/node-down';
 import { quorum } from './rules/quorum';
@@ -30,6 +31,7 @@ const rules: readonly ((swarm: Observation) => Finding[])[] = [
   engineFaults,
   certificate,
   managerCount,
+  noIngress,
   subnetFull,
   subnetOverlap,
   ambiguousName,
@@ -49,7 +51,7 @@ export function diagnose(swarm: Observation, counts?: (service: Service) => bool
     ...rules.flatMap((rule) => rule(swarm)),
     ...judged.flatMap((service) => diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm)),
   ]).filter((finding) => !counts || (finding.services?.some((id) => ids.has(id)) ?? true));
-  return { findings, unchecked: [...uncheckedOf(swarm, services, findings), ...uncheckedEngines(swarm)] };
+  return { findings, unchecked: [...uncheckedOf(swarm, services), ...uncheckedEngines(swarm)] };
 }
 
 /** Makes one finding of each cause: the later ones become evidence of the first. The worst findings come first. */

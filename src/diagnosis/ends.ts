@@ -1,7 +1,7 @@
 // Reads from a task that has ended why it did: on purpose, by its health check, or with its node.
 import type { Service, Task } from '../api';
 import type { Observation } from './observation';
-import { byID, tasksByNode } from './observation';
+import { isJob, tasksByNode } from './observation';
 
 export const minute = 60_000;
 const defaultRestartDelay = 5_000;
@@ -15,6 +15,10 @@ export const restartDelayOf = ({ Spec }: Task): number =>
 export const restarts = ({ Spec }: Task): boolean => (Spec.RestartPolicy?.Condition || 'any') === 'any';
 
 export const publishesPorts = ({ Spec }: Service): boolean => Boolean(Spec.EndpointSpec?.Ports?.length);
+
+/** Whether a task has ended with 0 for good, although its service is a server. */
+export const isStoppedServer = (service: Service, task: Task): boolean =>
+  task.Status.State === 'complete' && !isJob(service) && !restarts(task) && publishesPorts(service);
 
 function commandOf({ Spec }: Task): string {
   const { Command, Args } = Spec.ContainerSpec ?? {};
@@ -63,27 +67,33 @@ export function repeatsOnPurpose(service: Service, task: Task, current: Task): b
 }
 
 /** An engine reports the containers that it lost in a reboot in these words. */
-const isLost = ({ Status: { State, Err = '' } }: Task): boolean =>
+export const isLost = ({ Status: { State, Err = '' } }: Task): boolean =>
   State === 'failed' && /exit \(255\)|No such container/.test(Err);
 
+/** A restart of an engine ends a task with 0, or with the signal that stops it. */
+const wasStopped = (task: Task): boolean =>
+  lifeOf(task) >= 10_000 + restartDelayOf(task) &&
+  (task.Status.State === 'complete' || /exit \((255|137|143)\)/.test(task.Status.Err ?? ''));
+
+const tasksBeside = (task: Task, swarm: Observation) => tasksByNode(swarm).get(task.NodeID) ?? [];
+
+/** Whether a task was stopped, and no other of its service on that node. A program that ends itself does so again and again. */
+export const isSingleStop = (task: Task, swarm: Observation): boolean =>
+  wasStopped(task) &&
+  !tasksBeside(task, swarm).some((other) => other !== task && other.ServiceID === task.ServiceID && wasStopped(other));
+
 /**
- * Whether a restart of its node or engine ended a task. The engine then reports to the managers again, and all of its
- * tasks end at one moment.
+ * Whether a restart of its node or engine ended a task: tasks of several services then end at one moment. The node's
+ * `UpdatedAt` is no sign, because it changes whenever the last task leaves one of its networks.
  */
 export function isInterrupted(task: Task, swarm: Observation): boolean {
-  const { State, Err = '', Timestamp } = task.Status;
-  if (Err.includes('No such container')) return true;
-  if ((State !== 'complete' && State !== 'failed') || lifeOf(task) < 10_000 + restartDelayOf(task)) return false;
+  if (task.Status.Err?.includes('No such container')) return true;
+  if (!wasStopped(task)) return false;
   const isNear = (time: string | undefined, most: number) =>
-    Math.abs(Date.parse(time ?? '') - Date.parse(Timestamp)) < most;
+    Math.abs(Date.parse(time ?? '') - Date.parse(task.Status.Timestamp)) < most;
   if (task.NodeID === swarm.self?.NodeID && isNear(swarm.started, 3_000)) return true;
-  // Labels change a node too, so an end with an error of the program's own doesn't count.
-  if (State === 'failed' && !/exit \((255|137|143)\)/.test(Err)) return false;
-  if (isNear(byID(swarm.nodes, task.NodeID)?.UpdatedAt, 1_000)) return true;
-  return (
-    isLost(task) &&
-    (tasksByNode(swarm).get(task.NodeID) ?? []).some(
-      (other) => other.ServiceID !== task.ServiceID && isLost(other) && isNear(other.Status.Timestamp, 500),
-    )
+  const others = tasksBeside(task, swarm).filter(
+    (other) => other.ServiceID !== task.ServiceID && wasStopped(other) && isNear(other.Status.Timestamp, 500),
   );
+  return others.length > 0 && ((isLost(task) && others.some(isLost)) || isSingleStop(task, swarm));
 }

@@ -81,6 +81,9 @@ const signs = [
   /fail|denied|refused|cannot|can't|not found|required|must/i,
 ];
 
+export const showsError = (log: readonly string[]): boolean =>
+  log.some((line) => signs.some((sign) => sign.test(line)));
+
 function errorLine(log: readonly string[]): string | undefined {
   // Frames of a stack trace often have "Error" in a name.
   const lines = log

@@ -24,6 +24,8 @@ export interface Finding<Code extends string = string> {
   readonly fix: Message;
   /** A command for that step. Words in capitals are for the user to replace. */
   readonly command?: string | undefined;
+  /** A rollback may help, but only the user knows whether the previous version ran. */
+  readonly mayRollBack?: boolean;
   /** IDs of the services that are affected. Absent when the whole swarm is. */
   readonly services?: readonly string[] | undefined;
   /** ID of the task whose log shows the cause. */
@@ -35,6 +37,8 @@ export interface Finding<Code extends string = string> {
 export interface ServiceFinding extends Finding<FindingCode> {
   /** The cause in a few words, for a row: "no such image". */
   readonly reason: Message;
+  /** The task could run if other tasks made room for it. */
+  readonly needsRoom?: boolean;
 }
 
 export interface Diagnosis {

@@ -78,4 +78,10 @@ export const stackOf = ({ Spec }: Service): string | undefined => Spec.Labels?.[
 export const isJob = ({ Spec: { Mode } }: Service): boolean => Boolean(Mode?.ReplicatedJob || Mode?.GlobalJob);
 export const isUpdating = ({ UpdateStatus }: Pick<Service, 'UpdateStatus'>): boolean =>
   UpdateStatus?.State === 'updating' || UpdateStatus?.State === 'rollback_started';
+/** Whether an update runs the old and the new task on the same files at once. */
+export const sharesDataInUpdates = ({ Spec }: Service): boolean =>
+  [Spec.UpdateConfig?.Order, Spec.RollbackConfig?.Order].includes('start-first') &&
+  (Spec.TaskTemplate.ContainerSpec?.Mounts ?? []).some(
+    ({ Type, Source, ReadOnly }) => Type !== 'tmpfs' && Source && !ReadOnly,
+  );
 export const isGlobal = ({ Spec: { Mode } }: Service): boolean => Boolean(Mode?.Global || Mode?.GlobalJob);

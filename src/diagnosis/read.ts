@@ -102,13 +102,15 @@ export async function read(
   const logs = new Map<string, readonly string[]>();
   const trustRoot = cluster?.TLSInfo?.TrustRoot ?? self?.Cluster?.TLSInfo?.TrustRoot;
   const now = time || latestChange([...(nodes ?? []), ...(tasks ?? [])]);
-  const swarm: Observation = { now, self, trustRoot, nodes, services, tasks, networks, logs, unread };
+  // An engine creates its default bridge anew at each start.
+  const started = listed?.find(({ Name }) => Name === 'bridge')?.Created;
+  const swarm: Observation = { now, started, self, trustRoot, nodes, services, tasks, networks, logs, unread };
   const crashed = (services ?? [])
     .filter(counts ?? (() => true))
     .filter(({ ID }) =>
       tasksByService(swarm)
         .get(ID)
-        ?.some(({ Status }) => Status.State === 'failed' || Status.State === 'complete'),
+        ?.some(({ Status }) => ['failed', 'complete', 'starting'].includes(Status.State)),
     )
     .flatMap((service) => diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm))
     .flatMap(({ task }) => (task && byID(tasks, task)) || [])

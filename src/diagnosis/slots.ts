@@ -28,10 +28,7 @@ export interface ServiceView {
   readonly swarm: Observation;
 }
 
-export interface Symptom extends Omit<ServiceFinding, 'subject' | 'services'> {
-  /** The task could run if other tasks made room for it. */
-  readonly needsRoom?: boolean;
-}
+export type Symptom = Omit<ServiceFinding, 'subject' | 'services'>;
 
 export type ServiceRule = (view: ServiceView) => Symptom | undefined;
 

@@ -2,7 +2,7 @@
 import type { Service, Task } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
-import { lifeOf, minute, repeatsOnPurpose, restartDelayOf, restarts } from './ends';
+import { isStoppedServer, lifeOf, minute, repeatsOnPurpose, restartDelayOf, restarts } from './ends';
 import type { ServiceFinding } from './finding';
 import { verbatim } from './finding';
 import type { Observation } from './observation';
@@ -96,8 +96,10 @@ export function stateOf(service: Service, tasks: readonly Task[] | undefined, sw
   return { ...counts, kind: 'changing', findings, reason: warning?.reason ?? step };
 }
 
-function isDone({ current, tasks }: Slot, service: Service): boolean {
-  if (current.Status.State === 'complete' && (isJob(service) || !restarts(current))) return true;
+/** Whether a slot has done its work: for good, or until its next run. */
+export function isDone({ current, tasks }: Slot, service: Service): boolean {
+  if (current.Status.State === 'complete' && (isJob(service) || !restarts(current)))
+    return !isStoppedServer(service, current);
   if (isJob(service) || current.Status.State === 'running') return false;
   const last = tasks[isLive(current) ? tasks.indexOf(current) + 1 : 0];
   return last !== undefined && hasSpec(last, current.Spec) && repeatsOnPurpose(service, last, current);
@@ -107,10 +109,13 @@ function isDone({ current, tasks }: Slot, service: Service): boolean {
 function hasLasted({ current, tasks }: Slot, { service, swarm }: ServiceView): boolean {
   const before = tasks[tasks.indexOf(current) + 1];
   const age = since(swarm, current.Status.Timestamp);
+  // A first start has no update that would watch it.
+  if (!before && !service.PreviousSpec)
+    return age >= Math.min(minute, (service.Spec.UpdateConfig?.Monitor || 0) / 1e6 || lastingTime);
   if (!before || age > 2 * minute || !hasSpec(before, current.Spec)) return age >= lastingTime;
   if (repeatsOnPurpose(service, before, current)) return true;
   const hasCrashed =
-    ['failed', 'complete'].includes(before.Status.State) && lifeOf(before) < minute + restartDelayOf(before);
+    ['failed', 'complete'].includes(before.Status.State) && lifeOf(before) < minute / 2 + restartDelayOf(before);
   return age >= Math.max(lastingTime, hasCrashed ? 1.5 * Math.min(minute, lifeOf(before)) : 0);
 }
 

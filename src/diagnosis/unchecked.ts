@@ -3,15 +3,15 @@ import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
 import { english, say } from '../formats/message';
 import { expiryOf } from '../swarm/ca/authority';
-import type { Finding } from './finding';
 import { hostnameOf, someOf } from './finding';
+import { restartedNodes } from './nodes';
 import type { Observation } from './observation';
-import { attachmentsOf, isDown, tasksByService } from './observation';
+import { attachmentsOf, isDown, isJob, tasksByService } from './observation';
 import { heardNetworks } from './records';
-import { isLive } from './slots';
+import { stateOf } from './state';
 
 /** The questions about these services and their swarm that the observation leaves open. */
-export function uncheckedOf(swarm: Observation, services: readonly Service[], findings: readonly Finding[]): Message[] {
+export function uncheckedOf(swarm: Observation, services: readonly Service[]): Message[] {
   const open = [...groupBy(swarm.unread ?? [], ({ why }) => english(why)).values()].map((group) =>
     say(
       'Requests that failed ({0}). Try them by hand: {1}',
@@ -24,16 +24,29 @@ export function uncheckedOf(swarm: Observation, services: readonly Service[], fi
   const list = (names: readonly string[], text: (names: string) => Message) =>
     names.length > 0 && open.push(text(someOf(names.toSorted())));
 
-  const sick = new Set(findings.flatMap((finding) => (finding.severity === 'error' && finding.services) || []));
-  const isMoving = ({ ID, UpdateStatus }: Service) =>
-    UpdateStatus?.State === 'updating' ||
-    UpdateStatus?.State === 'rollback_started' ||
-    tasksByService(swarm)
-      .get(ID)
-      ?.some((task) => isLive(task) && task.Status.State !== 'running');
+  const states = services.map((service) => ({
+    service,
+    ...stateOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm),
+  }));
+  const namesOf = (test: (state: (typeof states)[number]) => boolean) =>
+    states.filter(test).map(({ service }) => service.Spec.Name);
   list(
-    services.filter((one) => !sick.has(one.ID) && isMoving(one)).map(({ Spec }) => Spec.Name),
+    namesOf(({ kind }) => kind === 'changing'),
     (names) => say('Services that are still starting or updating: {0}. Ask again in a minute.', names),
+  );
+  list(
+    namesOf(
+      ({ kind, completed, service }) =>
+        kind === 'well' &&
+        completed > 0 &&
+        !isJob(service) &&
+        (service.Spec.TaskTemplate.RestartPolicy?.Condition || 'any') !== 'any',
+    ),
+    (names) =>
+      say('Services that ended with 0 and count as one-shot: {0}. If one of them is a server, it is down.', names),
+  );
+  list(restartedNodes(swarm).map(hostnameOf), (names) =>
+    say('Names on other nodes, because an engine seems to have just restarted: {0}. Ask again in a minute.', names),
   );
   list((swarm.nodes ?? []).filter((node) => node.Status.State !== 'ready' && !isDown(node)).map(hostnameOf), (names) =>
     say("Nodes that haven't reported to the leader yet: {0}. Ask again in a minute.", names),

@@ -2,6 +2,7 @@ import type { ParseArgsConfig } from 'node:util';
 import { parseArgs } from 'node:util';
 import type { ProfileName } from '../api';
 import { profileNames } from '../api';
+import { parseDuration } from '../formats/duration';
 import { UsageError } from './usage';
 
 /** Reads the options of a command and the words beside them. Throws UsageError. */
@@ -41,4 +42,16 @@ export function wholeNumber(text: string, option: string, low: number, high: num
     throw new UsageError(`${option} must be a whole number from ${low} to ${high}, not '${text}'`);
   }
   return value;
+}
+
+/** Reads the value of an option that is a duration. */
+export function milliseconds(text: string | undefined, option: string): number | undefined {
+  if (text === undefined) return undefined;
+  try {
+    const value = parseDuration(text) / 1e6;
+    if (value >= 0) return value;
+  } catch {
+    // The error below names the option.
+  }
+  throw new UsageError(`${option} must be a duration such as 30m or 10s, not '${text}'`);
 }

@@ -1,11 +1,10 @@
 import { defaultProfile, profileNames } from '../api';
 import { oneLineIn } from '../formats/one-line';
-import { parseDuration } from '../stack';
 import { defaultAllowance } from '../stack/chaos/chaos';
 import { tryChaos } from '../stack/chaos/stack-chaos';
 import { chaosText } from '../stack/chaos/text';
 import { assumptionLines } from '../stack/plan/text';
-import { either, readArguments, wholeNumber } from './arguments';
+import { either, milliseconds, readArguments, wholeNumber } from './arguments';
 import { trialOptions, trialUsage, tryStack } from './try-stack';
 import { UsageError } from './usage';
 
@@ -71,15 +70,4 @@ export async function chaos(args: readonly string[]): Promise<number> {
       };
     },
   );
-}
-
-function milliseconds(text: string | undefined, option: string): number | undefined {
-  if (text === undefined) return undefined;
-  try {
-    const value = parseDuration(text) / 1e6;
-    if (value >= 0) return value;
-  } catch {
-    // Told below.
-  }
-  throw new UsageError(`${option} must be a duration such as 30m or 10s, not '${text}'`);
 }

@@ -70,6 +70,18 @@ describe('swarmscope doctor', () => {
     expect([out, err]).toEqual(['', expect.stringMatching(/s-missing.*isn't that of a Docker engine/s)]);
   });
 
+  it('waits for a stack, with a line for each change', async () => {
+    const Labels = { 'com.docker.stack.namespace': 'shop' };
+    await client.services.create({ Name: 'shop_web', Labels, TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
+    expect(await doctor(['--host', host, '--wait', 'shop', '--timeout', '0s'])).toBe(1);
+    await client.lab.step({ milliseconds: 30_000 });
+    expect(await doctor(['--host', host, '--wait', 'shop'])).toBe(0);
+    expect(err).toMatch(/shop_web: 0\/1, starting\n.*shop_web: 1\/1, well\n$/);
+    expect(await doctor(['--host', host, '--wait', 'shpo'])).toBe(2);
+    await expect(doctor(['--host', host, '--wait'])).rejects.toThrow('name of a stack');
+    expect(methods).not.toContain('POST');
+  });
+
   it("doesn't probe without consent, and takes a probe that can't run for an error", async () => {
     await expect(doctor(['--host', host, '--probe'])).rejects.toThrow('--yes');
     expect(err).toContain('creates an overlay network and a global service');

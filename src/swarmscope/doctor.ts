@@ -17,7 +17,8 @@ import type { Report } from '../stack/doctor/report';
 import { ofStack, reportOf, reportOfSnapshot, withFailure, withProbe, withWhatIf } from '../stack/doctor/report';
 import { whatIf } from '../stack/doctor/what-if';
 import { readCluster } from '../stack/snapshot/read-swarm';
-import { oneOf, readArguments } from './arguments';
+import { milliseconds, oneOf, readArguments } from './arguments';
+import { waitWithProgress } from './doctor-wait';
 import { clusterOf, clusterOptions, withSwarm, withWritableSwarm } from './real-swarm';
 import { complain, isUsageError, UsageError } from './usage';
 
@@ -30,6 +31,8 @@ Options:
       --host ADDRESS       Address of a manager: unix://, tcp://, https:// or ssh://
       --cluster SNAPSHOT   Examine a file that 'swarmscope snapshot' has saved
       --format FORMAT      text, json or markdown (default text)
+      --wait               Follow STACK after a deployment, until it is well or has failed
+      --timeout DURATION   End the wait after this time (default 10m)
       --what-if            Power off each node in a simulated copy, and show the effects
       --probe              Test names, traffic and virtual IPs with a temporary service
       --network NAME       Probe this overlay network instead of a temporary one
@@ -37,13 +40,15 @@ Options:
       --probe-image IMAGE  Image with BusyBox for the probe (default ${probeImage})
   -y, --yes                Start the probe without asking
 
-Only --probe writes to the swarm. The exit status is 0 without errors, 1 with errors, and 2 if no engine answers or the
-snapshot or stack can't be found.
+Only --probe writes to the swarm. The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or
+the snapshot or stack can't be found. With --wait, a rollback and the timeout are errors.
 `;
 
 const options = {
   ...clusterOptions,
   format: { type: 'string', default: 'text' },
+  wait: { type: 'boolean' },
+  timeout: { type: 'string' },
   'what-if': { type: 'boolean' },
   probe: { type: 'boolean' },
   network: { type: 'string' },
@@ -80,11 +85,19 @@ export async function doctor(args: readonly string[]): Promise<number> {
   if (values.probe && values.cluster !== undefined)
     throw new UsageError('--probe needs a running swarm, not --cluster');
   if (image !== undefined && !isImageReference(image)) throw new UsageError(`'${image}' isn't a valid image name`);
+  const [stack] = positionals;
+  const timeout = milliseconds(values.timeout, '--timeout');
+  if (!values.wait && timeout !== undefined) throw new UsageError('--timeout needs --wait');
+  if (values.wait && stack === undefined) throw new UsageError('--wait needs the name of a stack');
+  if (values.wait && (values.probe || values['what-if'] || values.cluster !== undefined))
+    throw new UsageError("--wait can't be combined with --cluster, --what-if or --probe");
   try {
-    const report = await examine(values, positionals[0]).finally(() => showProgress());
+    const work = values.wait ? waitWithProgress(values, stack!, timeout ?? 10 * 60_000) : examine(values, stack);
+    const report = await work.finally(() => showProgress());
     if (!report) return 130;
     process.stdout.write(print(report));
-    return report.findings.some(({ severity }) => severity === 'error') ? 1 : 0;
+    if (report.findings.some(({ severity }) => severity === 'error')) return 1;
+    return report.examined || values.wait ? 0 : 2;
   } catch (error) {
     if (isUsageError(error)) throw error;
     complain((error as Error).message);

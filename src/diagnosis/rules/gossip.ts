@@ -3,21 +3,24 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { Finding } from '../finding';
 import { aboutNode, hostnameOf, someOf } from '../finding';
+import { restartedNodes } from '../nodes';
 import type { Observation } from '../observation';
 import { addressesOf, byID, since, tasksByNode } from '../observation';
-import { gossipTime, heardNetworks, isAnnounced, recordsOf } from '../records';
+import { heardNetworks, isAnnounced, recordsOf } from '../records';
 
 /** A node is ready, but the gossip doesn't bring the names of its tasks. Peers come and go then, so records count too. */
 export function gossip(swarm: Observation): Finding[] {
   const self = byID(swarm.nodes, swarm.self?.NodeID);
-  if (!self) return [];
+  const restarted = restartedNodes(swarm);
+  if (!self || restarted.includes(self)) return [];
   const others = (swarm.nodes ?? []).filter(
     (node) =>
       node !== self &&
+      !restarted.includes(node) &&
       node.Status.State === 'ready' &&
       node.ManagerStatus?.Reachability !== 'unreachable' &&
       // A node that has just come up may not have joined yet.
-      (since(swarm, node.UpdatedAt) > gossipTime ||
+      (since(swarm, node.UpdatedAt) > 35_000 ||
         tasksByNode(swarm)
           .get(node.ID)
           ?.some((task) => isAnnounced(task, swarm))),
@@ -104,7 +107,7 @@ function gossipBlocked(node: Node, evidence: readonly Message[]): Finding {
       'Open 7946/tcp and 7946/udp between {0} and the other nodes, both ways. Test it from another node.',
       hostnameOf(node),
     ),
-    command: `nc -zv ${addressesOf(node)[0] ?? 'ADDRESS'} 7946`,
+    command: `nc -zv -w 5 ${addressesOf(node)[0] ?? 'ADDRESS'} 7946`,
     cause: node.ID,
   };
 }

@@ -2,6 +2,7 @@ import type { Node } from '../../api';
 import { say } from '../../formats/message';
 import type { Finding } from '../finding';
 import { aboutNode, hostnameOf, someOf, verbatim } from '../finding';
+import { labelCommand, lostLabels, successorOf } from '../nodes';
 import type { Observation } from '../observation';
 import { addressesOf, byID, isDown, tasksByNode } from '../observation';
 
@@ -32,7 +33,22 @@ function findingOf(node: Node, swarm: Observation): Finding {
     ),
     command: 'sudo systemctl start docker',
   };
+  const services = stranded.map(({ ID }) => ID);
+  const successor = successorOf(node, swarm);
+  const labels = successor ? lostLabels(node, successor) : [];
+  if (successor && labels.length > 0 && !node.ManagerStatus) {
+    return {
+      ...common,
+      services,
+      code: 'labels-lost',
+      severity: 'warning',
+      message: say('{0} has left the swarm and joined again, so it has lost its labels: {1}.', name, labels.join(', ')),
+      fix: say('Give the new entry its labels again. Then remove the old one.'),
+      command: `${labelCommand(labels, successor)} && docker node rm ${node.ID}`,
+    };
+  }
   if (node.ManagerStatus) {
+    if (labels.length > 0) evidence.push(say('It has joined again, without its labels: {0}.', labels.join(', ')));
     const managers = nodes.flatMap(({ ManagerStatus }) => ManagerStatus ?? []);
     const left = managers.filter(({ Reachability }) => Reachability !== 'unreachable').length;
     evidence.push(
@@ -50,12 +66,7 @@ function findingOf(node: Node, swarm: Observation): Finding {
       message: isDown(node) ? say('The manager {0} is down.', name) : say('The manager {0} is unreachable.', name),
     };
   }
-  const services = stranded.map(({ ID }) => ID);
-  if (
-    nodes.some(
-      (other) => other.Status.State === 'ready' && hostnameOf(other) === name && other.Status.Addr === node.Status.Addr,
-    )
-  ) {
+  if (successor) {
     return {
       ...common,
       services,

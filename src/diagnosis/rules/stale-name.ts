@@ -1,14 +1,17 @@
 import { isTerminal } from '../../api';
 import { say } from '../../formats/message';
 import type { Finding } from '../finding';
-import { aboutNetwork, someOf } from '../finding';
+import { aboutNetwork, hostnameOf, someOf } from '../finding';
+import { restartedNodes } from '../nodes';
 import type { Observation } from '../observation';
 import { addressesOf, byID, isDown, since } from '../observation';
 import { gossipTime, recordsOf } from '../records';
 
 /** A name still points to a task that has gone. */
 export function staleName(swarm: Observation): Finding[] {
-  if (!swarm.tasks) return [];
+  // The records of an engine that has just restarted go away by themselves.
+  if (!swarm.tasks || restartedNodes(swarm).length > 0) return [];
+  const self = byID(swarm.nodes, swarm.self?.NodeID);
   return (swarm.networks ?? []).flatMap((network): Finding[] => {
     const stale = recordsOf(network).filter(({ taskID }) => {
       const task = byID(swarm.tasks, taskID);
@@ -30,7 +33,10 @@ export function staleName(swarm: Observation): Finding[] {
         evidence: stale
           .slice(0, 5)
           .map(({ EndpointIP, Name }, index) => say('{0} belonged to {1} on {2}.', EndpointIP, Name, hosts[index]!)),
-        fix: say('If the record stays for minutes, drain the node {0} and restart its engine.', someOf(hosts)),
+        fix: say(
+          'If the record stays for minutes, drain each node that has it and restart its engine. This report comes from {0}.',
+          self ? hostnameOf(self) : '?',
+        ),
         command: 'sudo systemctl restart docker',
         services: (swarm.services ?? []).filter(({ Spec }) => names.has(Spec.Name)).map(({ ID }) => ID),
         cause: swarm.nodes?.find((node) => isDown(node) && hosts.every((host) => addressesOf(node).includes(host)))?.ID,

@@ -1,12 +1,12 @@
 import { say } from '../../formats/message';
-import { lifeOf, minute } from '../ends';
+import { lifeOf, minute, publishesPorts, repeatsOnPurpose, restartDelayOf } from '../ends';
 import { exitsWith, failuresBy } from '../failures';
-import type { ServiceRule } from '../slots';
+import type { ServiceRule, ServiceView, Symptom } from '../slots';
 
-/** The program exits with 0, and the swarm starts it again and again. */
+/** The program exits with 0, and the swarm starts it again and again. Another restart condition would end periodic work. */
 export const earlyExit: ServiceRule = (view) => {
   const found = failuresBy('completed', view);
-  if (found?.severity !== 'error') return undefined;
+  if (found?.severity !== 'error') return repeats(view);
   const { last, evidence } = found;
   return {
     code: 'exit-loop',
@@ -15,9 +15,28 @@ export const earlyExit: ServiceRule = (view) => {
     message: say("{0} keeps exiting with 0: its command ends, or its image's health check stops it.", view.name),
     evidence,
     task: last.ID,
-    fix: say(
-      'Give it a command that stays in the foreground. If it should run only once, change its restart condition.',
-    ),
-    command: `docker service update --restart-condition on-failure ${view.name}`,
+    fix: publishesPorts(view.service)
+      ? say('Give it a command that stays in the foreground.')
+      : say(
+          'A server needs a command that stays in the foreground. Work that repeats needs a longer restart delay, and work that runs once needs the restart condition on-failure.',
+        ),
   };
 };
+
+/** Quick repeats are probably meant, but a server that goes into the background looks the same. */
+function repeats({ service, name, slots }: ServiceView): Symptom | undefined {
+  const quick = slots.some(({ current, tasks: [, last] }) => {
+    return (
+      last && restartDelayOf(last) < minute / 2 && lifeOf(last) < minute && repeatsOnPurpose(service, last, current)
+    );
+  });
+  if (!quick) return undefined;
+  return {
+    code: 'exit-loop',
+    severity: 'note',
+    reason: say('repeats'),
+    message: say('{0} ends and starts again within a minute. That suits periodic work, but not a server.', name),
+    evidence: [],
+    fix: say('If it is a server, give it a command that stays in the foreground.'),
+  };
+}

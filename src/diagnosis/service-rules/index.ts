@@ -35,7 +35,7 @@ export function findingsOf(view: ServiceView): ServiceFinding[] {
     .sort(bySeverity);
 }
 
-export const findingOf = (service: Service, { needsRoom: _, ...symptom }: Symptom): ServiceFinding => ({
+export const findingOf = (service: Service, symptom: Symptom): ServiceFinding => ({
   ...symptom,
   subject: aboutService(service),
   services: [service.ID],

@@ -1,30 +1,64 @@
+import type { Service, Task } from '../../api';
+import { isTerminal } from '../../api';
 import { say } from '../../formats/message';
+import { quoted } from '../../formats/words';
+import { isInterrupted, isStoppedServer, outlivedHealthCheck, publishesPorts } from '../ends';
 import { evidenceOf } from '../failures';
 import { verbatim } from '../finding';
-import { byID, isDown, isGlobal, isJob, since } from '../observation';
+import { byID, isDown, isGlobal, isJob, nodeNameOf, sharesDataInUpdates, since } from '../observation';
 import type { ServiceRule } from '../slots';
-import { isLive, meets, replicasOf } from '../slots';
+import { isLive, meets } from '../slots';
 
 /** The swarm doesn't even try to run a replica: its task was stopped, and the restart policy allows no other. */
-export const missingTasks: ServiceRule = ({ service, name, slots, swarm }) => {
-  if (isJob(service) || isGlobal(service) || since(swarm, service.UpdatedAt) < 5_000) return undefined;
-  const stopped = slots.filter(
-    ({ current, failures }) => !isLive(current) && current.Status.State !== 'complete' && failures.length === 0,
-  );
-  const missing = replicasOf(service) - slots.length + stopped.length;
+export const missingTasks: ServiceRule = ({ service, name, slots, wanted, swarm }) => {
+  if (isJob(service) || since(swarm, service.UpdatedAt) < 5_000) return undefined;
+  const stopped = slots
+    .filter(({ current, failures }) => !isLive(current) && failures.length === 0 && !restartsNow(current))
+    .map(({ current }) => current)
+    .filter(
+      (task) => task.Status.State !== 'complete' || (isStoppedServer(service, task) && !outlivedHealthCheck(task, 0)),
+    )
+    .filter((task) => !isGlobal(service) || since(swarm, task.Status.Timestamp) > 5_000);
+  const missing = (isGlobal(service) ? 0 : wanted - slots.length) + stopped.length;
   if (missing <= 0) return undefined;
-  const task = stopped[0]?.current;
+  const [task] = stopped;
+  const condition = task?.Spec.RestartPolicy?.Condition || 'any';
+  const isServer = condition !== 'any' && publishesPorts(service);
   return {
     code: 'tasks-missing',
     severity: 'error',
     reason: say('not restarted'),
-    message: say('{0} has no task for {1} of its replicas.', name, missing),
-    evidence: task ? [...evidenceOf(task, swarm), say('The restart policy starts no further task.')] : [],
-    fix: say('Start its tasks again, and check its restart policy.'),
-    command: `docker service update --force ${name}`,
+    message:
+      task && isInterrupted(task, swarm)
+        ? say(
+            "{0} stopped when {1} rebooted or its engine restarted, and the swarm doesn't start it again.",
+            name,
+            nodeNameOf(swarm, task),
+          )
+        : say('{0} has no task for {1} of its replicas.', name, missing),
+    evidence: task
+      ? [
+          ...evidenceOf(task, swarm),
+          ...(task.Status.State === 'shutdown'
+            ? [say('The swarm stops a task when its node reboots, fails or is drained.')]
+            : []),
+          say('The restart policy (condition {0}) starts no further task.', condition),
+        ]
+      : [],
+    fix: isServer
+      ? say('It publishes a port, so it should always run. Let the swarm restart it.')
+      : say('Start its tasks again. If it should always run, give it the restart condition "any".'),
+    command: restartCommand(service, isServer ? '--restart-condition any' : '--force'),
     cause: isDown(byID(swarm.nodes, task?.NodeID)) ? task?.NodeID : undefined,
   };
 };
+
+/** A command that replaces all tasks. It never lets two of them use the same data at once. */
+export const restartCommand = (service: Service, change = '--force'): string =>
+  `docker service update ${sharesDataInUpdates(service) ? '--update-order stop-first ' : ''}${change} ${service.Spec.Name}`;
+
+/** The orchestrator hasn't seen the end of this task yet. */
+const restartsNow = ({ Status, DesiredState }: Task): boolean => isTerminal(Status.State) && DesiredState === 'running';
 
 /** A global service whose constraints fit no node has no task that could be pending. */
 export const runsNowhere: ServiceRule = ({ service, name, slots, swarm: { nodes } }) => {
@@ -39,6 +73,6 @@ export const runsNowhere: ServiceRule = ({ service, name, slots, swarm: { nodes 
     message: say('The global service {0} runs nowhere: no node meets its constraints.', name),
     evidence: constraints.map(verbatim),
     fix: say('Change the constraint, or add a node that meets it.'),
-    command: `docker service update --constraint-rm CONSTRAINT ${name}`,
+    command: `docker service update --constraint-rm ${quoted(constraints.find((constraint) => !nodes.some((node) => meets([constraint], node))) ?? constraints[0]!)} ${name}`,
   };
 };

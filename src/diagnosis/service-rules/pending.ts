@@ -5,6 +5,7 @@ import { quoted } from '../../formats/words';
 import { freeCPUs, freeMemory } from '../../swarm/scheduler/node-info';
 import type { Requirements } from '../../swarm/scheduler/requirements';
 import { hostnameOf, verbatim } from '../finding';
+import { labelCommand, lostLabels, successorOf } from '../nodes';
 import { byID, isDown } from '../observation';
 import type { Candidate } from '../room';
 import { candidatesFor, suitsWhenEmpty } from '../room';
@@ -52,8 +53,20 @@ function obstacleOf(
   task: Task,
   needs: Requirements,
   candidates: readonly Candidate[],
-  { name }: ServiceView,
+  { name, wanted, swarm }: ServiceView,
 ): Obstacle {
+  const constraints = task.Spec.Placement?.Constraints;
+  for (const { node } of candidates) {
+    const successor = meets(constraints, node) && successorOf(node, swarm);
+    const labels = successor && !meets(constraints, successor) ? lostLabels(node, successor) : [];
+    if (!successor || labels.length === 0) continue;
+    return {
+      reason: say('{0} has lost its labels', hostnameOf(node)),
+      fix: say('Give the new entry its labels again.'),
+      command: labelCommand(labels, successor),
+      cause: node.ID,
+    };
+  }
   const other = {
     reason: say('no suitable node'),
     fix: say('Add a node that has what the task needs.'),
@@ -64,7 +77,7 @@ function obstacleOf(
   const { node, failed } = nearest;
   const hostname = hostnameOf(node);
   if (failed.has('Constraint')) {
-    const all = task.Spec.Placement?.Constraints ?? [];
+    const all = constraints ?? [];
     const unmet = all.find((one) => !candidates.some((candidate) => meets([one], candidate.node)));
     const label = /^\s*node\.labels\.(\S+?)\s*==\s*(.+)/.exec(unmet ?? '');
     return {
@@ -95,10 +108,12 @@ function obstacleOf(
     };
   }
   if (failed.has('MaxReplicas')) {
+    const nodes =
+      candidates.filter((other) => [...other.failed.keys()].every((filter) => filter === 'MaxReplicas')).length || 1;
     return {
       reason: say('at most {0} per node', needs.maxReplicas),
       fix: say('Allow more replicas per node, or add a node.'),
-      command: `docker service update --replicas-max-per-node ${needs.maxReplicas + 1} ${name}`,
+      command: `docker service update --replicas-max-per-node ${Math.max(needs.maxReplicas + 1, Math.ceil(wanted / nodes))} ${name}`,
     };
   }
   const short = candidates.filter((one) => one.failed.size === 1 && one.failed.has('Resource'));

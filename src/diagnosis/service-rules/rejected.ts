@@ -1,7 +1,11 @@
+import type { Task } from '../../api';
 import { say } from '../../formats/message';
 import { quoted } from '../../formats/words';
 import { failuresBy } from '../failures';
-import type { ServiceRule } from '../slots';
+import { someOf } from '../finding';
+import type { Observation } from '../observation';
+import { isRunning, nodeNameOf } from '../observation';
+import type { ServiceRule, Symptom } from '../slots';
 import { fullNetworkOf } from '../subnets';
 
 /** A node can't create or start the container. */
@@ -12,7 +16,20 @@ export const rejected: ServiceRule = (view) => {
   const { last, nodes, severity, evidence } = found;
   const error = last.Status.Err ?? '';
   const common = { severity, evidence, cause: error };
+  if (/no space left on device/i.test(error)) {
+    return {
+      ...common,
+      cause: `disk ${nodes}`,
+      code: 'disk-full',
+      reason: say('disk full'),
+      message: say("The containers of {0} can't start on {1}, because the disk is full.", name, nodes),
+      fix: say('Free some space on {0}. See there what Docker has stored.', nodes),
+      command: 'docker system df',
+    };
+  }
   if (/No such image|pull access denied|manifest (for .* not found|unknown)|failed to resolve reference/i.test(error)) {
+    const holders = nodesWithImage(last, view.swarm);
+    if (holders) return { ...common, cause: `${error} ${nodes}`, ...missingOnSomeNodes(last, name, nodes, holders) };
     return {
       ...common,
       code: 'image-missing',
@@ -35,8 +52,17 @@ export const rejected: ServiceRule = (view) => {
       code: 'bind-path-missing',
       reason: say('no path {0}', path),
       message: say("{0} has a bind mount of {1}, which doesn't exist on {2}.", name, path, nodes),
-      fix: say('Create the folder or file on {0}, or constrain the service to the nodes that have it.', nodes),
-      command: `mkdir -p ${quoted(path)}`,
+      ...(isFolder(path, last)
+        ? {
+            fix: say('Create the folder on {0}, or constrain the service to the nodes that have it.', nodes),
+            command: `mkdir -p ${quoted(path)}`,
+          }
+        : {
+            fix: say(
+              'Copy the file or folder to {0}, or constrain the service to the nodes that have it. A config reaches all nodes.',
+              nodes,
+            ),
+          }),
     };
   }
   const isPort = /port is already allocated|address already in use/.test(error);
@@ -52,3 +78,47 @@ export const rejected: ServiceRule = (view) => {
     command: `docker service ps --no-trunc ${name}`,
   };
 };
+
+/** The names of the other nodes that run the image of a task. */
+function nodesWithImage({ Spec, NodeID }: Task, swarm: Observation): string {
+  const image = Spec.ContainerSpec?.Image;
+  const running = (swarm.tasks ?? []).filter(
+    (task) => isRunning(task) && task.NodeID !== NodeID && task.Spec.ContainerSpec?.Image === image,
+  );
+  return someOf(running.map((task) => nodeNameOf(swarm, task)).sort());
+}
+
+/** The engine says "No such image" for any failed pull. Other nodes show that the name is right. */
+function missingOnSomeNodes(
+  task: Task,
+  name: string,
+  nodes: string,
+  holders: string,
+): Omit<Symptom, 'severity' | 'evidence'> {
+  const image = task.Spec.ContainerSpec?.Image ?? '';
+  const [tagged = '', digest] = image.split('@');
+  return {
+    code: 'image-missing',
+    reason: say("{0} can't pull", nodes),
+    message: say("{0} can't pull the image {1} of {2}, although it runs on {3}.", nodes, tagged, name, holders),
+    fix: digest
+      ? say(
+          "The name and the tag are right. Probably the disk of {0} is full; or it can't reach the registry, or has no login. A pull there shows the real error.",
+          nodes,
+        )
+      : say(
+          'The image has no digest, so it may exist only on {0}. Otherwise {1} has a full disk, no way to the registry or no login. A pull there shows the real error.',
+          holders,
+          nodes,
+        ),
+    command: `docker pull ${quoted(image)}`,
+  };
+}
+
+/** A folder in the place of a file breaks the mount in another way, so only a path that looks like one for data counts. */
+function isFolder(path: string, { Spec }: Task): boolean {
+  const { Target = '', ReadOnly } = Spec.ContainerSpec?.Mounts?.find(({ Source }) => Source === path) ?? {};
+  const mayBeFile =
+    /\.[^/]*$|file$|^\/(etc|dev|run|var\/run)\/|\/(s?bin|secrets?)\/|\/[^/]*(conf|config|key|cert|token|passwd|password)$/i;
+  return !ReadOnly && !mayBeFile.test(path) && !mayBeFile.test(Target);
+}

@@ -1,28 +1,59 @@
+import type { Task } from '../../api';
 import { compareTaskStates } from '../../api';
 import { say } from '../../formats/message';
-import { minute, restartDelayOf } from '../ends';
+import { healthCheckTimes, minute, restartDelayOf } from '../ends';
 import { evidenceOf } from '../failures';
 import { nodeNameOf, since } from '../observation';
 import type { ServiceRule } from '../slots';
 import { isLive } from '../slots';
+import { checkOf, healthCommandOf } from './unhealthy';
+
+const hour = 60 * minute;
+
+/** Milliseconds that a task may stay in its state. A start period counts, but no start takes longer than a day. */
+function allowanceOf(task: Task): { readonly warning: number; readonly error: number } {
+  const delay = task.Status.State === 'ready' ? restartDelayOf(task) : 0;
+  const check = task.Status.State === 'starting' ? (healthCheckTimes(task)?.latest ?? 0) : 0;
+  return { warning: delay + Math.min(10 * minute + check, hour), error: delay + Math.min(hour + check, 24 * hour) };
+}
 
 /** A task has a node, and makes no progress there. */
 export const slowStart: ServiceRule = ({ name, slots, swarm }) => {
-  const task = slots.find(({ current }) => {
-    const { State, Timestamp } = current.Status;
-    if (!isLive(current) || State === 'running' || compareTaskStates(State, 'assigned') < 0) return false;
-    const { StartPeriod = 0, Interval = 0 } = current.Spec.ContainerSpec?.Healthcheck ?? {};
-    return since(swarm, Timestamp) > 10 * minute + restartDelayOf(current) + (StartPeriod + Interval) / 1e6;
-  })?.current;
+  const age = (task: Task) => since(swarm, task.Status.Timestamp);
+  const [task] = slots
+    .map(({ current }) => current)
+    .filter((task) => isLive(task) && task.Status.State !== 'running')
+    .filter((task) => compareTaskStates(task.Status.State, 'assigned') >= 0 && age(task) > allowanceOf(task).warning)
+    .sort((a, b) => age(b) - age(a));
   if (!task) return undefined;
-  const minutes = Math.floor(since(swarm, task.Status.Timestamp) / minute);
+  const { State } = task.Status;
+  const minutes = Math.floor(age(task) / minute);
+  const hours = Math.floor(age(task) / hour);
+  const node = nodeNameOf(swarm, task);
   return {
     code: 'start-stalled',
-    severity: 'warning',
-    reason: say('{0} for {1} minutes', task.Status.State, minutes),
-    message: say('A task of {0} has been "{1}" for {2} minutes.', name, task.Status.State, minutes),
-    evidence: evidenceOf(task, swarm),
-    fix: say("Look for a pull or a mount that hangs in the engine's log on {0}.", nodeNameOf(swarm, task)),
-    command: 'journalctl -u docker -n 100',
+    severity: age(task) > allowanceOf(task).error ? 'error' : 'warning',
+    ...(hours < 2
+      ? {
+          reason: say('{0} for {1} minutes', State, minutes),
+          message: say('A task of {0} has been "{1}" for {2} minutes.', name, State, minutes),
+        }
+      : {
+          reason: say('{0} for {1} hours', State, hours),
+          message: say('A task of {0} has been "{1}" for {2} hours.', name, State, hours),
+        }),
+    // A task is "starting" until its health check passes.
+    ...(State === 'starting'
+      ? {
+          evidence: [checkOf(task), ...evidenceOf(task, swarm)],
+          task: task.ID,
+          fix: say("Its health check hasn't passed yet. Read the check's output on {0}.", node),
+          command: healthCommandOf(task),
+        }
+      : {
+          evidence: evidenceOf(task, swarm),
+          fix: say("Look for a pull or a mount that hangs in the engine's log on {0}.", node),
+          command: 'journalctl -u docker -n 100',
+        }),
   };
 };

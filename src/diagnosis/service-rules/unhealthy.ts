@@ -1,7 +1,7 @@
 import type { Task } from '../../api';
 import { shownWords } from '../../formats/credentials';
 import { say } from '../../formats/message';
-import { outlivedHealthCheck } from '../ends';
+import { outlivedHealthCheck, publishesPorts, restarts } from '../ends';
 import { evidenceOf, failuresBy } from '../failures';
 import { isJob } from '../observation';
 import type { ServiceRule, ServiceView } from '../slots';
@@ -25,26 +25,29 @@ export const unhealthy: ServiceRule = (view) => {
     evidence: [checkOf(last), ...evidence],
     task: last.ID,
     fix: say("Read the check's output on the task's node. Correct the check, or give it a longer start period."),
-    command: `docker inspect --format '{{json .State.Health}}' ${last.Status.ContainerStatus?.ContainerID?.slice(0, 12) || 'CONTAINER'}`,
+    command: healthCommandOf(last),
   };
 };
 
 /** With the restart condition `on-failure`, a server that exits with 0 when it is stopped never comes back. */
-function stoppedForGood({ service, slots, swarm }: ServiceView) {
+function stoppedForGood({ service, slots, wanted, swarm }: ServiceView) {
   if (isJob(service)) return undefined;
   const last = slots.find(
-    ({ current }) => current.Status.State === 'complete' && outlivedHealthCheck(current, 0),
+    ({ current }) => current.Status.State === 'complete' && !restarts(current) && outlivedHealthCheck(current, 0),
   )?.current;
   return (
     last && {
       last,
-      severity: 'warning' as const,
+      severity: publishesPorts(service) || wanted > 1 ? ('error' as const) : ('warning' as const),
       evidence: [...evidenceOf(last, swarm), say('The restart policy starts no further task.')],
     }
   );
 }
 
-function checkOf({ Spec }: Task) {
+export const healthCommandOf = ({ Status }: Task): string =>
+  `docker inspect --format '{{json .State.Health}}' ${Status.ContainerStatus?.ContainerID?.slice(0, 12) || 'CONTAINER'}`;
+
+export function checkOf({ Spec }: Task) {
   const test = shownWords(Spec.ContainerSpec?.Healthcheck?.Test ?? [])
     .slice(1)
     .join(' ');

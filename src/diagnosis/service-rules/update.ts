@@ -1,20 +1,29 @@
+import type { Task } from '../../api';
 import { say } from '../../formats/message';
+import { restarts } from '../ends';
 import { evidenceOf } from '../failures';
 import { verbatim } from '../finding';
-import { isRunning } from '../observation';
+import { isRunning, runsNow, sharesDataInUpdates } from '../observation';
 import type { ServiceView, Symptom } from '../slots';
+import { hasSpec } from '../slots';
 
 /** Adds the state of the update. An update that stands still and the symptom that holds it up are one finding. */
 export function withUpdate(view: ServiceView, symptoms: readonly Symptom[]): readonly Symptom[] {
+  const held = () =>
+    symptoms.map((symptom) =>
+      ['no-suitable-node', 'no-address'].includes(symptom.code) ? stuck(view, symptom) : symptom,
+    );
   switch (view.service.UpdateStatus?.State) {
     case 'paused':
-    case 'rollback_paused':
-      return [paused(view, symptoms[0]), ...symptoms.slice(1)];
+    case 'rollback_paused': {
+      if (hasCompleted(view)) return symptoms;
+      const cause = symptoms.find(({ severity }) => severity !== 'note');
+      return [paused(view, cause), ...symptoms.filter((symptom) => symptom !== cause)];
+    }
     case 'updating':
+      return held();
     case 'rollback_started':
-      return symptoms.map((one) =>
-        one.code === 'no-suitable-node' || one.code === 'no-address' ? stuck(view, one) : one,
-      );
+      return [...held(), rolledBack(view)];
     case 'rollback_completed':
       return [...symptoms, rolledBack(view)];
     default:
@@ -22,30 +31,86 @@ export function withUpdate(view: ServiceView, symptoms: readonly Symptom[]): rea
   }
 }
 
-function paused({ service, name, slots, swarm }: ServiceView, symptom: Symptom | undefined): Symptom {
+/** The swarm pauses the update of a one-shot service when its task ends, although the work is done. */
+const hasCompleted = ({ service, slots }: ServiceView): boolean =>
+  slots.length > 0 &&
+  slots.every(
+    ({ current }) =>
+      current.Status.State === 'complete' && !restarts(current) && hasSpec(current, service.Spec.TaskTemplate),
+  );
+
+const hasFailed = ({ Status }: Task): boolean => Status.State === 'failed' || Status.State === 'rejected';
+
+function paused(view: ServiceView, symptom: Symptom | undefined): Symptom {
+  const { service, name, slots, swarm } = view;
   const { State, Message = '' } = service.UpdateStatus!;
   const failed = slots.flatMap(({ tasks }) => tasks).find(({ ID }) => Message.includes(ID));
   const why = symptom ? [symptom.message, ...symptom.evidence] : failed ? evidenceOf(failed, swarm) : [];
+  const isPartial = slots.some(({ current }) => !hasSpec(current, service.Spec.TaskTemplate));
   return {
     code: 'update-paused',
-    severity: symptom ? 'error' : 'warning',
+    severity: symptom || isPartial ? 'error' : 'warning',
     evidence: [...why, verbatim(Message)],
     task: symptom ? symptom.task : failed?.Status.State === 'failed' ? failed.ID : undefined,
     ...(State === 'paused'
       ? {
           reason: say('update paused'),
           message: say('The update of {0} is paused, because a new task failed.', name),
-          fix: say('Roll back, or correct the cause and update again.'),
-          command: `docker service rollback ${name}`,
+          ...afterPausedUpdate(view, symptom),
         }
       : {
           reason: say('rollback paused'),
           message: say('The rollback of {0} is paused, because a task failed.', name),
-          fix: say('Correct the cause and update again.'),
-          command: `docker service update --force ${name}`,
+          ...afterPausedRollback(view, symptom),
         }),
   };
 }
+
+type Advice = Pick<Symptom, 'fix' | 'command' | 'mayRollBack'>;
+
+/** A rollback needs evidence that the previous spec ran. The swarm keeps only the last few tasks of a slot. */
+function afterPausedUpdate(view: ServiceView, symptom: Symptom | undefined): Advice {
+  const { service, name, slots, swarm } = view;
+  if (!symptom) return resume(view);
+  const previous = service.PreviousSpec?.TaskTemplate;
+  const earlier = slots.flatMap(({ tasks }) =>
+    tasks.filter((task) => previous && hasSpec(task, previous) && !hasSpec(task, service.Spec.TaskTemplate)),
+  );
+  const hasRun = ({ Status }: Task) => Status.State === 'shutdown' && Boolean(Status.ContainerStatus?.ContainerID);
+  const hasLasted = (task: Task) =>
+    runsNow(task, swarm) && Date.parse(task.Status.Timestamp) < Date.parse(service.UpdateStatus?.StartedAt ?? '');
+  const isBroken = earlier.some(hasFailed) && !earlier.some(hasLasted);
+  if (isBroken)
+    return {
+      fix: say("Correct the cause and update again. The previous version failed too, so a rollback won't help."),
+    };
+  if (earlier.some((task) => hasRun(task) || runsNow(task, swarm)))
+    return {
+      fix: say('Roll back, or correct the cause and update again.'),
+      command: `docker service rollback ${name}`,
+    };
+  return {
+    mayRollBack: true,
+    fix: say(
+      'Correct the cause and update again. Roll back only if you know that the previous version ran: the swarm no longer lists its tasks.',
+    ),
+  };
+}
+
+function afterPausedRollback(view: ServiceView, symptom: Symptom | undefined): Advice {
+  if (sharesDataInUpdates(view.service))
+    return {
+      fix: say('With start-first, two tasks use the same data at once. Stop the old task first.'),
+      command: `docker service update --update-order stop-first --rollback-order stop-first ${view.name}`,
+    };
+  return symptom ? { fix: symptom.fix, command: symptom.command } : resume(view);
+}
+
+/** An update without a change replaces only the tasks that are still out of date. */
+const resume = ({ name }: ServiceView): Advice => ({
+  fix: say('No task fails now. Let the update continue.'),
+  command: `docker service update ${name}`,
+});
 
 function stuck({ service, name, slots }: ServiceView, symptom: Symptom): Symptom {
   const waitsForOld =
@@ -56,21 +121,42 @@ function stuck({ service, name, slots }: ServiceView, symptom: Symptom): Symptom
     reason: say('update stuck: {0}', [symptom.reason]),
     message: say('The update of {0} is stuck: {1}.', name, [symptom.reason]),
     ...(waitsForOld &&
-      service.UpdateStatus?.State === 'updating' && {
-        fix: say('With start-first, the new task needs room while the old one still runs. Stop the old one first.'),
-        command: `docker service update --update-order stop-first ${name}`,
-      }),
+      service.UpdateStatus?.State === 'updating' &&
+      // A new order alone leaves the task pending that waits now.
+      (sharesDataInUpdates(service)
+        ? {
+            fix: say(
+              'With start-first, the new task needs room while the old one still runs. Roll back, and deploy again with stop-first.',
+            ),
+            command: `docker service rollback ${name}`,
+          }
+        : {
+            fix: say('With start-first, the new task needs room while the old one still runs. Stop the old one first.'),
+            command: `docker service update --update-order stop-first --force ${name}`,
+          })),
   };
 }
 
-function rolledBack({ service, name }: ServiceView): Symptom {
+/** The service runs an older version than its owner has deployed. A rollback that the owner asked for keeps `PreviousSpec`. */
+function rolledBack({ service, name, slots, swarm }: ServiceView): Symptom {
+  const { State, Message = '' } = service.UpdateStatus!;
+  const [failed] = slots
+    .flatMap(({ tasks }) => tasks)
+    .filter(
+      (task) => (hasFailed(task) || task.Status.State === 'complete') && !hasSpec(task, service.Spec.TaskTemplate),
+    )
+    .sort((a, b) => Date.parse(b.CreatedAt) - Date.parse(a.CreatedAt));
   return {
     code: 'rolled-back',
-    severity: 'note',
-    reason: say('rolled back'),
-    message: say('The last update of {0} was rolled back.', name),
-    evidence: [verbatim(service.UpdateStatus?.Message ?? '')],
+    severity: service.PreviousSpec ? 'note' : 'warning',
+    ...(State === 'rollback_started'
+      ? { reason: say('rolling back'), message: say('The swarm is rolling back the last update of {0}.', name) }
+      : {
+          reason: say('rolled back'),
+          message: say('The last update of {0} was rolled back, so it runs the version before.', name),
+        }),
+    evidence: [...(failed ? evidenceOf(failed, swarm) : []), verbatim(Message)],
+    task: failed?.Status.State === 'rejected' ? undefined : failed?.ID,
     fix: say('Find the cause before you deploy it again.'),
-    command: `docker service ps --no-trunc ${name}`,
   };
 }

@@ -67,6 +67,23 @@ describe('chaos', () => {
     expect(report.services.map(({ service }) => service)).toEqual(['a_web']);
   });
 
+  it("a task on a node without power doesn't run", async () => {
+    const on = (node: number) =>
+      `on${node}: {image: nginx, deploy: {placement: {constraints: [node.hostname==swarm-${node}]}}}`;
+    const loaded = loadStack({
+      files: [{ name: 'a.yml', text: `services: {${on(2)}, ${on(3)}}` }],
+      folder: '/a',
+      env: {},
+    });
+    const { faults, services } = await tryChaos(
+      { stack: { name: 'a', loaded, read }, host: nodeTimers },
+      { seed: 1, lasts: 120_000 },
+    );
+    const { at, until, fault } = faults.find(({ fault }) => fault.kind === 'node down')!;
+    const { down } = services.find(({ service }) => 'node' in fault && service.endsWith(fault.node!.at(-1)!))!;
+    expect(down).toBeGreaterThanOrEqual(until - at - 1);
+  });
+
   it('a service of one task is down at times, which is violated unless it is allowed', async () => {
     const strict = await run({ seed: 3 }, 1);
     expect(strict.violations).toContainEqual(expect.objectContaining({ kind: 'down', service: 'shop_web' }));

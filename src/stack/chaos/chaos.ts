@@ -1,8 +1,11 @@
 import type { LabContainer, LabFaultRequest, ServiceSpec } from '../../api';
+import { isUpdating } from '../../diagnosis/observation';
+import { english } from '../../formats/message';
 import { Random } from '../../sim';
 import type { RolloutRecorder } from '../trial/rollout';
-import { settle, unrest } from '../trial/settled';
-import { sickServices } from '../trial/sick-services';
+import { settle } from '../trial/settled';
+import type { JudgedService } from '../trial/sick-services';
+import { isAtRest, statesOf } from '../trial/sick-services';
 import type { TrialCluster } from '../trial/trial-cluster';
 import type { Disturbance } from './disturb';
 import { nextDisturbance, nodeOf } from './disturb';
@@ -75,9 +78,6 @@ const updatePause = [180_000, 600_000] as const;
 /** After everything is healed, the swarm has this long to come back. */
 const recovery = 10 * 60_000;
 
-const restless = async ({ client }: TrialCluster) =>
-  (await client.services.list({ status: true })).filter((service) => unrest(service) !== undefined);
-
 /**
  * Breaks things at random in a trial that is at rest, restarts services by updates meanwhile, and tells what suffered. At the
  * end everything is healed. `recorder` has seen the trial from its beginning. The same seed on the same cluster gives the same report.
@@ -91,14 +91,8 @@ export async function runChaos(
   const { client } = trial;
   const random = new Random(seed).stream('chaos');
   await settle(trial, recovery, signal);
-  const ill = await findIll(trial);
+  const { ill, wanted } = await baselineOf(trial);
   const probes = await findProbes(client);
-  const wanted = new Map(
-    (await client.services.list({ status: true })).map(({ Spec, ServiceStatus }) => [
-      Spec.Name,
-      ServiceStatus?.DesiredTasks ?? 0,
-    ]),
-  );
   recorder.begin();
   const now = () => Math.round((trial.now - recorder.began) * 1_000) / 1_000;
   const [first] = await client.lab.nodes();
@@ -129,6 +123,7 @@ export async function runChaos(
       if (what && !active.some((one) => JSON.stringify(one.what.fault) === JSON.stringify(what.fault))) {
         const { id } = await client.lab.addFault(what.fault);
         const { fault } = what;
+        if (fault.kind === 'node down') recorder.recount();
         const container = 'container' in fault ? nameOf(containers, fault.container) : undefined;
         const until = fault.kind === 'crash' ? due : due + what.lasts;
         faults.push({ at: due, until, fault, ...(container !== undefined && { container }) });
@@ -148,7 +143,7 @@ export async function runChaos(
   }
   const lasted = now();
   await heal(Number.POSITIVE_INFINITY);
-  await trial.pass(recovery, async () => signal?.aborted || (await restless(trial)).length === 0);
+  await trial.pass(recovery, async () => signal?.aborted || (await statesOf(trial)).every(isComplete));
   const services = recorder.rollouts
     .filter(({ service }) => wanted.has(service) && !ill.has(service))
     .map(({ service, capacity }) => storyOf(service, wanted.get(service)!, capacity, lasted));
@@ -163,15 +158,27 @@ export async function runChaos(
   return { seed, lasted, faults, updates, services, probes, violations };
 }
 
-/** Services that do not run although nothing is broken, with the reason: looked at for a while, since some start again and again. */
-async function findIll(trial: TrialCluster): Promise<ReadonlyMap<string, string>> {
+/**
+ * The services that are sick although nothing is broken, with the reason, and the number of tasks that each service keeps
+ * running. It looks several times, because periodic work runs only now and then.
+ */
+async function baselineOf(trial: TrialCluster) {
   const ill = new Map<string, string>();
+  const wanted = new Map<string, number>();
   for (let look = 0; look < 10; look++) {
-    for (const [service, why] of await sickServices(trial.client)) ill.set(service, why);
+    for (const { service, state } of await statesOf(trial)) {
+      const { Name } = service.Spec;
+      if (!isAtRest(state)) ill.set(Name, english(state.reason!));
+      wanted.set(Name, Math.min(wanted.get(Name) ?? state.wanted, state.wanted - state.completed));
+    }
     await trial.pass(1_000);
   }
-  return ill;
+  return { ill, wanted };
 }
+
+/** The faults of the run look like a crash loop for a while, so the counts of the state decide. */
+const isComplete = ({ service, state }: JudgedService): boolean =>
+  !isUpdating(service) && state.running + state.completed >= state.wanted;
 
 /** `web.2` for the container of a task. */
 function nameOf(containers: readonly LabContainer[], id: string): string | undefined {
@@ -179,17 +186,19 @@ function nameOf(containers: readonly LabContainer[], id: string): string | undef
 }
 
 /** Restarts all tasks of a service that is at rest, as an update does. */
-async function restart({ client }: TrialCluster, random: Random): Promise<string | undefined> {
-  const services = (await client.services.list({ status: true })).filter((service) => unrest(service) === undefined);
+async function restart(trial: TrialCluster, random: Random): Promise<string | undefined> {
+  const services = (await statesOf(trial)).filter(isComplete);
   if (services.length === 0) return undefined;
-  const { ID, Version, Spec } = random.pick(services.sort((a, b) => (a.Spec.Name < b.Spec.Name ? -1 : 1)));
-  if (Spec.Mode?.ReplicatedJob || Spec.Mode?.GlobalJob) return undefined;
+  const { service, state } = random.pick(services);
+  const { ID, Version, Spec } = service;
+  // The swarm pauses the update of a service whose tasks end.
+  if (state.completed > 0 || Spec.Mode?.ReplicatedJob || Spec.Mode?.GlobalJob) return undefined;
   const { TaskTemplate } = Spec;
   const next: ServiceSpec = {
     ...Spec,
     TaskTemplate: { ...TaskTemplate, ForceUpdate: (TaskTemplate.ForceUpdate ?? 0) + 1 },
   };
-  await client.services.update(ID, Version.Index, next);
+  await trial.client.services.update(ID, Version.Index, next);
   return Spec.Name;
 }
 
@@ -232,13 +241,10 @@ function broken({ service, longest, down }: ServiceStory, allow: Allowance): Vio
 
 /** What did not come back although everything is healed. */
 async function leftOver(trial: TrialCluster): Promise<Violation[]> {
-  const sick = await sickServices(trial.client);
-  return (await trial.client.services.list({ status: true })).flatMap((service): Violation[] => {
-    const state = service.UpdateStatus?.State ?? '';
-    const { Name } = service.Spec;
-    if (/paused|updating|rollback_started/.test(state)) return [{ kind: 'update', service: Name, state }];
-    // The faults of the run look like a crash loop for a while, so only a service that is short of tasks is lost.
-    const why = unrest(service) && sick.get(Name);
-    return why === undefined ? [] : [{ kind: 'lost', service: Name, why }];
+  return (await statesOf(trial)).flatMap((judged): Violation[] => {
+    const { Spec, UpdateStatus } = judged.service;
+    const state = UpdateStatus?.State ?? '';
+    if (/paused|updating|rollback_started/.test(state)) return [{ kind: 'update', service: Spec.Name, state }];
+    return isComplete(judged) ? [] : [{ kind: 'lost', service: Spec.Name, why: english(judged.state.reason!) }];
   });
 }

@@ -20,9 +20,10 @@ export function chaosText({ seed, lasted, faults, updates, services, probes, vio
     ...(events.length > 0 ? [''] : ['  Nothing broke in that time.', '']),
     'Services:',
     ...services.map(({ service, wanted, lowest, below, longest, down }) => {
-      if (below === 0) return `  ${service}: all ${wanted} tasks ran all the time`;
+      if (wanted === 0) return `  ${service}: no task has to keep running`;
+      if (below === 0) return `  ${service}: ${wanted === 1 ? 'its task' : `all ${wanted} tasks`} ran all the time`;
       const none = down > 0 ? `, without any for ${time(down)}` : '';
-      return `  ${service}: never fewer than ${lowest} of ${wanted} tasks; below for ${time(below)}, at most ${time(longest)} at a stretch${none}`;
+      return `  ${service}: never fewer than ${lowest} of ${wanted} ${wanted === 1 ? 'task' : 'tasks'}; below for ${time(below)}, at most ${time(longest)} at a stretch${none}`;
     }),
     '',
     probes.length === 0

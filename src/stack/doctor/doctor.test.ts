@@ -58,9 +58,10 @@ describe('what if', () => {
     await swarm.create('agent', { Mode: { Global: {} } });
     await swarm.create('db', { on: 'swarm-2', ...volume });
     await swarm.create('first', { on: 'swarm-1' });
-    await swarm.create('third', { on: 'swarm-3' });
+    await swarm.create('third', { on: 'swarm-3', container: { Image: 'tools:local' } });
     await swarm.pass(30);
-    for (const name of ['first', 'third']) await swarm.update(name, {});
+    await swarm.update('first', {});
+    await swarm.update('third', { container: { Image: 'tools:local' } });
     await swarm.pass(30);
     const report = withWhatIf(
       reportOf(await read(swarm.client)),
@@ -82,7 +83,13 @@ describe('what if', () => {
         noPlace: [{ service: 'db', reason: 'waits for swarm-2' }],
         dataLeft: [{ service: 'db', sources: ['data'] }],
       },
-      { node: 'swarm-3', quorumHolds: true, down: [{ service: 'third', seconds: moved }], noPlace: [], dataLeft: [] },
+      {
+        node: 'swarm-3',
+        quorumHolds: true,
+        down: [{ service: 'third', seconds: moved }],
+        noPlace: [{ service: 'third', reason: 'tools:local has no digest, and may exist only on this node' }],
+        dataLeft: [],
+      },
     ]);
     expect(reportText(report)).toMatch(/swarm-2 +holds +db until the node is back +db: waits for swarm-2 +db: data/);
   });

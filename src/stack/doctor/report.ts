@@ -17,6 +17,8 @@ import type { PowerLoss, WhatIf } from './what-if';
 export interface Report extends Diagnosis {
   /** The numbers of objects that were examined; absent when one of the lists couldn't be read. */
   readonly examined?: { readonly nodes: number; readonly services: number; readonly networks: number } | undefined;
+  /** Replaces the counts in the first line. */
+  readonly headline?: Message;
   readonly whatIf?: readonly PowerLoss[];
   readonly probe?: Matrix;
 }

@@ -20,7 +20,8 @@ export interface Table {
   readonly legend: Message;
 }
 
-export function headlineOf({ findings, examined }: Report): Message {
+export function headlineOf({ findings, examined, headline }: Report): Message {
+  if (headline) return headline;
   const [errors = 0, warnings = 0] = ['error', 'warning'].map(
     (wanted) => findings.filter(({ severity }) => severity === wanted).length,
   );

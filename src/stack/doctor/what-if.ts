@@ -1,8 +1,9 @@
 import type { Mount, Node, Task } from '../../api';
-import { diagnoseService, read } from '../../diagnosis';
+import { read, stateOf } from '../../diagnosis';
 import { minute } from '../../diagnosis/ends';
 import { hostnameOf, someOf } from '../../diagnosis/finding';
 import { byID, isDown, isGlobal, isJob, isRunning, tasksByService } from '../../diagnosis/observation';
+import { lastingTime } from '../../diagnosis/state';
 import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
@@ -72,7 +73,13 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
       losses.push({
         node: hostnameOf(node),
         quorumHolds,
-        ...(await powerOff(trial, node, names.filter(isCopied), quorumHolds, state !== undefined)),
+        ...(await powerOff(
+          trial,
+          node,
+          names.filter(isCopied),
+          quorumHolds,
+          state ? undefined : (name) => localImageOf(lost.get(name)![0]!, cluster),
+        )),
         dataLeft,
       });
     } finally {
@@ -116,7 +123,8 @@ async function powerOff(
   node: Node,
   names: readonly string[],
   quorumHolds: boolean,
-  knowsFolders: boolean,
+  /** Absent for the copy of a simulation, which knows the images and folders of all nodes. */
+  localImage: ((service: string) => string | undefined) | undefined,
 ): Promise<Pick<PowerLoss, 'down' | 'noPlace'>> {
   const { store } = trial.swarm;
   const tasksOf = (id: string) => [...store.tasksOfService(id).values()];
@@ -156,7 +164,7 @@ async function powerOff(
       (isOver() || short().every(({ id }) => tasksOf(id).every(isStuck)));
     // The end has to last: a new task may still fail, and a pending one may get its turn.
     const left = () => Math.max(0, began + 15 * minute - trial.clock);
-    while (await trial.pass(left(), hasEnded)) if (!(await trial.pass(3_000, () => !hasEnded()))) break;
+    while (await trial.pass(left(), hasEnded)) if (!(await trial.pass(lastingTime, () => !hasEnded()))) break;
   }
   const down = services
     .filter(({ kept }) => kept === 0)
@@ -164,23 +172,35 @@ async function powerOff(
       const back = Math.min(...survivors(id).map(({ Status }) => Date.parse(Status.Timestamp)));
       return { service: name, seconds: Number.isFinite(back) ? Math.ceil((back - began) / 1_000) : null };
     });
-  if (!quorumHolds || short().length === 0) return { down, noPlace: [] };
+  const moved = services.filter(({ moves }) => moves);
+  if (!quorumHolds || moved.length === 0) return { down, noPlace: [] };
   const leader = store.get('node', trial.swarm.raft.leader ?? '')?.Description?.Hostname ?? '';
   const after = await read(trial.clientOf(leader), { gossip: false, counts: () => false });
-  const noPlace = short().map(({ name, id }) => {
+  const isShort = new Set(short());
+  const noPlace = moved.flatMap((entry) => {
+    const { name, id } = entry;
     const service = byID(after.services, id);
+    const state = service && stateOf(service, tasksByService(after).get(id) ?? [], after);
     const finding =
-      service &&
-      diagnoseService(service, tasksByService(after).get(id) ?? [], after).find(({ severity }) => severity !== 'note');
-    const isGuess = finding?.code === 'bind-path-missing' && !knowsFolders;
-    return {
-      service: name,
-      reason: isGuess
-        ? say('unless another node has its folders (not checked)')
-        : (finding?.reason ?? say('still starting after 15 minutes')),
-    };
+      isShort.has(entry) || state?.kind === 'sick'
+        ? state?.findings.find(({ severity }) => severity !== 'note')
+        : undefined;
+    const image = !finding || finding.code === 'image-missing' ? localImage?.(name) : undefined;
+    if (image) return { service: name, reason: say('{0} has no digest, and may exist only on this node', image) };
+    if (finding?.code === 'bind-path-missing' && localImage)
+      return { service: name, reason: say('unless another node has its folders (not checked)') };
+    if (finding) return { service: name, reason: finding.reason };
+    return isShort.has(entry) ? { service: name, reason: say('still starting after 15 minutes') } : [];
   });
   return { down, noPlace };
+}
+
+/** The image of a task, if no registry has confirmed it and no other node has run it. */
+function localImageOf({ Spec, NodeID }: Task, { tasks = [] }: ClusterView): string | undefined {
+  const image = Spec.ContainerSpec?.Image ?? '';
+  const hasRun = (task: Task) =>
+    task.NodeID !== NodeID && task.Spec.ContainerSpec?.Image === image && task.Status.ContainerStatus?.ContainerID;
+  return image.includes('@') || tasks.some(hasRun) ? undefined : image;
 }
 
 function dataOf({ Spec, ServiceID }: Task, { services, volumes }: ClusterView): string[] {

@@ -1,7 +1,11 @@
 import type { Service, Task, Trouble } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { isRefusal } from '../../client/transport';
+import { stateOf } from '../../diagnosis';
 import { codesIn } from '../../diagnosis/causes';
+import { runsNow } from '../../diagnosis/observation';
+import { slotsOf } from '../../diagnosis/slots';
+import { english } from '../../formats/message';
 import { stackLabel } from '../convert/namespace';
 import type { Amount, Expectation } from './scenario';
 
@@ -22,13 +26,28 @@ export async function findService({ client }: Asked, name: string): Promise<Serv
   throw new Error(there === '' ? `there is no service "${name}"` : `there is no service "${name}", only ${there}`);
 }
 
-/** The tasks of a service whose containers run now, whether the managers know better or not. */
-async function runningTasks(trial: Asked, service: Service): Promise<Task[]> {
-  const { client } = trial;
-  const off = new Set((await client.lab.nodes()).filter((node) => node.power === 'off').map((node) => node.ID));
+/** The tasks of a service, in a simulation that knows which machines have no power before the managers do. */
+async function observe({ client }: Asked, service: Service) {
+  const poweredOff = new Set((await client.lab.nodes()).flatMap(({ power, ID }) => (power === 'off' && ID) || []));
   const tasks = await client.tasks.list({ service: [service.ID] });
-  return tasks.filter(({ Status, NodeID }) => Status.State === 'running' && !off.has(NodeID));
+  return { now: Date.parse((await client.lab.clock()).now), poweredOff, tasks };
 }
+
+async function runningTasks(trial: Asked, service: Service): Promise<Task[]> {
+  const swarm = await observe(trial, service);
+  return swarm.tasks.filter((task) => runsNow(task, swarm));
+}
+
+/** The running tasks without those of a crash loop, which run for a moment too. */
+export async function steadyTasks(trial: Asked, service: Service): Promise<Task[]> {
+  const swarm = await observe(trial, service);
+  const looping = new Set(
+    slotsOf(service, swarm.tasks, swarm).flatMap(({ current, failures }) => (failures.length > 0 ? current : [])),
+  );
+  return swarm.tasks.filter((task) => runsNow(task, swarm) && !looping.has(task));
+}
+
+export const needsTasks = (amount: Amount): boolean => compare(0, amount, '') !== undefined;
 
 /** Whether an expectation holds now: undefined when it does, else what is instead. */
 export async function judge(trial: Asked, expectation: Expectation): Promise<string | undefined> {
@@ -64,9 +83,17 @@ function judged(trial: Asked, expectation: Expectation): Promise<string | undefi
 
 type Of<K extends Expectation['check']> = Extract<Expectation, { check: K }>;
 
-async function judgeRunning(trial: Asked, { service, amount }: Of<'running'>) {
-  const tasks = await runningTasks(trial, await findService(trial, service));
-  return compare(tasks.length, amount, `${tasks.length} ${tasks.length === 1 ? 'task' : 'tasks'} of ${service} run`);
+async function judgeRunning(trial: Asked, { service: name, amount }: Of<'running'>) {
+  const service = await findService(trial, name);
+  const counted = ({ length }: readonly Task[], how = '') =>
+    compare(length, amount, `${length} ${length === 1 ? `task of ${name} runs` : `tasks of ${name} run`}${how}`);
+  const wrong =
+    counted(await runningTasks(trial, service)) ??
+    (needsTasks(amount) ? counted(await steadyTasks(trial, service), ' for more than a moment') : undefined);
+  if (!wrong) return undefined;
+  const swarm = await observe(trial, service);
+  const { kind, reason } = stateOf(service, swarm.tasks, swarm);
+  return kind === 'sick' ? `${wrong} (${english(reason!)})` : wrong;
 }
 
 async function judgeNodes(trial: Asked, { service, amount }: Of<'nodes'>) {

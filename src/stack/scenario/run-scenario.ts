@@ -1,4 +1,5 @@
 import { isTerminal } from '../../api';
+import { lastingTime } from '../../diagnosis/state';
 import type { HostTimers } from '../../engine/pacer';
 import { formatDuration } from '../../formats/duration';
 import type { Files } from '../../unix/files';
@@ -16,12 +17,12 @@ import { copyCluster } from '../trial/copy-cluster';
 import { machinesOf } from '../trial/machines';
 import type { MountedFiles } from '../trial/mounted-files';
 import { giveFiles, mountedFiles } from '../trial/mounted-files';
-import type { Passing } from '../trial/settled';
 import { patienceWithCopy, settle } from '../trial/settled';
 import { sickServices } from '../trial/sick-services';
 import { TrialCluster } from '../trial/trial-cluster';
 import { waitingTasks } from '../trial/waiting-tasks';
 import { judge } from './judge';
+import { awaitLasting } from './lasting';
 import { perform } from './perform';
 import type { Expectation, Place, ScenarioCluster, ScenarioTest, Step } from './scenario';
 
@@ -57,6 +58,8 @@ export interface RunOptions {
 const patience = 10 * 60_000;
 /** How often things are looked at that change without the managers: names and requests. */
 const pulse = 250;
+/** How long the tasks of a test's last expectation are watched, in milliseconds. No later step is delayed by that. */
+const lastingAtEnd = 30_000;
 
 /** Runs one test on a new cluster. The same file gives the same result each time. Never throws for what the test does. */
 export async function runTest(cluster: ScenarioCluster, test: ScenarioTest, options: RunOptions): Promise<TestResult> {
@@ -76,7 +79,7 @@ export async function runTest(cluster: ScenarioCluster, test: ScenarioTest, opti
     const isCalm = !options.swarm || (await settle(trial, patienceWithCopy, options.signal)) !== undefined;
     const run = new Run(trial, test.always, options, isCalm ? new Set() : await foreignTrouble(trial, test));
     for (const step of test.steps) {
-      const failure = await run.step(step);
+      const failure = await run.step(step, step === test.steps.at(-1));
       if (failure) return { name: test.name, took: trial.now - began, failure: { ...failure, at: failure.at - began } };
     }
     const never = run.neverTrue;
@@ -91,7 +94,7 @@ export async function runTest(cluster: ScenarioCluster, test: ScenarioTest, opti
 async function foreignTrouble(trial: TrialCluster, { steps }: ScenarioTest): Promise<ReadonlySet<string>> {
   const stacks = steps.flatMap(({ action }) => (action.do === 'deploy' ? [scopedName(action.stack, '')] : []));
   const isForeign = (service: string) => !stacks.some((start) => service.startsWith(start));
-  return new Set([...(await sickServices(trial.client)).keys()].filter(isForeign));
+  return new Set([...(await sickServices(trial)).keys()].filter(isForeign));
 }
 
 /** Needs that stacks have of others, by the files of one run: all of its tests share the answer. */
@@ -161,8 +164,8 @@ class Run {
     this.#guards = always.map((expectation) => ({ expectation, isArmed: false }));
   }
 
-  async step(step: Step): Promise<TestFailure | undefined> {
-    const failure = await this.#do(step).catch((error: Error) => this.#failure(step.place, error.message));
+  async step(step: Step, isLast: boolean): Promise<TestFailure | undefined> {
+    const failure = await this.#do(step, isLast).catch((error: Error) => this.#failure(step.place, error.message));
     return this.#broken ?? failure;
   }
 
@@ -172,13 +175,13 @@ class Run {
     return guard && this.#failure(guard.expectation.place, `this was never true: ${guard.last ?? 'no time passed'}`);
   }
 
-  async #do({ action, place, within, during }: Step): Promise<TestFailure | undefined> {
+  async #do({ action, place, within, during }: Step, isLast: boolean): Promise<TestFailure | undefined> {
     switch (action.do) {
       case 'wait':
         await this.#pass(action.milliseconds);
         return undefined;
       case 'expect':
-        return this.#expect(action.expectations, within ?? 0, during ?? 0);
+        return this.#expect(action.expectations, within ?? 0, during ?? 0, isLast);
       default:
         await perform(this.trial, action, this.options.files);
         if ('detach' in action && !action.detach) return this.#rest(place, within ?? patience);
@@ -191,13 +194,6 @@ class Run {
   /** Waits until all services are at rest. */
   async #rest(place: Place, limit: number): Promise<TestFailure | undefined> {
     const { trial } = this;
-    const watched: Passing = {
-      client: trial.client,
-      get now() {
-        return trial.now;
-      },
-      pass: (milliseconds, enough) => this.#pass(milliseconds, enough),
-    };
     const isOver = () => this.#broken !== undefined || (this.options.signal?.aborted ?? false);
     const stop = {
       get aborted() {
@@ -205,9 +201,13 @@ class Run {
       },
     };
     const counts = (service: string) => !this.ignored.has(service);
-    if ((await settle(watched, limit, stop, counts)) !== undefined || isOver()) return undefined;
+    if (
+      (await settle(trial, limit, stop, counts, (time, enough) => this.#pass(time, enough))) !== undefined ||
+      isOver()
+    )
+      return undefined;
     const [first, ...more] = await waitingTasks(this.trial, counts);
-    const sick = first ? undefined : [...(await sickServices(trial.client))].find(([service]) => counts(service));
+    const sick = first ? undefined : [...(await sickServices(trial))].find(([service]) => counts(service));
     const why = first
       ? `: ${first.service}.${first.slot} is ${first.state}, ${first.message}`
       : sick
@@ -221,6 +221,7 @@ class Run {
     expectations: readonly Expectation[],
     within: number,
     during: number,
+    isLast: boolean,
   ): Promise<TestFailure | undefined> {
     let wrong: { readonly place: Place; readonly message: string } | undefined;
     const allHold = async () => {
@@ -233,9 +234,17 @@ class Run {
       }
       return true;
     };
-    if (!(await allHold()) && !(within > 0 && (await this.#pass(within, allHold)))) {
-      const late = within > 0 ? `after ${told(within)}, ` : '';
-      return this.#failure(wrong!.place, `${late}${wrong!.message}`);
+    const end = this.trial.now + within;
+    const late = within > 0 ? `after ${told(within)}, ` : '';
+    for (;;) {
+      if (!(await allHold()) && !(within > 0 && (await this.#pass(Math.max(0, end - this.trial.now), allHold))))
+        return this.#failure(wrong!.place, `${late}${wrong!.message}`);
+      const age = isLast ? Math.max(lastingTime, Math.min(within, lastingAtEnd)) : lastingTime;
+      const ended =
+        within > 0 && (await awaitLasting(this.trial, expectations, age, (time, enough) => this.#pass(time, enough)));
+      if (!ended) break;
+      if (this.trial.now >= end)
+        return this.#failure(ended.place, `${late}the tasks of ${ended.service} still don't last`);
     }
     const isBroken = during > 0 && (await this.#pass(during, async () => !(await allHold())));
     return isBroken && wrong ? this.#failure(wrong.place, wrong.message) : undefined;

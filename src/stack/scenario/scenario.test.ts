@@ -34,6 +34,7 @@ const files = {
   read: (path: string) => {
     const text = {
       '/s/shop.yml': stackFile,
+      '/s/loop.yml': 'services: {job: {image: alpine, command: [sh, -c, "sleep 20; exit 1"]}}',
       '/s/edge.yml': edgeFile,
       '/s/cache.yml': 'services: {cache: {image: redis, ports: ["6379:6379"]}}',
       '/s/asking.yml': askingFile,
@@ -104,9 +105,16 @@ describe('a scenario', () => {
 
   it('notices a moment in which a guard does not hold', async () => {
     const told = await run('- deploy: shop.yml\n- update: {service: web, image: "nginx:1.28"}', '{running: {web: 2}}');
-    expect(told).toBe('3: 1 task of web run, expected 2');
+    expect(told).toBe('3: 1 task of web runs, expected 2');
     const calm = '- deploy: shop.yml\n- update: {service: web, image: "nginx:1.28", order: start-first}';
     expect(await run(calm, '{running: {web: ">= 2"}}')).toBeUndefined();
+  });
+
+  it("a task of a crash loop doesn't count as running", async () => {
+    const deploy = '- deploy: {stack: loop, file: loop.yml, detach: true}\n';
+    const expectation = '- expect: {running: {job: 1}}';
+    expect(await run(`${deploy}${expectation}\n  within: 2m`)).toContain('exits with 1');
+    expect(await run(`${deploy}- wait: 65s\n${expectation}`)).toContain('0 tasks of job run for more than a moment');
   });
 
   it('a guard that was never true is told as well', async () => {

@@ -1,5 +1,6 @@
 import type { TaskState, UpdateState } from '../../api';
 import { compareTaskStates } from '../../api';
+import { runsNow } from '../../diagnosis/observation';
 import type { StoredNode, StoredTask } from '../../swarm/objects';
 import type { Counts } from './settled';
 import type { TrialCluster } from './trial-cluster';
@@ -48,13 +49,15 @@ interface Record {
 export class RolloutRecorder {
   readonly #services = new Map<string, Record>();
   readonly #hostnames = new Map<string, string>();
+  /** Tasks that the store shows as running, although their machine has lost power. */
+  readonly #lost = new Set<string>();
   #begin: number;
 
   constructor(private readonly trial: TrialCluster) {
     this.#begin = trial.now;
     for (const node of trial.all('node')) this.#sawNode(node);
     for (const { ID, Spec, UpdateStatus } of trial.all('service')) this.#sawService(ID, Spec.Name, UpdateStatus);
-    for (const task of trial.all('task')) this.#sawTask(task, false);
+    this.recount();
     trial.observe(['node', 'service', 'task'], (changes) => {
       for (const { kind, action, object } of changes) {
         if (kind === 'node') this.#sawNode(object);
@@ -62,6 +65,15 @@ export class RolloutRecorder {
         else if (kind === 'task') this.#sawTask(object, action === 'remove');
       }
     });
+  }
+
+  /** Counts the tasks that run. Call it after a machine has lost power, which the store doesn't show. */
+  recount(): void {
+    const swarm = { now: this.trial.clock, poweredOff: this.trial.poweredOff };
+    for (const task of this.trial.all('task')) {
+      if (task.Status.State === 'running' && !runsNow(task, swarm)) this.#lost.add(task.ID);
+      this.#sawTask(task, false);
+    }
   }
 
   /** Forgets what was, but for the tasks that run: they are where the record begins. */
@@ -179,7 +191,7 @@ export class RolloutRecorder {
     else delete course.error;
     if (course.states.at(-1)?.state !== State) course.states.push({ at: this.#now, state: State, message: Message });
     if (course.stopAt === undefined && compareTaskStates(task.DesiredState, 'complete') > 0) course.stopAt = this.#now;
-    const runs = State === 'running' && !removed;
+    const runs = State === 'running' && !removed && !this.#lost.has(task.ID);
     if (runs === record.running.has(task.ID)) return;
     if (runs) record.running.add(task.ID);
     else record.running.delete(task.ID);

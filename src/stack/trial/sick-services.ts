@@ -1,17 +1,55 @@
-import type { EngineClient } from '../../client/engine-client';
-import { diagnoseService, read } from '../../diagnosis';
-import { tasksByService } from '../../diagnosis/observation';
+// Asks the judge about the services of a trial.
+import type { Service } from '../../api';
+import type { Observation, ServiceState } from '../../diagnosis';
+import { stateOf } from '../../diagnosis';
 import { english } from '../../formats/message';
-import { unrest } from './settled';
+import { compareNatural } from '../../formats/natural';
+import type { Counts } from './settled';
+import type { TrialCluster } from './trial-cluster';
 
-/** The services that have an error or aren't at rest, by name, each with the reason in a few words. */
-export async function sickServices(client: EngineClient): Promise<Map<string, string>> {
-  const swarm = await read(client, { gossip: false, counts: () => false });
-  const sick = new Map<string, string>();
-  for (const service of await client.services.list({ status: true })) {
-    const [worst] = diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm);
-    const why = worst?.severity === 'error' ? english(worst.reason) : unrest(service);
-    if (why !== undefined) sick.set(service.Spec.Name, why);
-  }
-  return sick;
+export interface JudgedService {
+  readonly service: Service;
+  readonly state: ServiceState;
+}
+
+/** The trial as the judge sees it now. It knows which machines have no power, before the managers do. */
+export async function observe(trial: TrialCluster): Promise<Observation> {
+  const { client } = trial;
+  let tasks: Observation['tasks'];
+  return {
+    now: trial.clock,
+    poweredOff: trial.poweredOff,
+    nodes: await client.nodes.list(),
+    services: await client.services.list(),
+    networks: await client.networks.list({ scope: ['swarm'] }),
+    get tasks() {
+      tasks ??= trial.all('task');
+      return tasks;
+    },
+  };
+}
+
+export const judgeService = async (trial: TrialCluster, service: Service, swarm: Observation): Promise<ServiceState> =>
+  stateOf(service, await trial.client.tasks.list({ service: [service.ID] }), swarm);
+
+/** The services that count with their states, in the order of their names. */
+export async function statesOf(trial: TrialCluster, counts: Counts = () => true): Promise<JudgedService[]> {
+  const swarm = await observe(trial);
+  const judged: JudgedService[] = [];
+  for (const service of swarm.services ?? [])
+    if (counts(service.Spec.Name)) judged.push({ service, state: await judgeService(trial, service, swarm) });
+  return judged.sort((a, b) => compareNatural(a.service.Spec.Name, b.service.Spec.Name));
+}
+
+/** Whether all tasks are in place, although they may be young. A paused update rests while each slot has a task. */
+export const isAtRest = ({ kind, isVerifying, findings, running, wanted }: ServiceState): boolean =>
+  kind === 'well' ||
+  kind === 'unknown' ||
+  isVerifying === true ||
+  (findings[0]?.code === 'update-paused' && running >= wanted);
+
+/** The services that aren't at rest, by name, each with the reason in a few words. */
+export async function sickServices(trial: TrialCluster): Promise<Map<string, string>> {
+  const restless = (await statesOf(trial)).filter(({ state }) => state.kind === 'sick' || !isAtRest(state));
+  return new Map(restless.map(({ service, state }) => [service.Spec.Name, english(state.reason!)]));
 }

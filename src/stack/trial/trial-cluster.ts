@@ -124,6 +124,14 @@ export class TrialCluster {
     return [...this.#store.all(kind)];
   }
 
+  /** The IDs of the nodes whose machines have no power. */
+  get poweredOff(): ReadonlySet<string> {
+    const { engines } = this.#simulation.cluster;
+    return new Set(
+      engines.flatMap(({ power, membership }) => (power === 'off' && membership ? membership.nodeID : [])),
+    );
+  }
+
   /** The same clock as the API prints it. */
   get timestamp(): string {
     return this.#simulation.cluster.sim.timestamp;

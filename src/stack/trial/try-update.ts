@@ -5,7 +5,7 @@ import { copyCluster } from './copy-cluster';
 import { machinesOf } from './machines';
 import type { Rollout } from './rollout';
 import { RolloutRecorder } from './rollout';
-import { unrest } from './settled';
+import { settle } from './settled';
 import { TrialCluster } from './trial-cluster';
 
 export interface UpdateTrialOptions {
@@ -50,11 +50,7 @@ export async function tryUpdate(options: UpdateTrialOptions): Promise<UpdateTria
   try {
     const recorder = new RolloutRecorder(trial);
     const doubts = await copyCluster(trial, cluster);
-    const find = async () => (await trial.client.services.list({ filters: { name: [name] }, status: true }))[0];
-    await trial.pass(patience, async () => {
-      const service = await find();
-      return signal?.aborted || !service || unrest(service) === undefined;
-    });
+    await settle(trial, patience, signal, (service) => service === name);
     const before = await trial.client.services.inspect(name);
     recorder.begin();
     try {

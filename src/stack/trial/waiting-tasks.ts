@@ -1,12 +1,14 @@
 import type { Node, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
 import type { Observation } from '../../diagnosis';
-import { isGlobal, isJob, nodeNameOf } from '../../diagnosis/observation';
+import { isGlobal, isJob, nodeNameOf, runsNow } from '../../diagnosis/observation';
+import type { Slot } from '../../diagnosis/slots';
 import { slotsOf } from '../../diagnosis/slots';
+import { isDone, stateOf } from '../../diagnosis/state';
 import { formatSize } from '../../formats/size';
 import { nodeMatches, parseConstraints } from '../../swarm/constraint';
 import type { Counts } from './settled';
-import { unrest } from './settled';
+import { observe } from './sick-services';
 import type { TrialCluster } from './trial-cluster';
 
 /** A task that finds no node, or whose container does not stay up. */
@@ -18,23 +20,20 @@ export interface WaitingTask {
   readonly remedies: readonly string[];
 }
 
-/** Tasks of one slot, newest first. */
-type Slot = readonly [slot: number | string, tasks: readonly Task[]];
+type NamedSlot = readonly [name: number | string, slot: Slot];
 
 type Explained = Awaited<ReturnType<TrialCluster['client']['lab']['explain']>> | undefined;
 
 /** The slots of the services that count which have no task running, each with its reason. */
 export async function waitingTasks(trial: TrialCluster, counts: Counts = () => true): Promise<WaitingTask[]> {
   const { client } = trial;
+  const swarm = await observe(trial);
+  const { nodes = [] } = swarm;
   // Most services have only tasks that run.
   const troubled = new Set(
     trial.all('task').flatMap((task) => (task.Status.State === 'running' ? [] : task.ServiceID)),
   );
-  // A service whose tasks end again and again looks well between two ends.
-  const restless = (await client.services.list({ status: true })).filter(
-    (one) => troubled.has(one.ID) && counts(one.Spec.Name) && (unrest(one) !== undefined || !isJob(one)),
-  );
-  const nodes = await client.nodes.list();
+  const restless = (swarm.services ?? []).filter(({ ID, Spec }) => troubled.has(ID) && counts(Spec.Name));
   const pending: WaitingTask[] = [];
   // Tasks of a service that wait with the same words wait for the same: one explanation is enough.
   const known = new Map<string, Explained>();
@@ -46,16 +45,16 @@ export async function waitingTasks(trial: TrialCluster, counts: Counts = () => t
     return found;
   };
   for (const service of restless.sort((a, b) => (a.Spec.Name < b.Spec.Name ? -1 : 1))) {
-    for (const [slot, tasks] of namedSlots(service, await client.tasks.list({ service: [service.ID] }), {
-      now: trial.clock,
-      nodes,
-    })) {
-      const [newest] = tasks;
-      if (!newest || runsWell(tasks, trial.clock)) continue;
+    const own = await client.tasks.list({ service: [service.ID] });
+    if (isJob(service) && stateOf(service, own, swarm).kind === 'well') continue;
+    for (const [slot, found] of namedSlots(service, own, swarm)) {
+      const { current: newest, tasks, failures } = found;
+      if (failures.length === 0 && tasks.some((task) => runsNow(task, swarm))) continue;
       // On a node that is drained, say, a task ends because it was told to.
       if (newest.Status.State === 'shutdown') continue;
-      const isOver = newest.Status.State === 'complete' && !endsForEver(service, tasks);
-      if (isOver && !(await endOf(trial, newest, nodes))?.isUnhealthy) continue;
+      // The copy knows whether a health check has stopped a task that seems to have done its work.
+      const ended = isDone(found, service) && tasks.find(({ Status }) => isTerminal(Status.State));
+      if (ended && !(await endOf(trial, ended, nodes))?.isUnhealthy) continue;
       const explained = await explain(newest);
       const isPending = explained?.outcome === 'pending';
       // One that failed is followed by another, which has nothing to say yet.
@@ -79,22 +78,9 @@ export async function waitingTasks(trial: TrialCluster, counts: Counts = () => t
 /** So long, in milliseconds, a task that took the place of one that ended may still end as that did. */
 export const youth = 10_000;
 
-function runsWell(tasks: readonly Task[], now: number): boolean {
-  const running = tasks.find(({ Status }) => Status.State === 'running');
-  if (!running) return false;
-  const ended = tasks.filter(({ Status }) => Status.State === 'complete' || Status.State === 'failed');
-  return ended.length < 2 || now - Date.parse(running.Status.Timestamp ?? '') > youth;
-}
-
-/** Whether a slot's containers end by themselves without a failure, and are followed by others each time. */
-function endsForEver({ Spec }: Service, tasks: readonly Task[]): boolean {
-  const condition = Spec.TaskTemplate.RestartPolicy?.Condition ?? 'any';
-  return condition === 'any' && tasks.filter(({ Status }) => Status.State === 'complete').length > 1;
-}
-
-function namedSlots(service: Service, all: readonly Task[], swarm: Observation): Slot[] {
+function namedSlots(service: Service, all: readonly Task[], swarm: Observation): NamedSlot[] {
   return slotsOf(service, all, swarm)
-    .map(({ current, tasks }): Slot => [isGlobal(service) ? nodeNameOf(swarm, current) : (current.Slot ?? 0), tasks])
+    .map((slot): NamedSlot => [isGlobal(service) ? nodeNameOf(swarm, slot.current) : (slot.current.Slot ?? 0), slot])
     .sort(([a], [b]) => Number(a) - Number(b));
 }
 
@@ -143,7 +129,11 @@ interface End {
 }
 
 /** How the container of a task ended. */
-async function endOf(trial: TrialCluster, { Status, NodeID }: Task, nodes: readonly Node[]): Promise<End | undefined> {
+export async function endOf(
+  trial: TrialCluster,
+  { Status, NodeID }: Task,
+  nodes: readonly Node[],
+): Promise<End | undefined> {
   const id = Status.ContainerStatus?.ContainerID;
   const hostname = nodes.find(({ ID }) => ID === NodeID)?.Description.Hostname;
   if (!id || !hostname) return undefined;

@@ -1,11 +1,10 @@
 import type { Service } from '../../api';
-import { countTasks, Stability } from '../../client/convergence';
 import type { EngineClient } from '../../client/engine-client';
-import { isJob } from '../../diagnosis/observation';
-import { groupBy } from '../../formats/collections';
+import type { Followed, Verdict } from '../../diagnosis/wait';
+import { DeploymentWatch } from '../../diagnosis/wait';
 import { inWords } from '../../formats/message';
 import type { ClusterModel } from './cluster-model';
-import { observationOf, sicknessOf } from './health';
+import { observationOf, quickStateOf } from './health';
 import { t } from './l10n';
 import { describe } from './rows';
 
@@ -39,62 +38,31 @@ export async function followServices(
   { untilRunning, patience, signal, report }: FollowOptions,
 ): Promise<Ending> {
   if (ids.length === 0) return { outcome: 'ready' };
-  const looks = new Map(ids.map((id) => [id, new Stability()]));
-  let best = { running: -1, at: 0 };
-  let sickSince: number | undefined;
+  const watch = new DeploymentWatch({ patience, followsRollback: true, judge: quickStateOf });
+  let best = { done: -1, at: 0 };
   for (; !signal?.aborted; await new Promise((done) => setTimeout(done, LOOK))) {
-    const [services, nodes, clock] = await Promise.all([
-      client.services.list({ filters: { id: ids }, status: true }),
-      client.nodes.list(),
+    const [services, clock] = await Promise.all([
+      client.services.list({ filters: { id: ids } }),
       model.simulated ? client.lab.clock() : undefined,
     ]);
     if (services.length === 0) return { outcome: 'removed' };
-    const tasks = groupBy(
-      await client.tasks.list({ service: services.map(({ ID }) => ID), '_up-to-date': ['true'] }),
-      (task) => task.ServiceID,
+    const tasks = await client.tasks.list({ service: services.map(({ ID }) => ID) });
+    const now = Date.parse(clock?.now ?? model.now());
+    const verdict = watch.look(services, tasks, observationOf(model.objects, now));
+    if (verdict.outcome === 'failed') return failure(verdict);
+    const waiting = verdict.services.filter(
+      ({ state }) => state.kind !== 'well' && !(untilRunning && state.isVerifying),
     );
-    const now = clock ? Date.parse(clock.now) : Date.now();
-    const swarm = observationOf(model.objects, now);
-    const active = new Set(nodes.filter(({ Status }) => Status.State !== 'down').map(({ ID }) => ID));
-    const states = services.map((service) => {
-      const own = tasks.get(service.ID) ?? [];
-      const { done: running, wanted: desired } = countTasks(service, own, active);
-      const stability = looks.get(service.ID)!;
-      const allRun = stability.note(running === desired, now) === 'stable';
-      const isThere = allRun && (untilRunning || isJob(service) || stability.left(service, now)! <= 0);
-      // A global service that fits no node has all of its 0 tasks.
-      const finding = isThere && desired > 0 ? undefined : sicknessOf(service, own, swarm, true);
-      return { service, running, desired, finding, isReady: isThere && !finding };
-    });
-    const paused = services.find(({ UpdateStatus }) => UpdateStatus?.State.endsWith('paused'));
-    if (paused) {
-      const { State, Message } = paused.UpdateStatus!;
-      const text = `${paused.Spec.Name}: service ${State === 'paused' ? 'update' : 'rollback'} paused: ${Message}`;
-      return { outcome: 'failed', text, service: paused };
-    }
-    const waiting = states.filter(({ isReady }) => !isReady);
-    if (waiting.length === 0) return readyOrRolledBack(services);
-    const sum = (key: 'running' | 'desired') => states.reduce((total, state) => total + state[key], 0);
-    const count = `${sum('running')}/${sum('desired')}`;
-    if (sum('running') > best.running) best = { running: sum('running'), at: now };
-    // The task of a crash loop looks well for a moment after its start.
-    const isSick = waiting.every(({ finding }) => finding);
-    if (isSick) sickSince ??= now;
-    const { finding, service } = waiting.find((state) => state.finding) ?? waiting[0]!;
-    if (isSick && finding && now - Math.max(sickSince ?? now, best.at) >= patience) {
-      const others = waiting
-        .slice(1)
-        .map((state) => state.service.Spec.Name)
-        .join(', ');
-      const text = [
-        inWords(finding.message, t),
-        inWords(finding.fix, t),
-        others && t('These services are sick too: {0}.', others),
-      ]
-        .join(' ')
-        .trim();
-      return { outcome: 'failed', text, service };
-    }
+    if (waiting.length === 0) return success(verdict.services);
+
+    const sum = (key: 'running' | 'completed' | 'wanted') =>
+      verdict.services.reduce((total, { state }) => total + state[key], 0);
+    const done = sum('running') + sum('completed');
+    if (done > best.done) best = { done, at: now };
+    const { service, state } =
+      waiting.find(({ state }) => state.kind === 'sick') ??
+      waiting.find(({ state }) => !state.isVerifying) ??
+      waiting[0]!;
     const { Delay = 0, Monitor = 0 } = service.Spec.UpdateConfig ?? {};
     if (now - best.at > stalled + (Delay + Monitor) / 1e6)
       return {
@@ -102,10 +70,11 @@ export async function followServices(
         text: t('{0} isn’t ready after ten minutes without progress. Its row shows the state.', service.Spec.Name),
         service,
       };
+    const hasNews = state.isVerifying || state.findings.some(({ severity }) => severity !== 'note');
     report?.(
       describe(
-        count,
-        finding ? inWords(finding.reason, t) : sum('running') === sum('desired') && t('verifying'),
+        `${done}/${sum('wanted')}`,
+        hasNews && state.reason && inWords(state.reason, t),
         clock?.paused && t('time is paused'),
       ),
     );
@@ -113,8 +82,34 @@ export async function followServices(
   return { outcome: 'left' };
 }
 
-function readyOrRolledBack(services: readonly Service[]): Ending {
-  const service = services.find(({ UpdateStatus }) => UpdateStatus?.State.startsWith('rollback'));
+function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>): Ending {
+  const { service, finding } = failures[0]!;
+  if (finding.code === 'update-paused') {
+    const { State, Message } = service.UpdateStatus!;
+    const text = `${service.Spec.Name}: service ${State === 'paused' ? 'update' : 'rollback'} paused: ${Message}`;
+    return { outcome: 'failed', text, service };
+  }
+  const others = services
+    .filter((other) => other.service !== service && other.state.kind === 'sick')
+    .map((other) => other.service.Spec.Name)
+    .join(', ');
+  const sentences = [
+    inWords(finding.message, t),
+    inWords(finding.fix, t),
+    others && t('These services are sick too: {0}.', others),
+  ];
+  return { outcome: 'failed', text: sentences.join(' ').trim(), service };
+}
+
+/** The services are well, but may not do what the user has asked for. */
+function success(services: readonly Followed[]): Ending {
+  const failures = services.flatMap((followed) =>
+    followed.state.findings
+      .filter(({ code, severity }) => code === 'runs-nowhere' && severity !== 'note')
+      .map((finding) => ({ ...followed, finding })),
+  );
+  if (failures.length > 0) return failure({ services, failures });
+  const service = services.find(({ service }) => service.UpdateStatus?.State.startsWith('rollback'))?.service;
   if (!service) return { outcome: 'ready' };
   return {
     outcome: 'rolled back',

@@ -58,15 +58,15 @@ it.each([
 });
 
 it('a paused update shows the log and the next step, and a corrected service is well again', async () => {
-  const id = await create('web', { endpointMode: 'dnsrr' });
+  const id = await create('web', { endpointMode: 'dnsrr', replicas: '2', updateDelay: '10s' });
   await update(id, crash);
-  await shows('web', /^0\/1 · update paused/);
+  await shows('web', /^1\/2 · update paused/);
   expect((await ending(id)).text).toMatch(/^web: service update paused: update paused due to/);
   expect(await sicknessText(model, client, id)).toMatch(
     /Next step.*docker service rollback web.*no database, password=\(hidden\)/s,
   );
   await update(id, { image: 'nginx', args: [], updateFailureAction: 'rollback' });
-  await shows('web', /^1\/1 · DNS round robin · nginx:latest$/);
+  await shows('web', /^2\/2 · DNS round robin · nginx:latest$/);
   await expect.poll(() => model.health.sick).toBe(0);
   expect(await ending(id)).toEqual({ outcome: 'ready' });
   await update(id, crash);

@@ -27,9 +27,9 @@ export function observationOf({ nodes, services, networks, tasks }: ClusterState
 }
 
 /** The state of a service. A very large one is judged by a sample of its slots, so that the editor doesn't stall. */
-function quickStateOf(service: Service, tasks: readonly Task[], swarm: Observation): ServiceState {
+export function quickStateOf(service: Service, tasks: readonly Task[] | undefined, swarm: Observation): ServiceState {
   const wanted = service.Spec.Mode?.Replicated?.Replicas;
-  if (tasks.length <= mostTasks || wanted === undefined) return stateOf(service, tasks, swarm);
+  if (!tasks || tasks.length <= mostTasks || wanted === undefined) return stateOf(service, tasks, swarm);
   const sample = troubled(tasks).filter(({ DesiredState }) => DesiredState !== 'remove');
   const Replicas = new Set(sample.filter(isLive).map(({ Slot }) => Slot)).size;
   const state = stateOf({ ...service, Spec: { ...service.Spec, Mode: { Replicated: { Replicas } } } }, sample, swarm);
@@ -37,18 +37,6 @@ function quickStateOf(service: Service, tasks: readonly Task[], swarm: Observati
   for (const task of tasks) if (task.DesiredState === 'running' && runsNow(task, swarm)) running++;
   const isShort = state.kind === 'well' && running + state.completed < wanted;
   return { ...state, running, wanted, ...(isShort && { kind: 'changing', reason: say('starting') }) };
-}
-
-/** The worst finding that makes a service sick. With `isPart`, it has more tasks than these. */
-export function sicknessOf(
-  service: Service,
-  tasks: readonly Task[],
-  swarm: Observation,
-  isPart = false,
-): ServiceFinding | undefined {
-  return quickStateOf(service, tasks, swarm).findings.find(
-    ({ severity, code }) => severity !== 'note' && !(code === 'tasks-missing' && isPart),
-  );
 }
 
 function troubled(tasks: readonly Task[]): Task[] {

@@ -10,9 +10,13 @@ export interface Remedy {
 }
 
 /** The editor's commands that do what a finding's docker command does, and the log that shows the cause. */
-export function remediesOf({ command = '', task }: Pick<Finding, 'command' | 'task'>, service?: Service): Remedy[] {
+export function remediesOf(
+  { command = '', task, mayRollBack }: Pick<Finding, 'command' | 'task' | 'mayRollBack'>,
+  service?: Service,
+): Remedy[] {
   const update = service && /^docker service update (.*)/.exec(command)?.[1];
-  const isRollback = service?.PreviousSpec !== undefined && command.startsWith('docker service rollback ');
+  const isRollback =
+    service?.PreviousSpec !== undefined && (mayRollBack || command.startsWith('docker service rollback '));
   const isImage = update?.includes('--image ');
   const isRestart = update?.startsWith('--force ');
   const offers: readonly (readonly [unknown, string, string])[] = [

@@ -108,6 +108,7 @@ export async function makeSickSwarm(send: (request: TransportRequest) => Promise
   await call('POST', `/services/shop_checkout/update?version=${Version.Index}`, {
     ...Spec,
     TaskTemplate: { ...Spec.TaskTemplate, ContainerSpec },
+    UpdateConfig: { Parallelism: 1, Delay: 10e9 },
   });
   await pass(90);
 }

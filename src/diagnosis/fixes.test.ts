@@ -1,0 +1,358 @@
+// Each command that a finding prints runs here against its fault.
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { engineAt } from '../cli/shell/engines';
+import { hostPrograms } from '../cli/shell/programs';
+import { runScript, testMachine } from '../cli/shell/testing/testbed';
+import { EngineClient } from '../client/engine-client';
+import { openSimulation } from '../client/simulation';
+import { nodeTimers } from '../engine/listeners/host-timers';
+import { expiryOf } from '../swarm/ca/authority';
+import { certificateOne, keyOne } from '../swarm/ca/testing/certificates';
+import { diagnose } from './diagnose';
+import { tasksByService } from './observation';
+import { read } from './read';
+import { stateOf } from './state';
+import { troubles } from './testing/swarm';
+
+/** A swarm whose time runs only while a script does. */
+async function swarmWithShell(managers = 1, start?: number) {
+  const simulation = await openSimulation({
+    config: { managers, ...(start && { start }) },
+    host: nodeTimers,
+    speed: 50,
+    paused: true,
+  });
+  onTestFinished(() => simulation.close());
+  const machine = (name: string) => new EngineClient(simulation.transportFor(name));
+  const client = machine('swarm-1');
+  const engines = { here: client, machine, real: () => Promise.reject(new Error('none')), way: () => '' };
+  const shell = testMachine({
+    programs: hostPrograms,
+    clock: simulation.clock,
+    engine: (address) => engineAt(engines, address),
+  });
+  const pass = (seconds: number) => client.lab.step({ milliseconds: seconds * 1_000 });
+  async function run(script: string, node?: string) {
+    await client.lab.setClock({ paused: false });
+    const outcome = await runScript(shell, node ? `ssh root@${node} '${script.replaceAll("'", "'\\''")}'` : script);
+    await client.lab.setClock({ paused: true });
+    return outcome;
+  }
+  return { client, pass, run };
+}
+type Swarm = Awaited<ReturnType<typeof swarmWithShell>>;
+
+/** A script, seconds that pass, or anything else. */
+type Step = string | number | ((swarm: Swarm) => Promise<unknown>);
+
+interface Case {
+  readonly steps: readonly Step[];
+  readonly code: string;
+  /** The node on which the command runs. */
+  readonly on?: string;
+  /** The values of the words in capitals. */
+  readonly words?: Readonly<Record<string, string>>;
+  readonly managers?: number;
+}
+
+async function take(swarm: Swarm, steps: readonly Step[]): Promise<void> {
+  for (const step of steps) {
+    if (typeof step === 'number') await swarm.pass(step);
+    else if (typeof step === 'function') await step(swarm);
+    else expect(await swarm.run(`set -e; ${step}`), step).toMatchObject({ code: 0 });
+  }
+}
+
+async function commandOf({ steps, code, words = {}, managers }: Case) {
+  const swarm = await swarmWithShell(managers);
+  await take(swarm, [...steps, 40]);
+  const { findings } = diagnose(await read(swarm.client));
+  const command = findings.find((finding) => finding.code === code)?.command;
+  expect(command, troubles(findings).join('\n')).toBeDefined();
+  return { swarm, command: command!.replace(/\b[A-Z]{4,}\b/g, (word) => words[word] ?? word) };
+}
+
+async function expectWell(swarm: Swarm, code: string): Promise<void> {
+  await swarm.pass(120);
+  const seen = await read(swarm.client);
+  const { findings } = diagnose(seen);
+  expect(troubles(findings)).toEqual([]);
+  expect(findings.map((finding) => finding.code)).not.toContain(code);
+  for (const service of seen.services!)
+    expect(stateOf(service, tasksByService(seen).get(service.ID) ?? [], seen).kind).toBe('well');
+}
+
+const create = (options: string, image = 'nginx') => `docker service create -d --name app ${options} ${image}`;
+const update = (options: string) => `docker service update -d ${options} app`;
+const on2 = '--constraint node.hostname==swarm-2';
+const crash = `--entrypoint "sh -c 'echo FATAL: bad flag; exit 1'"`;
+const hostPort = '--replicas 3 --publish mode=host,published=8080,target=80';
+const unhealthy = '--health-cmd "echo no database; false" --health-interval 2s --health-retries 2';
+const power =
+  (node: string, state: 'on' | 'off'): Step =>
+  ({ client }) =>
+    client.lab.power(node, state);
+const rejoin =
+  'ssh root@swarm-2 "docker swarm leave; docker swarm join --token $(docker swarm join-token -q worker) 192.168.99.101:2377"';
+const stopEngine = (node: string) => `ssh root@${node} systemctl stop docker`;
+const killNewest: Step = async ({ client, pass }) => {
+  const known = new Set((await client.lab.containers()).map(({ id }) => id));
+  const tasks = async () => (await client.tasks.list()).filter(({ Status }) => Status.State === 'running');
+  for (let tries = 0; tries < 100; tries++) {
+    await pass(0.5);
+    const container = (await tasks())
+      .map(({ Status }) => Status.ContainerStatus!.ContainerID!)
+      .find((id) => !known.has(id));
+    if (container) return client.lab.addFault({ kind: 'crash', container });
+  }
+  throw new Error('no new task runs');
+};
+const slowly = '--replicas 3 --update-monitor 20s --update-delay 30s --rollback-monitor 20s --rollback-delay 30s';
+
+describe('a command that changes something makes the swarm well', () => {
+  it.each(
+    Object.entries<Case>({
+      'a missing label': {
+        steps: [create('--constraint node.labels.disk==ssd')],
+        code: 'no-suitable-node',
+        words: { NODE: 'swarm-2' },
+      },
+      'a constraint': { steps: [create('--constraint node.hostname==gone')], code: 'no-suitable-node' },
+      'a global constraint': {
+        steps: [create('--mode global --constraint node.hostname==gone')],
+        code: 'runs-nowhere',
+      },
+      'a drained node': {
+        steps: ['docker node update --availability drain swarm-2', create(on2)],
+        code: 'no-suitable-node',
+      },
+      'replicas per node': { steps: [create('--replicas 8 --replicas-max-per-node 1')], code: 'no-suitable-node' },
+      'too much memory': { steps: [create('--reserve-memory 900g')], code: 'no-suitable-node', words: { SIZE: '64m' } },
+      'too many processors': { steps: [create('--reserve-cpu 900')], code: 'no-suitable-node', words: { CPUS: '0.5' } },
+      'a memory limit': {
+        steps: [
+          create('--limit-memory 64m --restart-condition none'),
+          20,
+          async ({ client }) =>
+            client.lab.addFault({ kind: 'crash', container: (await client.lab.containers())[0]!.id, exitCode: 137 }),
+        ],
+        code: 'task-failed',
+      },
+      'a wrong image': {
+        steps: [
+          ({ client }) => client.lab.addFault({ kind: 'failing pull', image: 'shop:9' }),
+          create('--no-resolve-image', 'shop:9'),
+        ],
+        code: 'image-missing',
+        words: { IMAGE: 'nginx' },
+      },
+      'a missing folder': {
+        steps: [create(`${on2} --mount type=bind,source=/srv/data,target=/data`)],
+        code: 'bind-path-missing',
+        on: 'swarm-2',
+      },
+      'a stopped server': {
+        steps: [
+          create('--constraint node.role==manager -p 80:80 --restart-condition on-failure'),
+          20,
+          'docker stop $(docker ps -q)',
+        ],
+        code: 'tasks-missing',
+      },
+      'a reboot without restarts': {
+        steps: [
+          `docker service create -d --name other ${on2} nginx`,
+          create(`${on2} --restart-condition none`),
+          60,
+          power('swarm-2', 'off'),
+          40,
+          power('swarm-2', 'on'),
+        ],
+        code: 'tasks-missing',
+      },
+      'a quick reboot without restarts': {
+        steps: [create(`${on2} --restart-condition none`), 60, power('swarm-2', 'off'), 3, power('swarm-2', 'on')],
+        code: 'task-failed',
+      },
+      'a paused update': {
+        steps: [create('--replicas 2 --update-delay 10s'), 20, update(crash)],
+        code: 'update-paused',
+      },
+      'an update that one crash has paused': {
+        steps: [create(slowly), 30, update('--env-add A=1'), killNewest],
+        code: 'update-paused',
+      },
+      'a paused rollback of a start-first database': {
+        steps: [
+          create(`${slowly} --update-order start-first --rollback-order start-first --mount source=data,target=/data`),
+          30,
+          update('--env-add A=1'),
+          200,
+          'docker service rollback -d app',
+          killNewest,
+        ],
+        code: 'update-paused',
+      },
+      'a stuck update of a database': {
+        steps: [
+          create(`${hostPort} --mount source=data,target=/data`),
+          20,
+          update('--update-order start-first --env-add A=1'),
+        ],
+        code: 'update-stuck',
+      },
+      'a stuck update': {
+        steps: [create(hostPort), 20, update('--update-order start-first --env-add A=1')],
+        code: 'update-stuck',
+      },
+      'a stopped engine': { steps: [stopEngine('swarm-3')], code: 'node-down', on: 'swarm-3' },
+      'a node that has joined again': { steps: [rejoin], code: 'node-replaced' },
+      'lost labels': {
+        steps: [
+          'docker node update --label-add db=true swarm-2',
+          create('--constraint node.labels.db==true'),
+          20,
+          rejoin,
+        ],
+        code: 'labels-lost',
+      },
+      'two managers': { steps: [], managers: 2, code: 'two-managers', words: { NODE: 'swarm-3' } },
+      'a locked manager': {
+        steps: [
+          'docker swarm update --autolock',
+          'docker swarm unlock-key -q > key',
+          'ssh root@swarm-1 systemctl restart docker',
+        ],
+        code: 'swarm-locked',
+      },
+      'no ingress network': { steps: ['echo y | docker network rm ingress'], code: 'no-ingress' },
+      'an ambiguous name': {
+        steps: [
+          'docker network create -d overlay shared',
+          ...['shop', 'blog'].map(
+            (stack) =>
+              `docker service create -d --name ${stack}_db -l com.docker.stack.namespace=${stack} --network name=shared,alias=db nginx`,
+          ),
+        ],
+        code: 'ambiguous-name',
+        words: { SERVICE: 'blog_db' },
+      },
+      'the leftovers of a probe': {
+        steps: [
+          'docker network create -d overlay --label swarmscope.probe=p p',
+          create('-l swarmscope.probe=p --network p'),
+        ],
+        code: 'probe-leftovers',
+      },
+      'a stale record': {
+        steps: [
+          'docker network create -d overlay front',
+          create('--mode global --network front'),
+          20,
+          async ({ client }) =>
+            client.lab.addFault({
+              kind: 'stale record',
+              container: (await client.lab.containers()).find(({ node }) => node === 'swarm-2')!.id,
+            }),
+        ],
+        code: 'stale-name',
+        on: 'swarm-1',
+      },
+    }),
+  )('%s', async (_, fault) => {
+    const { swarm, command } = await commandOf(fault);
+    const outcome = await swarm.run(fault.code === 'swarm-locked' ? `${command} < key` : command, fault.on);
+    expect(outcome, command).toMatchObject({ code: 0 });
+    await expectWell(swarm, fault.code);
+  });
+
+  it('a root certificate that expires', async () => {
+    const swarm = await swarmWithShell(1, expiryOf(certificateOne)! - 400 * 86_400e6);
+    const { Version, Spec } = await swarm.client.swarm.inspect();
+    const body = { ...Spec, CAConfig: { ...Spec.CAConfig, SigningCACert: certificateOne, SigningCAKey: keyOne } };
+    await swarm.client.transport.request({ method: 'POST', path: `/swarm/update?version=${Version.Index}`, body });
+    await take(swarm, Array(42).fill(9 * 86_400));
+    const { code, command } = diagnose(await read(swarm.client)).findings[0]!;
+    expect(code).toBe('certificate-expiry');
+    await take(swarm, [command!]);
+    await expectWell(swarm, code);
+  });
+
+  it('a lost quorum', async () => {
+    const { swarm, command } = await commandOf({
+      steps: [power('swarm-2', 'off'), power('swarm-3', 'off'), 30],
+      managers: 3,
+      code: 'quorum-lost',
+    });
+    await take(swarm, [
+      command,
+      60,
+      'for node in swarm-2 swarm-3; do docker node demote $node || true; docker node rm $node; done',
+    ]);
+    await expectWell(swarm, 'quorum-lost');
+  });
+
+  it.each([
+    ['subnet-full', '10.20.0.0/29'],
+    ['subnet-overlap', '192.168.99.0/24'],
+  ])('%s', async (code, subnet) => {
+    const steps = [`docker network create -d overlay --subnet ${subnet} old`, create('--replicas 6 --network old')];
+    const { swarm, command } = await commandOf({ steps, code, words: { SUBNET: '10.30.0.0/24', NAME: 'new' } });
+    await take(swarm, [
+      command,
+      update('--network-rm old --network-add new --update-parallelism 0'),
+      60,
+      'docker network rm old',
+    ]);
+    await expectWell(swarm, code);
+  });
+});
+
+describe('a command that only looks shows the cause', () => {
+  it.each(
+    Object.entries<Case & { readonly shows: RegExp }>({
+      'a crash': { steps: [create(crash)], code: 'crash-loop', shows: /FATAL: bad flag/ },
+      'a health check': {
+        steps: [create(`${on2} ${unhealthy}`)],
+        code: 'unhealthy',
+        on: 'swarm-2',
+        shows: /no database/,
+      },
+      'a long start': {
+        steps: [
+          create(`${on2} ${unhealthy} --health-interval 10m --health-start-interval 10m --health-start-period 999h`),
+          4_000,
+        ],
+        code: 'start-stalled',
+        on: 'swarm-2',
+        shows: /no database/,
+      },
+      'a missing program': { steps: [create('--entrypoint /nope')], code: 'start-failed', shows: /\/nope/ },
+      'a closed gossip port': {
+        steps: [
+          "ssh root@swarm-3 'for protocol in tcp udp; do iptables -A INPUT -p $protocol --dport 7946 -j DROP; iptables -A OUTPUT -p $protocol --dport 7946 -j DROP; done'",
+          30,
+        ],
+        code: 'gossip-blocked',
+        on: 'swarm-2',
+        shows: /timed out/,
+      },
+      'an engine without a swarm': { steps: ['docker swarm leave --force'], code: 'no-manager', shows: /default/ },
+      'a pull on one node': {
+        steps: [
+          create('--mode global --constraint node.role==manager', 'redis:7'),
+          30,
+          ({ client }) => client.lab.addFault({ kind: 'registry down' }),
+          update('--constraint-rm node.role==manager'),
+        ],
+        code: 'image-missing',
+        on: 'swarm-2',
+        shows: /Error response from daemon/,
+      },
+    }),
+  )('%s', async (_, fault) => {
+    const { swarm, command } = await commandOf(fault);
+    const { out, err } = await swarm.run(command, fault.on);
+    expect(out + err).toMatch(fault.shows);
+  });
+});

@@ -1,0 +1,51 @@
+// Recognises nodes that have just restarted, or that have left and joined again.
+import type { Node, Task } from '../api';
+import { quoted } from '../formats/words';
+import { once } from '../sim/once';
+import { isInterrupted, isLost, isSingleStop, restarts } from './ends';
+import { hostnameOf } from './finding';
+import type { Observation } from './observation';
+import { isDown, since, tasksByNode } from './observation';
+
+/** Milliseconds after an engine's start in which it may not have found its gossip peers again. */
+const rejoinTime = 75_000;
+
+/** The ready nodes whose engines seem to have just started again. */
+export const restartedNodes = once((swarm: Observation): Node[] =>
+  (swarm.nodes ?? []).filter((node) => {
+    if (node.Status.State !== 'ready') return false;
+    if (
+      node.ID === swarm.self?.NodeID &&
+      since(swarm, swarm.started) < Math.min(rejoinTime, since(swarm, node.CreatedAt) - 5_000)
+    )
+      return true;
+    // The node may have had just one task.
+    const isSign = (task: Task) =>
+      isInterrupted(task, swarm) ||
+      ((isLost(task) || (task.Status.State === 'complete' && restarts(task))) && isSingleStop(task, swarm));
+    return (tasksByNode(swarm).get(node.ID) ?? []).some(
+      (task) => since(swarm, task.Status.Timestamp) < rejoinTime && isSign(task),
+    );
+  }),
+);
+
+/** The new entry of a machine that has left the swarm and joined again. Its address may have changed. */
+export function successorOf(old: Node, { nodes = [] }: Observation): Node | undefined {
+  if (!isDown(old)) return undefined;
+  const namesakes = nodes.filter((node) => node.Status.State === 'ready' && hostnameOf(node) === hostnameOf(old));
+  const isLater = (node: Node) => Date.parse(node.CreatedAt) > Date.parse(old.UpdatedAt) - 60_000;
+  return (
+    namesakes.find((node) => node.Status.Addr === old.Status.Addr) ??
+    (namesakes.length === 1 ? namesakes.find(isLater) : undefined)
+  );
+}
+
+/** The labels of an old entry that the new one lacks, each as `key=value`. */
+export const lostLabels = (old: Node, successor: Node): string[] =>
+  Object.entries(old.Spec.Labels ?? {})
+    .filter(([key]) => !Object.hasOwn(successor.Spec.Labels ?? {}, key))
+    .map(([key, value]) => `${key}=${value}`);
+
+/** Both entries have the same name, so the command takes the ID. */
+export const labelCommand = (labels: readonly string[], { ID }: Node): string =>
+  `docker node update ${labels.map((label) => `--label-add ${quoted(label)}`).join(' ')} ${ID}`;

@@ -1,0 +1,136 @@
+import { describe, expect, it } from 'vitest';
+import { english } from '../formats/message';
+import { diagnose } from './diagnose';
+import { tasksByService } from './observation';
+import { read } from './read';
+import { stateOf } from './state';
+import type { TestSwarm, Wishes } from './testing/swarm';
+import { testSwarm, troubles } from './testing/swarm';
+
+async function stateText({ client }: TestSwarm): Promise<string> {
+  const swarm = await read(client, { gossip: false });
+  const service = swarm.services![0]!;
+  const { kind, running, completed, wanted } = stateOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm);
+  return `${kind} ${running}+${completed}/${wanted}`;
+}
+const found = async ({ client }: TestSwarm) => troubles(diagnose(await read(client)).findings).join('\n');
+const open = async ({ client }: TestSwarm) =>
+  diagnose(await read(client))
+    .unchecked.map(english)
+    .join('\n');
+
+const once = { RestartPolicy: { Condition: 'on-failure' } } as const;
+const port = { EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 8080 }] } };
+
+describe('the state of a service', () => {
+  it.each<[string, Wishes, number, string]>([
+    ['a start', { replicas: 2 }, 0, 'changing 0+0/2'],
+    ['a server', { replicas: 2 }, 30, 'well 2+0/2'],
+    ['no replicas', { replicas: 0 }, 0, 'well 0+0/0'],
+    ['a job that runs', { script: 'sleep 9999', Mode: { ReplicatedJob: {} } }, 1_000, 'changing 1+0/1'],
+    ['a job that has completed', { script: 'true', Mode: { GlobalJob: {} } }, 30, 'well 0+3/3'],
+    ['a one-shot service', { script: 'true', task: once }, 30, 'well 0+1/1'],
+    ['a server that has ended', { script: 'true', task: once, replicas: 2, ...port }, 30, 'sick 0+0/2'],
+    ['periodic work', { script: 'true', task: { RestartPolicy: { Delay: 86_400e9 } } }, 4_000, 'well 0+1/1'],
+    ['periodic work that fails', { script: 'false', task: { RestartPolicy: { Delay: 86_400e9 } } }, 30, 'sick 0+0/1'],
+    [
+      'a start of days',
+      {
+        container: {
+          Healthcheck: { Test: ['CMD', 'false'], Interval: 3_600e9, StartInterval: 3_600e9, StartPeriod: 9e15 },
+        },
+      },
+      200_000,
+      'sick 0+0/1',
+    ],
+  ])('%s', async (_, wishes, seconds, text) => {
+    const swarm = await testSwarm();
+    await swarm.create('app', wishes);
+    if (seconds > 0) await swarm.pass(seconds);
+    expect(await stateText(swarm)).toBe(text);
+  });
+
+  it("counts no task on a dead node, and isn't well before an update has begun", async () => {
+    const swarm = await testSwarm();
+    await swarm.create('app', { replicas: 3 });
+    await swarm.pass(30);
+    await swarm.client.lab.power('swarm-3', 'off');
+    await swarm.pass(60);
+    expect(await stateText(swarm)).toBe('well 3+0/3');
+    await swarm.update('app', { replicas: 3, task: { ForceUpdate: 1 } });
+    expect(await stateText(swarm)).toBe('changing 3+0/3');
+  });
+
+  it('needs evidence where no rule knows a cause', async () => {
+    const swarm = await testSwarm();
+    await swarm.create('app', { Mode: { Global: {} } });
+    await swarm.pass(1_000);
+    const seen = await read(swarm.client);
+    const [service] = seen.services!;
+    expect(english(stateOf(service!, seen.tasks!.slice(1), seen).findings[0]!.message)).toContain('lacks 1 of 3 tasks');
+    expect(stateOf(service!, undefined, seen).kind).toBe('unknown');
+    expect(stateOf(service!, seen.tasks, { ...seen, nodes: undefined }).kind).toBe('unknown');
+  });
+});
+
+describe('no false alarm', () => {
+  it.each<[string, Wishes]>([
+    ['a restart delay', { script: 'true', task: { RestartPolicy: { Delay: 20e9 } } }],
+    ['a sleep', { script: 'sleep 30' }],
+    ['a time limit', { script: 'timeout 8 sleep 9999; exit $?' }],
+  ])('for work that repeats by %s', async (_, wishes) => {
+    const swarm = await testSwarm();
+    await swarm.create('app', wishes);
+    for (let look = 0; look < 15; look++) {
+      await swarm.pass(9);
+      expect(await found(swarm)).toBe('');
+    }
+  });
+
+  it('about the gossip after a restart of an engine', async () => {
+    const swarm = await testSwarm();
+    await swarm.network('front');
+    await swarm.create('app', { Mode: { Global: {} }, network: 'front' });
+    await swarm.pass(60);
+    await swarm.client.lab.addFault({ kind: 'cut', node: 'swarm-3', plane: 'gossip' });
+    await swarm.client.lab.power('swarm-3', 'off');
+    await swarm.pass(3);
+    await swarm.client.lab.power('swarm-3', 'on');
+    await swarm.pass(45);
+    expect([await found(swarm), await open(swarm)]).toEqual(['', expect.stringContaining('just restarted: swarm-3')]);
+    await swarm.pass(90);
+    expect(await found(swarm)).toMatch(/^error gossip-blocked swarm-3/);
+  });
+});
+
+describe('the cause and the fix', () => {
+  const bind = (Source: string) => ({ container: { Mounts: [{ Type: 'bind' as const, Source, Target: '/x' }] } });
+  it.each<[string, Wishes, number, RegExp]>([
+    [
+      'crashes every few minutes',
+      { script: 'sleep 150; echo panic: full; exit 2' },
+      350,
+      /^error crash-loop.*Log: panic: full/,
+    ],
+    ['kills every minute', { script: 'sleep 60; exit 137' }, 210, /^error crash-loop/],
+    ['an empty log', { script: 'exit 2' }, 40, /wrote nothing.*\$ undefined$/],
+    ['a missing file', bind('/srv/nginx.conf'), 40, /^error bind-path-missing.*Copy the file.*\$ undefined$/],
+    ['a command that ends', { script: 'true' }, 40, /^error exit-loop.*\$ undefined$/],
+  ])('%s', async (_, wishes, seconds, pattern) => {
+    const swarm = await testSwarm();
+    await swarm.create('app', wishes);
+    await swarm.pass(seconds);
+    expect(await found(swarm)).toMatch(pattern);
+  });
+
+  it('no rollback to a spec that failed too, or whose tasks are forgotten', async () => {
+    const swarm = await testSwarm();
+    await swarm.create('app', { script: 'exit 1' });
+    await swarm.pass(20);
+    await swarm.update('app', { script: 'exit 2' });
+    await swarm.pass(10);
+    expect(await found(swarm)).toMatch(/^error update-paused.*previous version failed too.*\$ undefined$/);
+    await swarm.pass(60);
+    expect(await found(swarm)).toMatch(/^error update-paused.*no longer lists its tasks.*\$ undefined$/);
+  });
+});

@@ -1,0 +1,107 @@
+import { describe, expect, it } from 'vitest';
+import type { EngineClient } from '../../client/engine-client';
+import type { TestSwarm, Wishes } from '../../diagnosis/testing/swarm';
+import { intercepted, testSwarm } from '../../diagnosis/testing/swarm';
+import { reportText } from './formats';
+import { waitForStack } from './wait';
+
+const Labels = { 'com.docker.stack.namespace': 'shop' };
+const crash = { script: 'echo FATAL: no table; exit 1' };
+const none = { RestartPolicy: { Condition: 'none' } } as const;
+
+/** The wait's clock is the swarm's. `each` runs before each second. */
+async function wait(swarm: TestSwarm, client: EngineClient = swarm.client, each?: (second: number) => unknown) {
+  let seconds = 0;
+  const sleep = async () => {
+    await each?.(seconds++);
+    if (!each) seconds++;
+    await swarm.pass(1);
+  };
+  const report = await waitForStack(client, 'shop', { timeout: 120_000, clock: { now: () => seconds * 1_000, sleep } });
+  return { text: reportText(report), fails: report.findings.some(({ severity }) => severity === 'error'), seconds };
+}
+
+describe('waiting for a stack', () => {
+  it.each<[string, Wishes, boolean, RegExp, number]>([
+    ['a server', { replicas: 2 }, false, /is well/, 20],
+    ['a job', { script: 'sleep 30', Mode: { ReplicatedJob: {} } }, false, /is well after 3\ds/, 40],
+    ['a one-shot service', { script: 'sleep 30', task: none }, false, /is well after 3\ds/, 40],
+    [
+      'a one-shot service that fails late',
+      { script: `sleep 30; ${crash.script}`, task: none },
+      true,
+      /Log: FATAL: no table/,
+      40,
+    ],
+    ['a crash loop', crash, true, /has failed.*crash-loop.*Log: FATAL: no table/s, 30],
+    ['a task without a node', { on: 'gone' }, true, /no node meets node.hostname==gone/, 15],
+    [
+      'a job that takes too long',
+      { script: 'sleep 999', Mode: { ReplicatedJob: {} } },
+      true,
+      /time is up.*app isn't ready yet/s,
+      120,
+    ],
+  ])('%s', async (_, wishes, fails, pattern, most) => {
+    const swarm = await testSwarm();
+    await swarm.create('foreign', crash);
+    await swarm.create('app', { Labels, ...wishes });
+    expect(await wait(swarm)).toEqual({
+      fails,
+      text: expect.stringMatching(pattern),
+      seconds: expect.toSatisfy((seconds: number) => seconds <= most),
+    });
+  });
+
+  it.each([
+    ['rollback', /error: The swarm is rolling back.*Log: FATAL: no table/s],
+    ['pause', /error: The update of app is paused.*Log: FATAL: no table/s],
+  ] as const)('a failed update with the action %s', async (FailureAction, pattern) => {
+    const swarm = await testSwarm();
+    await swarm.create('app', { Labels, replicas: 2 });
+    await swarm.pass(30);
+    await swarm.update('app', { Labels, replicas: 2, ...crash, UpdateConfig: { Parallelism: 1, FailureAction } });
+    expect(await wait(swarm)).toMatchObject({ fails: true, text: expect.stringMatching(pattern) });
+  });
+
+  it('the second deployment of a one-shot service succeeds, although the swarm pauses its update', async () => {
+    const swarm = await testSwarm();
+    await swarm.create('app', { Labels, script: 'echo 1', task: none });
+    await swarm.pass(30);
+    await swarm.update('app', { Labels, script: 'sleep 1', task: none });
+    expect(await wait(swarm)).toMatchObject({ fails: false });
+    expect((await swarm.client.services.inspect('app')).UpdateStatus?.State).toBe('paused');
+  });
+
+  it('a service may crash until another one is ready', async () => {
+    const swarm = await testSwarm();
+    await swarm.network('back');
+    const Healthcheck = { Test: ['CMD', 'true'], Interval: 60e9 };
+    await swarm.create('db', { Labels, network: 'back', container: { Healthcheck } });
+    await swarm.create('app', { Labels, network: 'back', script: 'wget -q -O /dev/null http://db && sleep 9999' });
+    expect(await wait(swarm)).toMatchObject({
+      fails: false,
+      seconds: expect.toSatisfy((seconds: number) => seconds > 60),
+    });
+  });
+
+  it('survives a lost connection, and sends as many requests for many services as for one', async () => {
+    const swarm = await testSwarm();
+    for (const name of 'abcdefgh') await swarm.create(name, { Labels });
+    let [isLost, requests] = [false, 0];
+    const client = intercepted(swarm.client, ({ method, path }) => {
+      expect(method).toMatch(/GET|HEAD/);
+      if (!path.includes('_ping')) requests++;
+      return isLost && Promise.reject(new Error('socket hang up'));
+    });
+    const { fails, seconds } = await wait(swarm, client, (second) => {
+      isLost = second < 30;
+    });
+    expect([fails, seconds]).toEqual([false, 31]);
+    expect(requests).toBeLessThanOrEqual(4 * 32);
+  });
+
+  it("throws for a stack that doesn't exist", async () => {
+    await expect(wait(await testSwarm())).rejects.toThrow('no stack shop');
+  });
+});

@@ -1,0 +1,42 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { someOf } from '../diagnosis/finding';
+import type { Followed } from '../diagnosis/wait';
+import type { Message } from '../formats/message';
+import { english } from '../formats/message';
+import { oneLine, withoutCommands } from '../formats/one-line';
+import type { Report } from '../stack/doctor/report';
+import { progressOf, waitForStack } from '../stack/doctor/wait';
+import type { SwarmPlace } from './real-swarm';
+import { withSwarm } from './real-swarm';
+
+/** `swarmscope doctor --wait`, with its progress on the standard error. `timeout` is in milliseconds. */
+export function waitWithProgress(place: SwarmPlace, stack: string, timeout: number): Promise<Report> {
+  const began = performance.now();
+  const seconds = () => `${Math.round((performance.now() - began) / 1_000)}s`;
+  const progress = process.stderr.isTTY ? statusLine(seconds) : changeLog(seconds);
+  const clock = { now: () => performance.now(), sleep };
+  return withSwarm(place, (client) => waitForStack(client, stack, { timeout, clock, progress }));
+}
+
+type Look = readonly Followed[] | Message;
+
+const lineOf = ({ service, state }: Followed): string => `${service.Spec.Name}: ${english(progressOf(state))}`;
+
+/** A terminal has one line, which must not wrap. */
+const statusLine = (seconds: () => string) => (look: Look) => {
+  const open = 'text' in look ? [] : look.filter(({ state }) => state.kind !== 'well');
+  const text =
+    'text' in look ? english(look) : `${look.length - open.length}/${look.length} well  ${someOf(open.map(lineOf), 3)}`;
+  process.stderr.write(`\r\x1b[K${oneLine(`${seconds()}  ${text}`).slice(0, (process.stderr.columns || 80) - 1)}`);
+};
+
+/** A log gets a line for each change. */
+function changeLog(seconds: () => string): (look: Look) => void {
+  let shown = new Set<string>();
+  return (look) => {
+    const lines = 'text' in look ? [english(look)] : look.map(lineOf);
+    for (const line of lines)
+      if (!shown.has(line)) process.stderr.write(withoutCommands(`${seconds().padStart(5)}  ${oneLine(line)}\n`));
+    shown = new Set(lines);
+  };
+}
