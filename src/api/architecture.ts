@@ -1,4 +1,4 @@
-/** A kind of processor, as images name it (Go's ports). */
+/** A processor architecture, named as in images (Go's ports). */
 export type Architecture = 'amd64' | 'arm64' | 'arm';
 
 const architectures: Readonly<Record<Architecture, { readonly kernel: string; readonly variant?: string }>> = {
@@ -13,23 +13,23 @@ export function isArchitecture(value: unknown): value is Architecture {
   return allArchitectures.includes(value as Architecture);
 }
 
-/** As `uname -m` and `docker node inspect` name it. */
+/** Returns the architecture's name as `uname -m` and `docker node inspect` print it. */
 export function kernelName(architecture: Architecture): string {
   return architectures[architecture].kernel;
 }
 
-/** From either name; undefined for kinds that are not simulated. */
+/** Parses an image's or the kernel's name for an architecture. Returns undefined if it isn't simulated. */
 export function architectureOf(name: string): Architecture | undefined {
   return allArchitectures.find((one) => one === name || kernelName(one) === name);
 }
 
-/** As a list of manifests has it. */
+/** Returns the `platform` object of a manifest list. */
 export function manifestPlatform(architecture: Architecture) {
   const { variant } = architectures[architecture];
   return { architecture, os: 'linux', ...(variant ? { variant } : {}) };
 }
 
-/** `linux/arm64/v8`. */
+/** Formats a platform such as `linux/arm64/v8`. */
 export function platformText(architecture: Architecture): string {
   const { variant } = architectures[architecture];
   return ['linux', architecture, ...(variant ? [variant] : [])].join('/');

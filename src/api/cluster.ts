@@ -2,11 +2,11 @@ import type { Driver, Labels, Meta, Nanoseconds } from './common';
 
 /** A certificate authority outside of the swarm. */
 export interface ExternalCA {
-  /** `cfssl`. */
+  /** Docker supports only `cfssl`. */
   readonly Protocol?: string;
   readonly URL?: string;
   readonly Options?: Readonly<Record<string, string>> | null;
-  /** In PEM. */
+  /** The authority's certificate, in PEM. */
   readonly CACert?: string;
 }
 
@@ -26,7 +26,7 @@ export interface ClusterSpec {
     readonly NodeCertExpiry?: Nanoseconds;
     readonly ForceRotate?: number;
     readonly ExternalCAs?: readonly ExternalCA[] | null;
-    /** In PEM, as the key. */
+    /** The certificate and its key are both in PEM. */
     readonly SigningCACert?: string;
     readonly SigningCAKey?: string;
   };
@@ -49,7 +49,7 @@ export interface ClusterInfo extends Meta {
   readonly DataPathPort: number;
 }
 
-/** `GET /swarm` (ORCH-9). */
+/** The response of `GET /swarm` (ORCH-9). */
 export interface Swarm extends ClusterInfo {
   readonly JoinTokens: { readonly Worker: string; readonly Manager: string };
 }
@@ -57,7 +57,7 @@ export interface Swarm extends ClusterInfo {
 export interface SecretSpec {
   readonly Name: string;
   readonly Labels?: Labels;
-  /** Base64; never returned by the API (ORCH-7). */
+  /** The contents in base64. The API never returns them (ORCH-7). */
   readonly Data?: string;
   readonly Driver?: Driver;
   readonly Templating?: Driver;
@@ -70,7 +70,7 @@ export interface Secret extends Meta {
 export interface ConfigSpec {
   readonly Name: string;
   readonly Labels?: Labels;
-  /** Base64. */
+  /** The contents in base64. */
   readonly Data?: string;
   readonly Templating?: Driver;
 }

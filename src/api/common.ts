@@ -11,7 +11,7 @@ export type Nanoseconds = number;
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** What every swarm object carries (ORCH-1). */
+/** The fields that all swarm objects share (ORCH-1). */
 export interface Meta {
   readonly ID: string;
   readonly Version: Version;
@@ -35,7 +35,7 @@ export type GenericResource =
   | { readonly DiscreteResourceSpec: { readonly Kind: string; readonly Value: number } }
   | { readonly NamedResourceSpec: { readonly Kind: string; readonly Value: string } };
 
-/** The most that a task may use. */
+/** The upper limits on a task's resources. */
 export interface Limit {
   readonly NanoCPUs?: number;
   readonly MemoryBytes?: number;
@@ -49,7 +49,7 @@ export interface Resources {
   readonly GenericResources?: readonly GenericResource[];
 }
 
-/** A map as Go writes it into JSON: by its keys. */
+/** Builds an object with sorted keys, as Go writes a map into JSON. */
 export function inKeyOrder<Value>(members: Iterable<readonly [key: string, value: Value]>): Record<string, Value> {
   return Object.fromEntries([...members].sort(([one], [other]) => (one < other ? -1 : one > other ? 1 : 0)));
 }

@@ -1,7 +1,10 @@
 import type { Labels, Nanoseconds } from './common';
 
 export interface HealthConfig {
-  /** `[]` inherits from the image, `['NONE']` disables, `['CMD', ...]`, `['CMD-SHELL', line]` (ORCH-116…119). */
+  /**
+   * `[]` inherits the image's health check and `['NONE']` disables it. `['CMD', ...]` and `['CMD-SHELL', line]` run a
+   * command (ORCH-116…119).
+   */
   readonly Test?: readonly string[];
   readonly Interval?: Nanoseconds;
   readonly Timeout?: Nanoseconds;
@@ -51,7 +54,7 @@ export interface ConfigReference {
   readonly ConfigName: string;
 }
 
-/** `TaskTemplate.ContainerSpec` (ORCH-5). */
+/** A service's `TaskTemplate.ContainerSpec` (ORCH-5). */
 export interface ContainerSpec {
   readonly Image?: string;
   readonly Labels?: Labels;
@@ -64,7 +67,7 @@ export interface ContainerSpec {
   readonly User?: string;
   readonly Groups?: readonly string[];
   readonly Privileges?: Readonly<Record<string, unknown>> & {
-    /** `Config` is the ID of a config that the task has with `Runtime`. */
+    /** `Config` is the ID of a config that the task references with a `Runtime` target. */
     readonly CredentialSpec?: { readonly Config?: string; readonly File?: string; readonly Registry?: string } | null;
   };
   readonly Init?: boolean | null;

@@ -21,7 +21,7 @@ export interface EndpointSettings {
   readonly GlobalIPv6Address?: string;
   readonly GlobalIPv6PrefixLen?: number;
   readonly DriverOpts?: Labels | null;
-  /** The network with the highest one has the default route. */
+  /** The network with the highest priority provides the default route. */
   readonly GwPriority?: number;
   readonly DNSNames?: readonly string[] | null;
 }
@@ -39,10 +39,10 @@ export interface ContainerSummary {
   readonly Names: readonly string[];
   readonly Image: string;
   readonly ImageID: string;
-  /** Only containerd's image store gives it. */
+  /** Only engines with containerd's image store return this field. */
   readonly ImageManifestDescriptor?: unknown;
   readonly Command: string;
-  /** Unix seconds. */
+  /** The creation time in Unix seconds. */
   readonly Created: number;
   readonly Ports: readonly PortSummary[];
   readonly Labels: Labels;
@@ -99,7 +99,7 @@ export interface ContainerConfig {
   readonly Volumes?: Readonly<Record<string, Readonly<Record<string, never>>>> | null;
   readonly WorkingDir?: string;
   readonly Entrypoint?: readonly string[] | null;
-  /** On the network that the container is made with; clients since 1.44 say it of each network instead. */
+  /** The MAC address on the container's first network. Since API 1.44, clients set it per network instead. */
   readonly MacAddress?: string;
   readonly OnBuild?: readonly string[] | null;
   readonly Labels?: Labels | null;
@@ -127,7 +127,7 @@ export interface HostConfig {
   readonly [other: string]: unknown;
 }
 
-/** `GET /containers/{id}/json` (API-41). */
+/** The response of `GET /containers/{id}/json` (API-41). */
 export interface ContainerInspect {
   readonly Id: string;
   readonly Created: Timestamp;
@@ -156,7 +156,7 @@ export interface ImageSummary {
   readonly ParentId: string;
   readonly RepoTags: readonly string[] | null;
   readonly RepoDigests: readonly string[] | null;
-  /** Unix seconds. */
+  /** The creation time in Unix seconds. */
   readonly Created: number;
   readonly Size: number;
   readonly SharedSize: number;

@@ -1,4 +1,4 @@
-/** The kind of a refusal (API-8). */
+/** The error's category, which determines the HTTP status (API-8). */
 export type DaemonErrorKind =
   | 'not found'
   | 'invalid'
@@ -20,41 +20,41 @@ const statusOf: Readonly<Record<DaemonErrorKind, number>> = {
   system: 500,
 };
 
-/** A refusal of the engine with Docker's own text; nothing was changed. */
+/** An error with Docker's own message. The refused request changed nothing. */
 export class DaemonError extends Error {
   constructor(
     readonly kind: DaemonErrorKind,
     message: string,
-    /** What an engine of 20.10 says instead. */
+    /** The message that engine 20.10 returns instead. */
     readonly oldMessage?: string,
   ) {
     super(message);
     this.name = 'DaemonError';
   }
 
-  /** Status code of the answer (API-8). */
+  /** The response's HTTP status code (API-8). */
   get status(): number {
     return statusOf[this.kind];
   }
 }
 
-/** The refusal of a request that cannot be understood or cannot be had. */
+/** Returns the error for a malformed or impossible request. */
 export function invalid(message: string): DaemonError {
   return new DaemonError('invalid', message);
 }
 
-/** Several faults in one message, as newer engines list them: one stands alone, more have a star each. */
+/** Joins errors into one message as newer engines do: if there are several, each gets a leading `*`. */
 export function listFaults(faults: readonly string[]): string {
   if (faults.length === 1) return faults[0]!.trim();
   return faults.map((fault) => `* ${fault.replaceAll('\n', '\n\t')}`).join('\n');
 }
 
-/** The text of anything thrown. */
+/** Returns the message of any thrown value. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** The result of a function, or undefined if it throws. */
+/** Returns the function's result, or undefined if it throws. */
 export function attempt<T>(run: () => T): T | undefined {
   try {
     return run();

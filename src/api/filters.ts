@@ -1,6 +1,6 @@
 /**
- * Filters of each list of the engine (API-11). The routes refuse other keys, except that of events, which ignores them. The completion of
- * `--filter` offers these.
+ * The filter keys of each list route (API-11). The routes refuse other keys, but the events route ignores them. The
+ * completion of `--filter` offers the same keys.
  */
 export const listFilters = {
   containers: [

@@ -1,7 +1,8 @@
 /**
- * Types of the Engine API as Go has them, by name: requests are read into them, and the docker command's templates see them.
- * Fields are `Name type`; `Name?` is left out of JSON where it is empty, `Name(other)` is called otherwise there, and `...type`
- * embeds a struct. `= type` gives another name to a type.
+ * The Engine API's Go types by name. Requests are decoded into them, and the docker command's templates see them.
+ *
+ * A field is `Name type`. `Name?` is omitted from JSON when empty, `Name(other)` has another name in JSON, and
+ * `...type` embeds a struct. `= type` declares an alias.
  */
 export const sharedTypes = {
   'swarm.Annotations': 'Name? string, Labels map[string]string',
@@ -131,16 +132,16 @@ export const sharedTypes = {
 } as const;
 
 export interface GoField {
-  /** The type's own name for an embedded struct. */
+  /** The field's name in Go. An embedded struct has its type's name. */
   readonly name: string;
-  /** Its name in JSON; empty for a struct whose fields stand among the others there. */
+  /** The field's name in JSON. Empty for an embedded struct, whose fields are inlined. */
   readonly json: string;
   readonly optional: boolean;
   readonly embedded: boolean;
   readonly type: string;
 }
 
-/** The fields of a struct, from their text. */
+/** Parses a struct's field list in the notation of `sharedTypes`. */
 export function goFields(text: string): readonly GoField[] {
   return text.split(', ').flatMap((field): GoField[] => {
     const [, embedded, name = '', optional, json, type = ''] =

@@ -1,6 +1,6 @@
 /**
- * The Engine API's shapes, spelt as Docker spells them: types, and the few pure helpers that belong to a shape.
- * Not here: behaviour, validation, defaults. Imports nothing but itself.
+ * The Engine API's types, spelt as Docker spells them, with a few pure helpers. Behaviour, validation and defaults live
+ * elsewhere. This folder imports no other.
  */
 export * from './architecture';
 export * from './cluster';

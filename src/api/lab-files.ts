@@ -1,17 +1,21 @@
-// The files of a simulated machine's own disk.
+// Types for the files on a simulated machine's disk.
 
 /**
- * `PUT /lab/nodes/{id}/files`: what is at absolute paths of a machine's disk: a text, true for a folder, null to take it away.
- * With `?copies` they are the user's files for a mount, and the machine keeps their prints. With `?copies=untouched` it passes over
- * each path at which it has something else than its last copy.
+ * Body of `PUT /lab/nodes/{id}/files`. Maps absolute paths to a text, true for a folder, or null to delete.
+ *
+ * With `?copies`, these are the user's files for a mount, and the machine keeps their fingerprints. With
+ * `?copies=untouched`, the machine skips each path that changed since its last copy.
  */
 export type LabFiles = Readonly<Record<string, LabFile | LabOwned | LabGrown | null>>;
 export type LabFile = string | true | LabText | LabLink;
 
-/** A file with its mode. `age`: seconds since its last change. */
+/** A file with its mode. `age` is the seconds since its last change. */
 export type LabText = { readonly text: string; readonly mode: number; readonly age?: number };
 
-/** A file, or without a text a folder, with its mode, owner and time in microseconds. A folder keeps its files, unless it is made `anew`. */
+/**
+ * A file, or a folder if `text` is absent, with its mode, owner and time in microseconds. A folder keeps its files
+ * unless the flag to recreate it is set.
+ */
 export interface LabOwned {
   readonly text?: string;
   readonly facts: { readonly mode: number; readonly uid: number; readonly gid: number; readonly modified: number };
@@ -21,14 +25,14 @@ export const isOwned = (file: LabFiles[string]): file is LabOwned =>
   typeof file === 'object' && file !== null && 'facts' in file;
 
 /**
- * A file to which the sender has only appended since it had `known` characters. The machine adds the rest to its own text, which
- * containers may have changed meanwhile, unless that is shorter.
+ * A file to which the sender has only appended since it had `known` characters. The machine appends the rest to its own
+ * text, which containers may have changed, unless that text is shorter.
  */
 export type LabGrown = { readonly text: string; readonly known: number; readonly mode?: number; readonly age?: number };
 export const isGrown = (file: LabFiles[string] | undefined): file is LabGrown =>
   typeof file === 'object' && file !== null && 'known' in file;
 
-/** The same file with the number of characters that its machine knows. */
+/** Marks a file as appended to, given the number of characters that the machine already has. */
 export const grown = (file: LabFiles[string], known: number): LabGrown => ({
   ...(typeof file === 'string' ? { text: file } : (file as LabText)),
   known,
@@ -40,40 +44,45 @@ export const isLink = (file: LabFiles[string]): file is LabLink =>
   typeof file === 'object' && file !== null && 'link' in file;
 
 /**
- * `GET /lab/nodes/{id}/files?since=N`: what containers wrote on a machine's disk after `to` of an earlier answer. After one question
- * with `&logs`, all answers have the log files of containers, too.
+ * Response of `GET /lab/nodes/{id}/files?since=N`: the files that containers wrote since the `to` of an earlier
+ * response. After one request with `&logs`, all responses include the containers' log files.
  */
 export interface LabWrittenFiles {
   readonly to: number;
   readonly files: LabFiles;
-  /** With `shellHeader`: the files that other shells wrote. The first answer has the whole disk, with the copies of mounts. */
+  /**
+   * The files that other shells wrote, if the request has `shellHeader`. The first response has the whole disk, with
+   * the copies of mounts.
+   */
   readonly others?: LabFiles;
   /**
-   * With `shellHeader`, in the first answer: for each of `files` in a synced folder of Vagrant, the print of the user's version that
-   * the machine got last, or null where it got none.
+   * For each of `files` in a Vagrant synced folder, the fingerprint of the user's version that the machine last
+   * received, or null. Only in the first response to a request with `shellHeader`.
    */
   readonly prints?: Readonly<Record<string, string | null>>;
 }
 
 /**
- * `GET /lab/nodes/{id}/files/mark?offer=TEXT`. A disk keeps the first offer as its mark. The journal doesn't keep it, so the disk
- * of another history has another mark.
+ * Response of `GET /lab/nodes/{id}/files/mark?offer=TEXT`. A disk keeps the first offered text as its mark. The mark
+ * isn't journaled, so it differs in each history.
  */
 export interface LabDiskMark {
   readonly mark: string;
 }
 
 /**
- * `GET /lab/nodes/{id}/files/copies?path=PATH`: the prints of the user's files that the machine has got at and below a path.
- * `GET /lab/nodes/{id}/files/mounts` lists the sources with prints that its running containers mount, and with
- * `?with=CONTAINER` those of another one.
+ * Response of `GET /lab/nodes/{id}/files/copies?path=PATH`: fingerprints of the user's files that the machine received
+ * at and below a path.
+ *
+ * `GET /lab/nodes/{id}/files/mounts` lists the fingerprinted sources that running containers mount; `?with=CONTAINER`
+ * adds another container's.
  */
 export type LabPrints = Readonly<Record<string, string>>;
 
-/** A shell names itself in this header when it gives or asks for a machine's files. The journal doesn't keep it. */
+/** The header that identifies a shell when it writes or reads a machine's files. It isn't journaled. */
 export const shellHeader = 'swarmscope-shell';
 
-/** A place on a machine's disk. `other`: a link, a pipe or a large file. */
+/** The state of a path on a machine's disk. `other` is a link, a pipe or a large file. */
 export type LabEntry =
   | { readonly kind: 'none' }
   | { readonly kind: 'other' }
@@ -84,13 +93,16 @@ export interface LabMountChange {
   readonly path: string;
   readonly before: LabEntry;
   readonly after: LabEntry;
-  /** A container with a program that is only imitated made it. */
+  /** True if the change came from a container whose program is only imitated. */
   readonly isStandIn: boolean;
 }
 
-/** `POST /lab/nodes/{id}/files/changes` with a list of paths: takes the changes that containers made below them since the last call. */
+/**
+ * Response of `POST /lab/nodes/{id}/files/changes`: the changes that containers made below the posted paths since the
+ * last call.
+ */
 export interface LabMountChanges {
-  /** Changes are noted from now on: the cluster is new, or has another history. */
+  /** True if tracking of changes starts with this call, because the cluster is new or has another history. */
   readonly isFirst: boolean;
   readonly changes: readonly LabMountChange[];
 }

@@ -1,21 +1,24 @@
-/** A packet as `tcpdump` shows it. `GET /lab/nodes/{id}/packets` sends those of a node's overlay networks, a list in each line. */
+/**
+ * A packet as `tcpdump` shows it. `GET /lab/nodes/{id}/packets` streams the packets of a node's overlay networks, one
+ * list per line.
+ */
 export interface LabPacket {
   readonly protocol: 'esp' | 'icmp' | 'tcp' | 'udp';
   readonly device: string;
   readonly isIn: boolean;
-  /** It goes back to the side that began. */
+  /** True if the packet goes back to the side that began the exchange. */
   readonly isReply?: boolean;
   readonly from: { readonly address: string; readonly port?: number };
   readonly to: LabPacket['from'];
   readonly text: string;
-  /** Bytes behind the header of its protocol. */
+  /** The payload's length in bytes, without the protocol's header. */
   readonly length: number;
-  /** Those bytes, where the simulation knows them. */
+  /** The payload, if the simulation knows it. */
   readonly data?: string;
-  /** Microseconds that the other side took for it. */
+  /** Microseconds that the peer took to send this packet. */
   readonly took?: number;
-  /** The packet that VXLAN carries. */
+  /** The packet encapsulated in VXLAN. */
   readonly inner?: LabPacket;
-  /** The same packet, also where the card doesn't show it, and the number of its overlay in VXLAN. */
+  /** The encapsulated packet and its overlay's VXLAN ID, even if the network card doesn't show it. */
   readonly carried?: { readonly vni: string; readonly packet: LabPacket };
 }

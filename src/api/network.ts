@@ -26,10 +26,10 @@ export interface NetworkSpec {
 
 const localDrivers: ReadonlySet<string> = new Set(['bridge', 'host', 'null', 'macvlan', 'ipvlan']);
 
-/** Whether networks with a driver go from node to node: those of overlay do, and those of plugins. */
+/** Returns true if a driver's networks span nodes, as overlay and plugin networks do. */
 export const spansNodes = (driver: string): boolean => !localDrivers.has(driver);
 
-/** A network as it is seen inside swarm objects (ORCH-8). `IPAMOptions` and `DriverState` are the allocator's. */
+/** A network as embedded in swarm objects (ORCH-8). The allocator sets `IPAMOptions` and `DriverState`. */
 export interface SwarmNetwork extends Meta {
   readonly Spec: NetworkSpec;
   readonly DriverState?: Driver;
@@ -61,18 +61,18 @@ export interface NetworkServiceInfo {
   }[];
 }
 
-/** A network as the `/networks` routes show it (API-36). */
-/** Whether a subnet such as `0.0.0.0/24` asks for any of its size (ALLOC-13). */
+/** Returns true for a subnet such as `0.0.0.0/24`, which requests any free subnet of that size (ALLOC-13). */
 export function isAnySubnet(subnet: string): boolean {
   return /^(?:0\.0\.0\.0|::)\/\d+$/.test(subnet);
 }
 
-/** How full a subnet is. */
+/** The numbers of used and free addresses in a subnet. */
 export interface SubnetStatus {
   readonly IPsInUse: number;
   readonly DynamicIPsAvailable: number;
 }
 
+/** A network as the `/networks` routes show it (API-36). */
 export interface NetworkResource {
   readonly Name: string;
   readonly Id: string;
@@ -101,7 +101,7 @@ export interface NetworkResource {
   readonly Containers: Readonly<Record<string, EndpointResource>> | null;
   readonly Options: Labels | null;
   readonly Labels: Labels | null;
-  /** Since API 1.52. */
+  /** The usage of the network's subnets, returned since API 1.52. */
   readonly Status?: { readonly IPAM: { readonly Subnets: Readonly<Record<string, SubnetStatus>> } };
   readonly Peers?: readonly PeerInfo[];
   readonly Services?: Readonly<Record<string, NetworkServiceInfo>>;

@@ -37,7 +37,7 @@ export interface NodeDescription {
   readonly CSIInfo?: readonly NodeCSIInfo[];
 }
 
-/** Whether a node can have networks with a driver; a name without a tag means the one with `latest`. */
+/** Returns true if a node has a network driver. A driver name without a tag also matches `:latest`. */
 export const hasNetworkDriver = (node: NodeDescription | undefined, driver: string): boolean =>
   node?.Engine?.Plugins?.some(
     ({ Type, Name }) => Type === 'Network' && (Name === driver || Name === `${driver}:latest`),

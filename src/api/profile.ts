@@ -1,209 +1,247 @@
-/** Which engine is imitated. */
+/** The Docker Engine version that a simulation imitates. */
 export type ProfileName = '20.10' | '28' | '29';
 
-/** How an engine and its parts were built. */
+/** Build information of an engine and its components. */
 export interface Build {
   readonly platform: string;
   readonly gitCommit: string;
   readonly goVersion: string;
-  /** Go 1.27 tells the whole way to a value of JSON that doesn't fit (recorded). */
+  /** Go 1.27 names the full path of a JSON value that has the wrong type (recorded). */
   readonly namesWholePaths?: true;
   readonly buildTime: string;
   readonly containerd: readonly [version: string, commit: string];
   readonly runc: readonly [version: string, commit: string];
   readonly init: readonly [version: string, commit: string];
-  /** Go's name of the engine, where it tells it. */
+  /** The engine's Go module, if the engine reports it. */
   readonly module?: readonly [name: string, version: string];
 }
 
-/** The machine of an engine, and the options that started the engine. */
+/** An engine's host machine and startup options. */
 export interface Host {
-  /** The version of control groups: it decides what `/info`, stats and containers show (recorded). */
+  /** The cgroup version, which affects `/info`, stats and containers (recorded). */
   readonly cgroups: 1 | 2;
   readonly system: string;
   readonly systemVersion: string;
   readonly securityOptions: readonly string[];
-  /** The socket of containerd. */
+  /** The path of containerd's socket. */
   readonly containerd: string;
   readonly debug: boolean;
-  /** The version of the library that filters system calls. */
+  /** The version of libseccomp. */
   readonly seccomp: string;
-  /** The kernel makes interfaces that lead nowhere: `macvlan` and `ipvlan` need one where no parent is named. */
+  /** The kernel supports dummy interfaces, which `macvlan` and `ipvlan` networks without a parent need. */
   readonly dummyInterfaces: boolean;
 }
 
-/** The differences between the imitated engines: one row a field, each with its rule. */
+/**
+ * The differences between the imitated engines, one per field. Each names its rule, or "recorded" if it was observed on
+ * a real engine.
+ */
 export interface Profile {
   readonly name: ProfileName;
-  /** Real engines from this major version on are imitated by this profile, until the next one begins. */
+  /** The first major version of real engines that this profile imitates. It applies until the next profile begins. */
   readonly since: number;
-  /** How its parts were built (API-81). */
+  /** Build information of the engine's components (API-81). */
   readonly build: Build;
-  /** As in `/version` and node descriptions. */
+  /** The version shown in `/version` and node descriptions. */
   readonly engineVersion: string;
-  /** The newest version of the API that it speaks; the oldest is `minApiVersion` (API-2). */
+  /** The newest API version that the engine supports; the oldest is `minApiVersion` (API-2). */
   readonly apiVersion: string;
   readonly minApiVersion: string;
-  /** `lowest`: gaps are filled; `next-fit`: goes on after the last subnet handed out (ALLOC-13). */
+  /**
+   * The strategy for choosing subnets: `lowest` fills gaps, `next-fit` continues after the last allocated subnet
+   * (ALLOC-13).
+   */
   readonly subnetChoice: 'lowest' | 'next-fit';
-  /** The error when no subnet is left (ALLOC-14). */
+  /** The error message when no subnet is left (ALLOC-14). */
   readonly poolsExhausted: string;
-  /** The addresses of /31 and /32 subnets are handed out (ALLOC-16, ALLOC-21); before, both counted as reserved. */
+  /** Addresses of /31 and /32 subnets can be allocated; older engines reserve both (ALLOC-16, ALLOC-21). */
   readonly usesSmallSubnets: boolean;
-  /** What a client gets when no upstream answered (DISC-20). */
+  /** The resolver's reply when no upstream server answers (DISC-20). */
   readonly noUpstreamAnswer: 'silence' | 'SERVFAIL';
-  /** Whether an upstream NXDOMAIN without AA makes the resolver try the next server (DISC-27). */
+  /** The resolver tries the next upstream server after an NXDOMAIN without the AA flag (DISC-27). */
   readonly nextServerOnNxdomain: boolean;
-  /** With 1024 forwarded questions under way: the next server is tried, or a place is waited for (DISC-26). */
+  /**
+   * With 1024 forwarded queries in flight, the resolver either tries the next server or waits for a free slot
+   * (DISC-26).
+   */
   readonly overflow: 'next server' | 'wait';
-  /** Missing family of a name that exists: always empty (28), or forwarded on IPv6-enabled networks (DISC-13). */
+  /**
+   * A query for an address family that a known name lacks gets an empty answer: always (28), or except on IPv6
+   * networks, where it is forwarded (DISC-13).
+   */
   readonly emptyForMissingFamily: 'always' | 'unless-ipv6-network';
-  /** A sandbox with internal networks only: SERVFAIL/silence at once, or servers tried on-net (DISC-29). */
+  /**
+   * A sandbox with only internal networks forwards queries to servers on them. Otherwise it gets SERVFAIL or silence at
+   * once (DISC-29).
+   */
   readonly internalOnlyForwards: boolean;
-  /** resolv.conf ends in comments about where it comes from (DISC-3). */
+  /** resolv.conf ends with comments about its origin (DISC-3). */
   readonly resolvConfComments: boolean;
-  /** /etc/hosts has addresses of IPv6 in their shortest form (DISC-6). */
+  /** /etc/hosts has IPv6 addresses in their shortest form (DISC-6). */
   readonly shortestAddresses: boolean;
-  /** The resolver compresses its own answers where they are too long otherwise, and others' answers always (DISC-18). */
+  /** The resolver compresses its own answers if they are too long, and forwarded answers always (DISC-18). */
   readonly compressesAnswers: boolean;
-  /** PTR with a foreign suffix gets no reply (DISC-15). */
+  /** A PTR query with an unknown suffix gets no reply (DISC-15). */
   readonly silentOnForeignPtr: boolean;
-  /** Nodes announce their own end of ingress to each other, which a verbose inspection shows (recorded). */
+  /** Nodes gossip their own ingress endpoints, so a verbose network inspection shows them (recorded). */
   readonly announcesIngress: boolean;
-  /** The managers can give IPv6 subnets to overlays; newer ones take them, and never get the network ready (recorded). */
+  /**
+   * Managers allocate IPv6 subnets for overlays. Newer engines accept such a network, but it never becomes ready
+   * (recorded).
+   */
   readonly overlaysHaveIPv6: boolean;
-  /** Who leaves a network loses the lines of /etc/hosts that end in a name known there, whatever their address (recorded). */
+  /**
+   * A container that leaves a network loses all /etc/hosts lines that end in a name known there, whatever their address
+   * (recorded).
+   */
   readonly losesHostsByName: boolean;
-  /** The version of its BuildKit; empty where BuildKit can't tell it. */
+  /** The engine's BuildKit version, or empty if BuildKit can't report it. */
   readonly buildkit: string;
   /** `/_ping` carries a `Swarm` header (API-5). */
   readonly pingSwarmHeader: boolean;
-  /** Enforcer: finished tasks are skipped when reservations are summed (ORCH-75). */
+  /** The constraint enforcer skips finished tasks when it sums reservations (ORCH-75). */
   readonly enforcerSkipsFinished: boolean;
-  /** Enforcer: a generic resource that is there is taken for a missing one, and the other way round (ORCH-76). */
+  /** The constraint enforcer mistakes present generic resources for missing ones, and vice versa (ORCH-76). */
   readonly enforcerInvertsGenericTest: boolean;
-  /** A root certificate with the key of the present one is refused: chains of such two are not valid any more. */
+  /**
+   * The engine refuses a new root certificate with the current root's key, because a chain of the two is no longer
+   * valid.
+   */
   readonly refusesRootOfSameKey: boolean;
-  /** A task whose image is neither here nor to be had says why it could not be pulled (ORCH-114). */
+  /** A task whose image is neither local nor pullable reports the pull's error (ORCH-114). */
   readonly tasksTellPullErrors: boolean;
-  /** Nobody ends the tasks of a job whose service is removed: they stay, and run on (recorded). */
+  /** A job's tasks keep running after its service is removed (recorded). */
   readonly jobsOutliveServices: boolean;
-  /** Start interval of health checks exists (ORCH-119). */
+  /** Health checks support a start interval (ORCH-119). */
   readonly healthStartInterval: boolean;
-  /** Messages have their older words: many begin with a capital letter, and some say less (recorded). */
+  /** Messages have their older wording: many are capitalized, and some have less detail (recorded). */
   readonly oldWords: boolean;
-  /** The engine starts with the storage option `overlay2.override_kernel_check`, which version 24 has lost. */
+  /** The engine accepts the storage option `overlay2.override_kernel_check`, which version 24 removed. */
   readonly overridesKernelCheck: boolean;
-  /** Some faults of clients count as the engine's own, with status 500 (API-8). */
+  /** Some client errors are reported as server errors, with status 500 (API-8). */
   readonly ownFaults: boolean;
-  /** A request's body is one JSON value with its content type, and may be empty (API-10). */
+  /** A request body must be empty, or a single JSON value with its content type (API-10). */
   readonly strictBodies: boolean;
-  /** Go's types of request bodies have the names that they got with 25.0. */
+  /** The Go types of request bodies have the names introduced in 25.0. */
   readonly newTypeNames: boolean;
-  /** Addresses, subnets and ports are read with a body's JSON, before any other check (API-10). */
+  /** Addresses, subnets and ports are parsed with the JSON body, before any other check (API-10). */
   readonly readsAddresses: boolean;
-  /** Queries are checked as well: the condition of a wait, the size of a terminal (API-42). */
+  /** Query parameters are validated too: a wait's condition and a terminal's size (API-42). */
   readonly checksQueries: boolean;
-  /** Namespaces, CPU shares, annotations, endpoints and an exec's user are checked before anything starts (API-41). */
+  /**
+   * Namespaces, CPU shares, annotations, endpoints and an exec's user are validated before anything starts (API-41).
+   */
   readonly checksEarly: boolean;
-  /** The signal of a kill is read before the container is looked up (API-42). */
+  /** A kill request's signal is parsed before the container is looked up (API-42). */
   readonly readsSignalFirst: boolean;
-  /** A container's working directory is kept in its shortest form (recorded). */
+  /** A container's working directory is stored as a normalized path (recorded). */
   readonly shortensWorkingDir: boolean;
-  /** An exec whose command isn't there ends with 126, not with 127 (recorded). */
+  /** An exec whose command is missing exits with 126 instead of 127 (recorded). */
   readonly execEndsWith126: boolean;
-  /** The beginning of a runtime's refusal to start a container (recorded). */
+  /** The prefix of the runtime's error when a container fails to start (recorded). */
   readonly startFailure: string;
-  /** The runtime's words before the reason why a container's command can't run (recorded). */
+  /** The runtime's prefix before the reason why a container's command can't run (recorded). */
   readonly initFailure: string;
-  /** The end of the runtime's refusals (recorded). */
+  /** The suffix of the runtime's error messages (recorded). */
   readonly failureEnd: string;
   /** A container's kernel memory can be limited (API-41). */
   readonly kernelMemory: boolean;
-  /** The machines that it runs on. */
+  /** The machine that the engine runs on. */
   readonly host: Host;
-  /** Drivers of containers' logs (SCHED-62). */
+  /** The available log drivers (SCHED-62). */
   readonly logDrivers: readonly string[];
-  /** Mounts that services may have (API-27). */
+  /** The mount types that services may use (API-27). */
   readonly mountTypes: readonly string[];
-  /** Containers can have another image's files as a mount (API-41), of which engines before 29 warn. */
+  /** Support for mounting an image's files in a container (API-41). Engines before 29 warn about it. */
   readonly imageMounts: 'none' | 'warns' | 'plain';
-  /** Volumes of the swarm exist (CSI). */
+  /** The engine supports cluster volumes (CSI). */
   readonly clusterVolumes: boolean;
-  /** Volumes without a name of their own carry a label that says so (TALK-20). */
+  /** Anonymous volumes carry a label that marks them (TALK-20). */
   readonly marksAnonymousVolumes: boolean;
-  /** Volumes are mounted before networks are joined. A container's end is told after it left both, with how long it ran (API-72). */
-  readonly endIsToldLast: boolean;
-  /** Containers say which network and restart policy they have where none was given, the priority of each network, what owns their layer, and more hidden paths; tasks their volumes (recorded). */
-  readonly showsMore: boolean;
-  /** Answers have fields for what isn't there, such as `Error: null` after a wait (recorded). */
-  readonly emptyFields: boolean;
-  /** Logs say their content type (API-61). */
-  readonly namesLogStreams: boolean;
-  /** `/info` has the parts that Debian's 20.10 shows (API-80). */
-  readonly oldInfo: boolean;
-  /** Images are in containerd's store: their IDs, digests, sizes and some refusals are others (API-63). */
-  readonly containerdStore: boolean;
-  /** Archives of `docker save` have the layout of OCI (recorded). */
-  readonly savesBlobs: boolean;
-  /** A link on the default bridge sets variables (TALK-3); newer engines warn of such links instead. */
-  readonly linksSetVariables: boolean;
-  /** Faults in queries are the client's in every route, and are told in words of their own (recorded). */
-  readonly namesQueryFaults: boolean;
-  /** A service's own networks, as clients before 1.44 send them, become those of its tasks; from others they count for nothing (API-26). */
-  readonly movesServiceNetworks: boolean;
-  /** Answers leave out what nobody has used for long, whatever version of the API is asked for (recorded). */
-  readonly leanAnswers: boolean;
-  /** The list of images has the filter `until` (API-63). */
-  readonly imagesUntil: boolean;
-  /** A search for at most 0 images finds as many as one without a limit (recorded). */
-  readonly zeroIsNoLimit: boolean;
-  /** A push without an account is refused before anything is looked up (recorded). */
-  readonly pushNeedsAccount: boolean;
-  /** Lists of networks are summaries, and filters treat the swarm's networks as those of the node (API-35). */
-  readonly summarizesNetworks: boolean;
-  /** A subnet such as `0.0.0.0/24` stands for a free one of that size (ALLOC-13). */
-  readonly choosesSubnetsBySize: boolean;
   /**
-   * A fault of the engine: one swarm network that can't be allocated hides all others from who looks for them by name
-   * (API-35).
+   * Volumes are mounted before networks are joined. The event of a container's exit comes after it released both, and
+   * has its run time (API-72).
    */
+  readonly endIsToldLast: boolean;
+  /**
+   * Containers show their default network and restart policy, network priorities, their layer's owner and more masked
+   * paths; tasks show their volumes (recorded).
+   */
+  readonly showsMore: boolean;
+  /** Responses include empty fields, such as `Error: null` after a wait (recorded). */
+  readonly emptyFields: boolean;
+  /** Log responses have a content type (API-61). */
+  readonly namesLogStreams: boolean;
+  /** `/info` has the fields of Debian's 20.10 (API-80). */
+  readonly oldInfo: boolean;
+  /** Images are in containerd's store, which changes their IDs, digests, sizes and some errors (API-63). */
+  readonly containerdStore: boolean;
+  /** Archives of `docker save` have the OCI layout (recorded). */
+  readonly savesBlobs: boolean;
+  /** A link on the default bridge sets environment variables (TALK-3). Newer engines warn about such links instead. */
+  readonly linksSetVariables: boolean;
+  /** All routes report invalid query parameters as client errors, with specific messages (recorded). */
+  readonly namesQueryFaults: boolean;
+  /**
+   * A service's top-level networks move to its task template for clients before API 1.44, and are ignored for newer
+   * clients (API-26).
+   */
+  readonly movesServiceNetworks: boolean;
+  /** Responses omit long-unused fields, whatever API version is requested (recorded). */
+  readonly leanAnswers: boolean;
+  /** The image list supports the filter `until` (API-63). */
+  readonly imagesUntil: boolean;
+  /** An image search treats the limit 0 as no limit (recorded). */
+  readonly zeroIsNoLimit: boolean;
+  /** A push without credentials is refused before any lookup (recorded). */
+  readonly pushNeedsAccount: boolean;
+  /** Network lists return summaries, and filters treat swarm networks like local ones (API-35). */
+  readonly summarizesNetworks: boolean;
+  /** A subnet such as `0.0.0.0/24` requests any free subnet of that size (ALLOC-13). */
+  readonly choosesSubnetsBySize: boolean;
+  /** An engine bug: one unallocated swarm network hides all others from lookups by name (API-35). */
   readonly unallocatedHidesOthers: boolean;
-  /** Graphics cards are looked for in the machine's descriptions of devices (API-42). */
+  /** The engine looks for GPUs in the machine's device descriptions (API-42). */
   readonly findsCardsByDescription: boolean;
-  /** Subnets, ranges, gateways and the settings of containers on networks are checked as a whole, before anything is made; what hinders a start says that it was the network (API-37). */
+  /**
+   * Subnets, ranges, gateways and endpoint settings are validated together before anything is created, and start errors
+   * name the network as their cause (API-37).
+   */
   readonly checksNetworks: boolean;
-  /** Interfaces are named as networks are joined, which is in any order, with docker_gwbridge second; before, by network name (ALLOC-47). */
+  /**
+   * Interfaces are numbered in the arbitrary order of joining, with docker_gwbridge second. Older engines order them by
+   * network name (ALLOC-47).
+   */
   readonly interfacesAsJoined: boolean;
-  /** Networks say whether they have IPv4 (API-36). */
+  /** Networks show whether IPv4 is enabled (API-36). */
   readonly showsIPv4: boolean;
   /** Local networks don't show gateways that the engine chose (API-36). */
   readonly hidesGateways: boolean;
   /** A local network without subnets shows `null` in place of an empty list (API-36). */
   readonly nullWithoutSubnets: boolean;
-  /** Each address configuration of a network needs a subnet, and IPv6 one of the user's (API-37). */
+  /** Each IPAM configuration needs a subnet, and IPv6 needs a user-defined one (API-37). */
   readonly needsSubnets: boolean;
-  /** A bridge whose name is too long for an interface is refused (API-37). */
+  /** The engine refuses a bridge name that is too long for an interface (API-37). */
   readonly checksBridgeNames: boolean;
-  /** Options of log drivers that older engines had (recorded). */
+  /** Log driver options that only older engines had (recorded). */
   readonly formerLogOptions: readonly string[];
-  /** A node may have two networks of one name (API-37). */
+  /** A node may have two networks with the same name (API-37). */
   readonly allowsTwinNetworks: boolean;
-  /** A network with a scope that doesn't exist asks for a key-value store (recorded). */
+  /** Creating a network with an unknown scope fails with an error about a key-value store (recorded). */
   readonly unknownScopeNeedsStore: boolean;
-  /** A container has its short ID and host name as aliases on a network that it will join when it starts (recorded). */
+  /** A container has its short ID and host name as network aliases even before it starts (recorded). */
   readonly aliasesBeforeStart: boolean;
-  /** Aliases lead to a service's VIP as those of its first task do, whatever an update changes (DISC-54). */
+  /** A service's VIP keeps the aliases of its first task, even if an update changes them (DISC-54). */
   readonly keepsFirstAliases: boolean;
-  /** A route refuses versions of the API that were there before it; else it answers them all. */
+  /** A route refuses API versions older than the route itself. Other engines accept all versions. */
   readonly refusesVersionsBeforeRoute: boolean;
-  /** A container can have an address of its choice on networks whose subnet the engine chose, too. */
+  /** A container can request a static address even on a network whose subnet the engine chose. */
   readonly givesAddressesAnywhere: boolean;
 }
 
 const logDrivers = ['awslogs', 'fluentd', 'gcplogs', 'gelf', 'journald', 'json-file', 'local', 'splunk', 'syslog'];
 
-/** The machines of docker.com's packages. */
+/** A typical machine with docker.com's packages. */
 const installed: Host = {
   cgroups: 2,
   system: 'Debian GNU/Linux 12 (bookworm)',
@@ -230,7 +268,7 @@ const contained: Host = {
 const engine20: Profile = {
   name: '20.10',
   since: 0,
-  // As Debian builds it.
+  // Debian's build of the engine.
   build: {
     platform: '',
     gitCommit: '5d6db84',
@@ -464,7 +502,7 @@ export const profiles: Readonly<Record<ProfileName, Profile>> = {
   '29': engine29,
 };
 
-/** Debian's builds of newer engines, as they were recorded. */
+/** The component versions in Debian's recorded builds of newer engines. */
 const recordedParts = {
   platform: '',
   containerd: ['2.1.9+unknown', ''],
@@ -473,8 +511,8 @@ const recordedParts = {
 } as const;
 
 /**
- * The engines as they were recorded, on machines that reach no registry. They differ from those that most people install in
- * what they say of themselves and of their machines.
+ * Profiles of the recorded engines, whose machines reach no registry. They differ from the usual installations in their
+ * build and host information.
  */
 export const recordedProfiles: Readonly<Record<ProfileName, Profile>> = {
   '20.10': engine20,
@@ -503,7 +541,7 @@ export const recordedProfiles: Readonly<Record<ProfileName, Profile>> = {
   },
 };
 
-/** The engine that programs imitate unless the user says otherwise: scripts rely on it. */
+/** The profile used unless the user chooses another. Scripts rely on it. */
 export const defaultProfile: ProfileName = '28';
 
 /** The names of all profiles, the newest first. */
@@ -511,10 +549,10 @@ export const profileNames: readonly ProfileName[] = Object.values(profiles)
   .sort((a, b) => b.since - a.since)
   .map(({ name }) => name);
 
-/** The engine of a new swarm in the editor: the one that most people install. */
+/** The profile of a new swarm in the editor: the version that most people install. */
 export const newestProfile: ProfileName = profileNames[0]!;
 
-/** The profile that is nearest to a real engine's version. */
+/** Returns the profile closest to a real engine's version. */
 export function profileFor(version: string): ProfileName {
   const major = Number.parseInt(version, 10);
   return profileNames.find((name) => !(major < profiles[name].since)) ?? defaultProfile;

@@ -4,9 +4,9 @@ import type { NetworkAttachmentConfig, TaskSpec } from './task';
 export type UpdateFailureAction = 'pause' | 'continue' | 'rollback';
 export type UpdateOrder = 'stop-first' | 'start-first';
 
-/** Of rolling updates and rollbacks (ORCH-85). */
+/** The settings of a rolling update or a rollback (ORCH-85). */
 export interface UpdateConfig {
-  /** 0: all at once. */
+  /** The number of tasks updated at a time; 0 means all at once. */
   readonly Parallelism: number;
   readonly Delay?: Nanoseconds;
   readonly FailureAction?: UpdateFailureAction;
@@ -45,14 +45,14 @@ export interface ServiceSpec {
   readonly Mode?: ServiceMode;
   readonly UpdateConfig?: UpdateConfig;
   readonly RollbackConfig?: UpdateConfig;
-  /** Deprecated place of TaskTemplate.Networks. */
+  /** Deprecated in favour of `TaskTemplate.Networks`. */
   readonly Networks?: readonly NetworkAttachmentConfig[];
   readonly EndpointSpec?: EndpointSpec;
 }
 
 export interface EndpointVirtualIP {
   readonly NetworkID: string;
-  /** CIDR; absent on node-local networks (ALLOC-31). */
+  /** The virtual IP in CIDR notation. Absent on node-local networks (ALLOC-31). */
   readonly Addr?: string;
 }
 

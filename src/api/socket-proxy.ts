@@ -1,15 +1,15 @@
-/** A TCP port that leads to a node's engine: a proxy for its socket, or the engine's own port. */
+/** A TCP port that leads to a node's engine, directly or through a proxy for its socket. */
 export interface SocketProxy {
   readonly node: string;
-  /** The variables that are on, as `CONTAINERS` and `POST`. A proxy without this list refuses nothing. */
+  /** The proxy's enabled variables, such as `CONTAINERS` and `POST`. Without this list, all requests pass. */
   readonly switches?: readonly string[];
 }
 
-/** The page with which a proxy refuses a request. */
+/** The HTML page that a socket proxy returns for a forbidden request. */
 export const proxyRefusal =
   '<html><body><h1>403 Forbidden</h1>\nRequest forbidden by administrative rules.\n</body></html>\n';
 
-/** Switches that allow one action on containers. */
+/** The proxy switches that allow each action on containers. */
 const ofActions: Readonly<Record<string, readonly string[]>> = {
   kill: ['ALLOW_RESTARTS'],
   restart: ['ALLOW_RESTARTS'],
@@ -17,7 +17,7 @@ const ofActions: Readonly<Record<string, readonly string[]>> = {
   stop: ['ALLOW_RESTARTS', 'ALLOW_STOP'],
 };
 
-/** Whether a proxy passes a request on. The first part of the path names the switch that it needs. */
+/** Returns true if a socket proxy forwards a request. The path's first segment names the required switch. */
 export function proxyPasses({ switches }: SocketProxy, method: string, path: string): boolean {
   if (!switches) return true;
   if (method !== 'GET' && method !== 'HEAD' && !switches.includes('POST')) return false;

@@ -3,7 +3,7 @@ import type { Labels } from './common';
 
 export type LocalNodeState = 'inactive' | 'pending' | 'active' | 'error' | 'locked';
 
-/** `Swarm` of `GET /info` (API-80). */
+/** The `Swarm` field of `GET /info` (API-80). */
 export interface SwarmInfo {
   readonly NodeID: string;
   readonly NodeAddr: string;
@@ -17,7 +17,7 @@ export interface SwarmInfo {
   readonly Warnings?: readonly string[];
 }
 
-/** `GET /info`: the fields that faces read; the engine sends more. */
+/** The fields of `GET /info` that views read. The engine sends more. */
 export interface SystemInfo {
   readonly ID: string;
   readonly Name: string;
@@ -38,7 +38,7 @@ export interface SystemInfo {
   readonly [other: string]: unknown;
 }
 
-/** `GET /version` (API-81). */
+/** The response of `GET /version` (API-81). */
 export interface SystemVersion {
   readonly Version: string;
   readonly ApiVersion: string;
@@ -54,7 +54,7 @@ export interface EventMessage {
   readonly Action: string;
   readonly Actor: { readonly ID: string; readonly Attributes: Labels };
   readonly scope: 'local' | 'swarm';
-  /** Unix seconds. */
+  /** The event's time in Unix seconds. */
   readonly time: number;
   readonly timeNano: number;
   readonly status?: string;

@@ -4,7 +4,7 @@ import type { SwarmNetwork } from './network';
 import type { PortConfig } from './service';
 import type { VolumeAttachment } from './volume';
 
-/** Task states by their number; comparisons of states compare these numbers (ORCH-10, ORCH-11). */
+/** The number of each task state, which defines the order of states (ORCH-10, ORCH-11). */
 export const taskStateOrder = {
   new: 0,
   pending: 64,
@@ -24,12 +24,12 @@ export const taskStateOrder = {
 
 export type TaskState = keyof typeof taskStateOrder;
 
-/** Negative, zero or positive as `a` comes before, with or after `b` in the life of a task (ORCH-10). */
+/** Compares two task states by their order in a task's lifecycle (ORCH-10). */
 export function compareTaskStates(a: TaskState, b: TaskState): number {
   return taskStateOrder[a] - taskStateOrder[b];
 }
 
-/** Whether a task in this state will never run (again): past RUNNING (ORCH-11). */
+/** Returns true for states past RUNNING, in which a task will never run again (ORCH-11). */
 export function isTerminal(state: TaskState): boolean {
   return taskStateOrder[state] > taskStateOrder.running;
 }
@@ -65,13 +65,13 @@ export interface NetworkAttachmentConfig {
 export interface ResourceRequirements {
   readonly Limits?: Limit;
   readonly Reservations?: Resources;
-  /** Bytes beside the memory limit; -1: no limit. */
+  /** Swap in bytes on top of the memory limit; -1 means unlimited. */
   readonly SwapBytes?: number;
-  /** 0 to 100; -1: as the machine has it. */
+  /** Swappiness from 0 to 100; -1 uses the machine's setting. */
   readonly MemorySwappiness?: number;
 }
 
-/** `Spec.TaskTemplate` of a service, `Spec` of a task (ORCH-5). */
+/** A service's `Spec.TaskTemplate`, and a task's `Spec` (ORCH-5). */
 export interface TaskSpec {
   readonly ContainerSpec?: ContainerSpec;
   readonly PluginSpec?: Readonly<Record<string, unknown>>;
@@ -82,7 +82,7 @@ export interface TaskSpec {
   readonly Networks?: readonly NetworkAttachmentConfig[];
   readonly LogDriver?: Driver;
   readonly ForceUpdate?: number;
-  /** `container` or empty; `plugin` and `attachment` are the engine's others. */
+  /** The task's runtime: `container` (also if empty), `plugin` or `attachment`. */
   readonly Runtime?: string;
 }
 
@@ -101,7 +101,7 @@ export interface TaskStatus {
   readonly PortStatus?: { readonly Ports?: readonly PortConfig[] };
 }
 
-/** One network of a task with the addresses it got there, as CIDR (ALLOC-40). */
+/** A task's attachment to one network, with its addresses in CIDR notation (ALLOC-40). */
 export interface NetworkAttachment {
   readonly Network: SwarmNetwork;
   readonly Addresses?: readonly string[];
@@ -114,7 +114,7 @@ export interface Task extends Meta {
   readonly Labels?: Labels;
   readonly Spec: TaskSpec;
   readonly ServiceID?: string;
-  /** From 1 for replicated services; absent (0) for global ones. */
+  /** The slot number, from 1, of a replicated service's task. Absent (0) for global services. */
   readonly Slot?: number;
   readonly NodeID?: string;
   readonly Status: TaskStatus;
@@ -122,6 +122,6 @@ export interface Task extends Meta {
   readonly NetworksAttachments?: readonly NetworkAttachment[];
   readonly GenericResources?: readonly GenericResource[];
   readonly JobIteration?: { readonly Index: number };
-  /** The cluster volumes behind its mounts. */
+  /** The cluster volumes assigned to the task's mounts. */
   readonly Volumes?: readonly VolumeAttachment[] | null;
 }

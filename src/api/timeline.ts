@@ -1,55 +1,57 @@
-/** What happened in a simulation: shapes of `GET /lab/timeline` and its neighbours. Texts are made by the faces. */
+/**
+ * Types of `GET /lab/timeline` and related routes, which describe a simulation's history. Views turn them into text.
+ */
 import type { Timestamp } from './common';
 import type { LabClock } from './lab';
 import type { ServiceSpec, UpdateState } from './service';
 import type { TaskState } from './task';
 
-/** Why a task came to be, or had to stop. */
+/** The reason a task was created or stopped. */
 export type LabCause =
-  /** With its service. */
+  /** The task was created with its service. */
   | 'created'
-  /** Another number of tasks was asked for. */
+  /** The service's replica count changed. */
   | 'scaled'
   | 'updated'
   | 'rolled back'
-  /** The one before it ended. */
+  /** The slot's previous task ended. */
   | 'restarted'
   | 'node down'
   | 'node drained'
-  /** Its service was removed. */
+  /** The task's service was removed. */
   | 'removed';
 
 export interface LabEvent {
-  /** Grows from event to event. */
+  /** A number that increases with each event. */
   readonly id: number;
   readonly at: Timestamp;
-  /** The moment right after it, as the header `Swarmscope-At`, a fork and a rewind take it. */
+  /** The moment just after the event, in the form that the header `Swarmscope-At`, a fork and a rewind accept. */
   readonly moment: string;
   readonly kind: 'request' | 'task' | 'service' | 'node' | 'container';
-  /** The program that asked, as it calls itself; absent for what the simulation did by itself. */
+  /** The name that the requesting program gave. Absent for the simulation's own actions. */
   readonly by?: string;
-  /** Method and route of a request, such as `POST /services/{id}/update`; else the state that was reached. */
+  /** A request's method and route, such as `POST /services/{id}/update`. For other events, the state reached. */
   readonly action: string;
   readonly object?: LabEventObject;
-  /** The service that a task is of. */
+  /** The service that the event's task belongs to. */
   readonly service?: string;
   readonly cause?: LabCause;
-  /** The engine's own words: an error, or why a request was refused. */
+  /** The engine's own message: an error, or the reason for refusing a request. */
   readonly text?: string;
-  /** Status of the answer to a request that was refused. */
+  /** The HTTP status of a refused request. */
   readonly refused?: number;
-  /** A step on the way, or a question: left out where there is no room. */
+  /** True for an intermediate step or a read request, which views omit when short of space. */
   readonly detail?: boolean;
 }
 
 export interface LabEventObject {
   readonly kind: 'service' | 'task' | 'node' | 'network' | 'container' | 'secret' | 'config' | 'fault' | 'volume';
-  /** Absent for what a request was about to make. */
+  /** Absent for an object that a request was about to create. */
   readonly id?: string;
   readonly name: string;
 }
 
-/** How much happened in one of the equal parts of the time that was asked for. */
+/** The event counts in one of the equal intervals of the requested time range. */
 export interface LabDensity {
   readonly part: number;
   readonly requests: number;
@@ -57,69 +59,72 @@ export interface LabDensity {
   readonly others: number;
 }
 
-/** `GET /lab/timeline`: `since`, `until`, `around`, `limit`, `parts`, `of` (an object's ID) and `detail` choose. */
+/**
+ * Response of `GET /lab/timeline`. Its parameters are `since`, `until`, `around`, `limit`, `parts`, `of` (an object's
+ * ID) and `detail`.
+ */
 export interface LabTimeline {
   readonly start: Timestamp;
   readonly now: Timestamp;
-  /** How far the history has been read; before `now` while it is being read: ask again. */
+  /** The time up to which the history has been read. If it is before `now`, reading is in progress: poll again. */
   readonly read: Timestamp;
-  /** While somebody waits for an earlier moment: how much of the way there is done, as a share of 1. */
+  /** The progress, from 0 to 1, towards an earlier moment that a client waits for. */
   readonly way?: number;
-  /** How many events there are between `since` and `until`. */
+  /** The number of events between `since` and `until`. */
   readonly total: number;
-  /** The last `limit` of them, or those nearest to `around`; oldest first. */
+  /** The last `limit` events, or the events nearest to `around`, oldest first. */
   readonly events: readonly LabEvent[];
   readonly density: readonly LabDensity[];
 }
 
-/** A history that was left for another one: `GET /lab/branches`. */
+/** A history that was abandoned for another (`GET /lab/branches`). */
 export interface LabBranch {
   readonly id: string;
-  /** When it parted from the one that took its place. */
+  /** The time at which this branch diverged from the history that replaced it. */
   readonly from: Timestamp;
-  /** When it was left. */
+  /** The time at which this branch was abandoned. */
   readonly until: Timestamp;
 }
 
-/** `POST /lab/fork` {to}: the clock after it, and where the history so far was kept. */
+/** Response of `POST /lab/fork` {to}: the clock after the fork, and the branch that keeps the previous history. */
 export interface LabFork extends LabClock {
-  /** ID among the branches. */
+  /** The ID of the branch that keeps the previous history. */
   readonly branch: string;
 }
 
-/** A state and when it was reached. */
+/** A task state and the time at which the task reached it. */
 export interface LabTaskStep {
   readonly at: Timestamp;
   readonly state: TaskState;
   readonly text?: string;
 }
 
-/** The life of a task. */
+/** The history of one task. */
 export interface LabTaskPast {
   readonly id: string;
-  /** Number of its slot; 0 for a task of a global service. */
+  /** The task's slot number; 0 for a global service's task. */
   readonly slot: number;
-  /** Host name; absent before it was assigned. */
+  /** The host name of the task's node. Absent until the task is assigned. */
   readonly node?: string;
   readonly image: string;
-  /** Which of the service's specs it was made from: the `version` there. */
+  /** The `version` of the service spec from which the task was created. */
   readonly version: number;
   readonly cause?: LabCause;
   readonly states: readonly LabTaskStep[];
   readonly desired: readonly LabTaskStep[];
 }
 
-/** `GET /lab/timeline/services/{id}`: all that a service went through, for those who play a rollout again. */
+/** Response of `GET /lab/timeline/services/{id}`: a service's whole history, for replaying its rollouts. */
 export interface LabServicePast {
   readonly id: string;
   readonly name: string;
   readonly removed?: Timestamp;
-  /** Each spec that it had, and since when. */
+  /** Each spec that the service had, with the time at which it took effect. */
   readonly specs: readonly { readonly at: Timestamp; readonly version: number; readonly spec: ServiceSpec }[];
-  /** How its updates went. */
+  /** The state changes of the service's updates. */
   readonly updates: readonly { readonly at: Timestamp; readonly state: UpdateState; readonly text?: string }[];
-  /** In order of creation. */
+  /** The service's tasks in order of creation. */
   readonly tasks: readonly LabTaskPast[];
-  /** How far the history has been read. */
+  /** The time up to which the history has been read. */
   readonly read: Timestamp;
 }

@@ -1,11 +1,11 @@
 import type { Labels, Meta, Timestamp } from './common';
 
-/** Parts of the world that a node, or a volume, is in: `{zone: 'a'}`. */
+/** The location of a node or volume, such as `{zone: 'a'}`. */
 export interface Topology {
   readonly Segments?: Labels;
 }
 
-/** What `POST /volumes/create` says of a cluster volume (API 1.42 and later). */
+/** The spec of a cluster volume in `POST /volumes/create` (API 1.42 and later). */
 export interface ClusterVolumeSpec {
   /** Volumes of a group are interchangeable: a mount may name `group:<Group>`. */
   readonly Group?: string;
@@ -26,14 +26,14 @@ export interface ClusterVolumeSpec {
 
 export type PublishState = 'pending-publish' | 'published' | 'pending-node-unpublish' | 'pending-controller-unpublish';
 
-/** What became of a cluster volume on one node. */
+/** A cluster volume's publish state on one node. */
 export interface PublishStatus {
   readonly NodeID: string;
   readonly State: PublishState;
   readonly PublishContext?: Labels;
 }
 
-/** What the driver told of a volume that it made. */
+/** The driver's information about a volume that it created. */
 export interface ClusterVolumeInfo {
   readonly CapacityBytes?: number;
   readonly VolumeContext?: Labels;
@@ -41,14 +41,14 @@ export interface ClusterVolumeInfo {
   readonly AccessibleTopology?: readonly Topology[];
 }
 
-/** The swarm's side of a volume, as the Engine API shows it. */
+/** The swarm-specific part of a volume, as the Engine API shows it. */
 export interface ClusterVolume extends Meta {
   readonly Spec: ClusterVolumeSpec;
   readonly PublishStatus?: readonly PublishStatus[];
   readonly Info?: ClusterVolumeInfo;
 }
 
-/** A volume of the swarm in `GET /volumes`. */
+/** A cluster volume as listed by `GET /volumes`. */
 export interface SwarmVolume {
   readonly ClusterVolume: ClusterVolume;
   readonly CreatedAt: Timestamp | string;
@@ -60,18 +60,18 @@ export interface SwarmVolume {
   readonly Scope: 'global';
 }
 
-/** A volume that a task got for one of its mounts. */
+/** A volume assigned to one of a task's mounts. */
 export interface VolumeAttachment {
   readonly ID: string;
   readonly Source: string;
   readonly Target: string;
 }
 
-/** Whether the options of a mount, such as `addr=nfs,ro`, make it read-only. The last word counts. */
+/** Returns true if mount options such as `addr=nfs,ro` make it read-only. The last `ro` or `rw` wins. */
 export const saysReadOnly = (options = ''): boolean =>
   options.split(',').findLast((word) => word === 'ro' || word === 'rw') === 'ro';
 
-/** The folder that the options of a local volume mount: one of the machine itself, or by NFS one of the machine `host`. */
+/** Returns the folder that a local volume's options mount: a bind on the same machine, or an NFS export of `host`. */
 export function mountedFolder(
   options: Readonly<Record<string, string>> | null | undefined,
 ): { readonly path: string; readonly host?: string } | undefined {

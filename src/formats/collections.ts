@@ -1,4 +1,4 @@
-/** Whether a value is an object with named fields, as in JSON and YAML. */
+/** Returns true for an object with named fields, as in JSON and YAML. */
 export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 

@@ -1,4 +1,4 @@
-/** The fields of one line of comma-separated values, as Go reads them. Throws with Go's text. */
+/** Parses one line of CSV as Go does. Throws Go's error messages. */
 export function csvFields(line: string): string[] {
   if (line === '') throw new Error('EOF');
   const fields: string[] = [];

@@ -11,7 +11,7 @@ const units: Readonly<Record<string, number>> = {
   h: 3600e9,
 };
 
-/** Reads a Go duration (`1m30s`, `500ms`, `0`); throws an Error with Go's text. */
+/** Parses a Go duration (`1m30s`, `500ms`, `0`). Throws Go's error messages. */
 export function parseDuration(text: string): Nanoseconds {
   const told = JSON.stringify(text);
   const invalid = () => new Error(`time: invalid duration ${told}`);
@@ -32,7 +32,7 @@ export function parseDuration(text: string): Nanoseconds {
   return Math.trunc(text.startsWith('-') ? -total : total);
 }
 
-/** As `parseDuration`; undefined for what isn't a duration. */
+/** Parses a Go duration, or returns undefined if it is invalid. */
 export function durationOf(text: string): Nanoseconds | undefined {
   try {
     return parseDuration(text);
@@ -41,7 +41,7 @@ export function durationOf(text: string): Nanoseconds | undefined {
   }
 }
 
-/** A duration as Go prints it: `1m30s`, `500ms`, `0s`. */
+/** Formats a duration as Go does: `1m30s`, `500ms`, `0s`. */
 export function formatDuration(duration: Nanoseconds): string {
   if (duration === 0) return '0s';
   const sign = duration < 0 ? '-' : '';
@@ -56,7 +56,7 @@ export function formatDuration(duration: Nanoseconds): string {
   return `${sign}${hours ? `${hours}h` : ''}${hours || minutes ? `${minutes}m` : ''}${rest / 1e9}s`;
 }
 
-/** A duration as `docker ps` says it: `5 seconds`, `About a minute`, `3 weeks`. */
+/** Formats a duration as `docker ps` does: `5 seconds`, `About a minute`, `3 weeks`. */
 export function humanDuration(duration: Nanoseconds): string {
   const seconds = Math.floor(duration / 1e9);
   if (seconds < 1) return 'Less than a second';
@@ -71,6 +71,6 @@ export function humanDuration(duration: Nanoseconds): string {
   if (hours < 24 * 7 * 2) return `${Math.floor(hours / 24)} days`;
   if (hours < 24 * 30 * 2) return `${Math.floor(hours / 24 / 7)} weeks`;
   if (hours < 24 * 365 * 2) return `${Math.floor(hours / 24 / 30)} months`;
-  // Docker counts years from hours that it doesn't round.
+  // Docker computes years from unrounded hours.
   return `${Math.floor(duration / 3600e9 / 24 / 365)} years`;
 }

@@ -2,8 +2,8 @@ import { bytesOf } from './octets';
 import { isUtf16, strayOctet } from './text';
 
 /**
- * Reads an `env_file` or `--env-file` as the docker command does: `NAME=value` lines, taken as they stand, quotes and all. A
- * name alone has no value: it comes from the environment. Throws an Error with the docker command's text.
+ * Parses an `env_file` or `--env-file` as the docker command does: `NAME=value` lines are literal, including quotes. A
+ * bare name's value comes from the environment. Throws the docker command's error messages.
  */
 export function parseEnvFile(
   text: string,
@@ -14,7 +14,7 @@ export function parseEnvFile(
     const raw = ended.replace(/\r$/, '');
     if (strayOctet(raw) !== undefined)
       throw wrong(`invalid utf8 bytes at line ${index + 1}: [${bytesOf(raw).join(' ')}]`);
-    // The docker command takes these names, and then no container starts with them.
+    // The docker command accepts variable names in UTF-16, but no container starts with them.
     if (isUtf16(raw)) throw wrong(`line ${index + 1} is UTF-16 text; save the file as UTF-8`);
     const line = raw.trimStart();
     if (line === '' || line.startsWith('#')) return [];

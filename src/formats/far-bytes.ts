@@ -1,23 +1,23 @@
-/** Longest content that is kept as text, in bytes. */
+/** The maximum size in bytes of content that is stored as a string. */
 export const longestText = 2 ** 20;
 
-/** Longest body of a request that is kept in memory. */
+/** The maximum size of a request body that is kept in memory. */
 export const longestInMemory = 16 * 2 ** 20;
 
-/** Longest archive that is taken, packed or not. */
+/** The maximum size of an accepted archive, compressed or not. */
 export const longestArchive = 256 * 2 ** 20;
 
-/** Bytes that are read at a time. */
+/** The number of bytes read at a time. */
 const piece = 2 ** 20;
 
-/** Many bytes, which may stand in a file of the host: they are read when somebody needs them, and piece by piece where that is enough. */
+/** Large content that may live in a host file. It is read on demand, in chunks where possible. */
 export class FarBytes {
-  /** Their SHA-256 (`sha256:` and 64 hex digits), once somebody knows it. */
+  /** The content's SHA-256 (`sha256:` and 64 hex digits), once computed. */
   digest: string | undefined;
 
   constructor(
     readonly length: number,
-    /** `into` is memory that the bytes may be read into, so that no new memory is needed. */
+    /** Reads a range of bytes, optionally into the buffer `into` to avoid an allocation. */
     readonly read: (from: number, to: number, into?: Uint8Array) => Uint8Array,
   ) {}
 
@@ -25,12 +25,12 @@ export class FarBytes {
     return bytes instanceof FarBytes ? bytes : new FarBytes(bytes.length, (from, to) => bytes.subarray(from, to));
   }
 
-  /** Nothing but zeros, which take no room. */
+  /** Returns content of all zeros that takes no memory. */
   static zeros(length: number): FarBytes {
     return new FarBytes(length, (from, to, into = new Uint8Array(to - from)) => into.subarray(0, to - from).fill(0));
   }
 
-  /** Several contents in a row. */
+  /** Concatenates several contents lazily. */
   static joined(parts: readonly (Uint8Array | FarBytes)[]): FarBytes {
     const length = parts.reduce((total, part) => total + part.length, 0);
     return new FarBytes(length, (from, to, into = new Uint8Array(to - from)) => {
@@ -63,19 +63,19 @@ export class FarBytes {
     for (let at = 0; at < this.length; at += piece) yield this.read(at, Math.min(at + piece, this.length));
   }
 
-  /** As `pieces`, each of which is gone when the next one comes. */
+  /** Yields the content in chunks that share one buffer, so each chunk overwrites the previous one. */
   *passing(): Iterable<Uint8Array> {
     const into = new Uint8Array(Math.min(piece, this.length));
     for (let at = 0; at < this.length; at += piece) yield this.read(at, Math.min(at + piece, this.length), into);
   }
 
-  /** Gives all bytes to a hash, and the hash back. */
+  /** Feeds all bytes to a hash, and returns the hash. */
   into<H extends { update(piece: Uint8Array): unknown }>(hash: H): H {
     for (const piece of this.passing()) hash.update(piece);
     return hash;
   }
 
-  /** A quick sum of all bytes, by which other contents of this length are told apart. */
+  /** Returns a fast checksum that distinguishes contents of the same length. */
   sum(): number {
     let sum = this.length | 0;
     for (const bytes of this.passing()) for (const byte of bytes) sum = Math.imul(sum ^ byte, 0x0100_0193);
@@ -83,7 +83,7 @@ export class FarBytes {
   }
 }
 
-/** Content of a file: a text, or many bytes. */
+/** A file's content: a string, or lazily read bytes if it is large. */
 export type Content = string | FarBytes;
 
 export function allOf(bytes: Uint8Array | FarBytes): Uint8Array {

@@ -1,6 +1,6 @@
 /**
- * Go's words for texts that aren't an address (`net/netip`, `net`), or not a port (Docker's `network.Port`); undefined for
- * those that are. Newer engines and clients read them so wherever they stand.
+ * Go's error messages for invalid addresses (`net/netip`, `net`) and ports (Docker's `network.Port`). Each function
+ * returns undefined for valid text. Newer engines and clients parse all addresses and ports this way.
  */
 
 const quoted = (text: string) => JSON.stringify(text);
@@ -9,7 +9,7 @@ function addressError(text: string, why: string, at = ''): string {
   return `ParseAddr(${quoted(text)}): ${why}${at === '' ? '' : ` (at ${quoted(at)})`}`;
 }
 
-/** `part` is where the dotted numbers stand in `text`. */
+/** Returns Go's error for an invalid IPv4 address. `part` is the dotted portion of `text`. */
 function dottedFault(text: string, part: string): string | undefined {
   let dots = 0;
   let number = '';
@@ -73,7 +73,7 @@ function colonFault(text: string): string | undefined {
   return shortened ? addressError(text, 'the :: must expand to at least one field of zeros') : undefined;
 }
 
-/** Of an address such as `10.0.0.1` or `fd00::1`. */
+/** Returns Go's error if the text isn't an address such as `10.0.0.1` or `fd00::1`. */
 export function addressFault(text: string): string | undefined {
   const [kind] = /[.:%]/.exec(text) ?? [];
   if (kind === '.') return dottedFault(text, text);
@@ -81,7 +81,7 @@ export function addressFault(text: string): string | undefined {
   return addressError(text, kind === '%' ? 'missing IPv6 address' : 'unable to parse IP');
 }
 
-/** Of a subnet such as `10.0.0.0/24`. */
+/** Returns Go's error if the text isn't a subnet such as `10.0.0.0/24`. */
 export function prefixFault(text: string): string | undefined {
   const error = (why: string) => `netip.ParsePrefix(${quoted(text)}): ${why}`;
   const slash = text.lastIndexOf('/');
@@ -94,7 +94,7 @@ export function prefixFault(text: string): string | undefined {
   return Number(bits) > (address.includes(':') ? 128 : 32) ? error('prefix length out of range') : undefined;
 }
 
-/** Of a hardware address of 6, 8 or 20 bytes, with colons, hyphens or dots. */
+/** Returns Go's error if the text isn't a MAC address of 6, 8 or 20 bytes, with colons, hyphens or dots. */
 export function hardwareAddressFault(text: string): string | undefined {
   const bytes = /^(?:[\da-f]{2}([:-])(?:[\da-f]{2}\1)*[\da-f]{2}|[\da-f]{4}(?:\.[\da-f]{4})+)$/i.test(text)
     ? text.replace(/[^\da-f]/gi, '').length / 2
@@ -102,7 +102,7 @@ export function hardwareAddressFault(text: string): string | undefined {
   return [6, 8, 20].includes(bytes) ? undefined : `address ${text}: invalid MAC address`;
 }
 
-/** Of a port such as `80/tcp`. */
+/** Returns Docker's error if the text isn't a port such as `80/tcp`. */
 export function portFault(text: string): string | undefined {
   if (text === '') return 'invalid port: value is empty';
   const [port = ''] = text.split('/');

@@ -1,4 +1,4 @@
-/** Reading and writing numbers and durations as Go's strconv and time do, with their texts for what cannot be read. */
+/** Parses and formats numbers as Go's strconv does, with its error messages. */
 import { unreadable } from '../template/literals';
 
 const widest = 2n ** 63n;
@@ -7,7 +7,9 @@ function syntax(name: string, text: string): Error {
   return new Error(unreadable(name, text));
 }
 
-/** A whole number; prefixes as 0x count unless `decimal`. Throws as `strconv.ParseInt`. */
+/**
+ * Parses an integer like `strconv.ParseInt`, and throws its errors. Prefixes such as 0x apply unless `decimal` is set.
+ */
 export function parseGoInt(text: string, bits = 64, decimal = false): number {
   const value = wholeNumber(text.replace(/^[+-]/, ''), decimal);
   if (value === undefined) throw syntax('ParseInt', text);
@@ -17,7 +19,7 @@ export function parseGoInt(text: string, bits = 64, decimal = false): number {
   return Number(signed);
 }
 
-/** A whole number without sign. Throws as `strconv.ParseUint`. */
+/** Parses an unsigned integer like `strconv.ParseUint`, and throws its errors. */
 export function parseGoUint(text: string, bits = 64, decimal = false): number {
   const value = wholeNumber(text, decimal);
   if (value === undefined) throw syntax('ParseUint', text);
@@ -33,7 +35,7 @@ function wholeNumber(text: string, decimal: boolean): bigint | undefined {
   return /^(0x[\da-f]+|0o[0-7]+|0b[01]+|\d+)$/.test(plain) && !/^_|__|_$/.test(text) ? BigInt(plain) : undefined;
 }
 
-/** Throws as `strconv.ParseFloat`. */
+/** Parses a number like `strconv.ParseFloat`, and throws its errors. */
 export function parseGoFloat(text: string): number {
   if (/^[+-]?(inf|infinity)$/i.test(text)) return text.startsWith('-') ? -Infinity : Infinity;
   if (/^nan$/i.test(text)) return Number.NaN;
@@ -41,14 +43,14 @@ export function parseGoFloat(text: string): number {
   return Number(text);
 }
 
-/** Throws as `strconv.ParseBool`. */
+/** Parses a boolean like `strconv.ParseBool`, and throws its errors. */
 export function parseGoBool(text: string): boolean {
   if (['1', 't', 'T', 'true', 'TRUE', 'True'].includes(text)) return true;
   if (['0', 'f', 'F', 'false', 'FALSE', 'False'].includes(text)) return false;
   throw syntax('ParseBool', text);
 }
 
-/** A number as %.Ng prints it. */
+/** Formats a number like Go's `%.Ng`. */
 export function formatG(value: number, precision: number): string {
   if (value === 0 || !Number.isFinite(value)) return String(value);
   const [digits = '', exponent = '0'] = value.toExponential(precision - 1).split('e');

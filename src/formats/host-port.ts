@@ -1,4 +1,7 @@
-/** `HOST:PORT` or `[HOST]:PORT` in its parts, as Go reads it. Any other text is a host alone, such as a bare IPv6 address. */
+/**
+ * Splits `HOST:PORT` or `[HOST]:PORT` as Go does. Any other text, such as a bare IPv6 address, is a host without a
+ * port.
+ */
 export function splitHostPort(text: string): readonly [host: string, port?: string] {
   const [, inBrackets, plain, port] = /^(?:\[([^[\]]*)\]|([^:[\]]*)):([^:[\]]*)$/.exec(text) ?? [];
   return port === undefined ? [text] : [inBrackets ?? plain!, port];

@@ -1,4 +1,4 @@
-/** Tells which files `.dockerignore` leaves out of what is sent for a build. */
+/** Decides which files `.dockerignore` excludes from a build context. */
 export class IgnoreList {
   readonly #patterns: readonly { readonly keep: boolean; readonly test: RegExp; readonly start: string | undefined }[];
 
@@ -11,13 +11,13 @@ export class IgnoreList {
         const pattern = line.trim();
         const keep = pattern.startsWith('!');
         const plain = cleaned(keep ? pattern.slice(1).trim() : pattern);
-        // A name without a slash fits at the top alone.
+        // A pattern without a slash matches only at the top level.
         const start = /\/|\*\*|\[/.test(plain) ? plain.replace(/[*?[\\].*/, '') : undefined;
         return { keep, test: patternOf(plain), start };
       });
   }
 
-  /** Whether a path, seen from the folder that is built, is left out. What stands in a folder that is left out is, too. */
+  /** Returns true if a path, relative to the build context, is excluded itself or lies in an excluded folder. */
   ignores(path: string): boolean {
     const names = path.split('/');
     const above = names.map((_name, place) => names.slice(0, place + 1).join('/'));
@@ -28,7 +28,7 @@ export class IgnoreList {
     return ignored;
   }
 
-  /** Whether an exception may bring something back from a folder that is left out. */
+  /** Returns true if a `!` pattern may re-include a file inside an excluded folder. */
   mayKeepIn(folder: string): boolean {
     return this.#patterns.some(
       ({ keep, start }) =>
@@ -37,7 +37,7 @@ export class IgnoreList {
   }
 }
 
-/** A pattern without `.`, `..` and spare slashes. */
+/** Removes `.`, `..` and redundant slashes from a pattern. */
 function cleaned(pattern: string): string {
   const parts: string[] = [];
   for (const part of pattern.split('/')) {
@@ -47,7 +47,7 @@ function cleaned(pattern: string): string {
   return parts.join('/');
 }
 
-/** `*` and `?` stay inside of a name, `**` goes over several. */
+/** Compiles a glob: `*` and `?` match within one path segment, `**` across several. */
 function patternOf(pattern: string): RegExp {
   const words = pattern.match(/\*\*\/?|\*|\?|\[[^\]]*\]|\\.|[^*?[\\]+|./g) ?? [];
   const source = words.map((word) => {

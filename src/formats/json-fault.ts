@@ -1,11 +1,11 @@
 interface Fault {
   readonly trailing: boolean;
-  /** Where the first value ends. */
+  /** The offset at which the first JSON value ends. */
   readonly end: number;
   readonly message: string;
 }
 
-/** Walks the text as Go's scanner does, to the first character that cannot be. */
+/** Scans JSON as Go's scanner does, up to the first invalid character. */
 export function findFault(text: string, showsEscapes: boolean): Fault {
   const scanner = new JsonScanner(text, showsEscapes);
   try {

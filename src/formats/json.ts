@@ -1,9 +1,9 @@
 import { toJson } from '../template/values';
 
-/** Words of a JSON text: strings, brackets, commas, colons, and the rest. */
+/** Matches JSON tokens: strings, brackets, commas, colons and other literals. */
 const words = /"(?:[^"\\]|\\.)*"|[[\]{},:]|[^\s[\]{},:"]+/g;
 
-/** A JSON text with its members on lines of their own, otherwise letter by letter as it was. */
+/** Puts each member of a JSON text on its own line, leaving the tokens unchanged. */
 export function indentJson(text: string, indent = '    '): string {
   let out = '';
   let depth = 0;
@@ -24,17 +24,17 @@ export function indentJson(text: string, indent = '    '): string {
   return out;
 }
 
-/** A JSON text without blanks between its words. */
+/** Removes the whitespace between the tokens of a JSON text. */
 export function compactJson(text: string): string {
   return (text.match(words) ?? []).join('');
 }
 
-/** A value as Go's json.Marshal writes it. */
+/** Serializes a value as Go's json.Marshal does. */
 export function marshal(value: unknown): string {
   return toJson(value, true);
 }
 
-/** Gives the value of a text, or undefined where it isn't JSON. */
+/** Parses JSON, or returns undefined if it is invalid. */
 export function parsed(text: string): unknown {
   try {
     return JSON.parse(text);

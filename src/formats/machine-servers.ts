@@ -4,22 +4,22 @@ import { unitMark } from './paths';
 export const machineServers = ['haproxy', 'nginx'] as const;
 export type MachineServer = (typeof machineServers)[number];
 
-/** The version of Debian's package. */
+/** The version of each server's Debian package. */
 export const serverVersions: Readonly<Record<MachineServer, string>> = { haproxy: '2.6.12', nginx: '1.22.1' };
 
-/** The file that a machine has while the server runs. */
+/** Returns the path of the marker file that exists while the server runs. */
 export const serverMark = (name: MachineServer): string => `/run/${name}.running`;
 
-/** A server as it was started. */
+/** A machine's web server, with the settings that it started with. */
 export interface StartedServer {
-  /** Its configuration. */
+  /** The path of the server's configuration file. */
   readonly file: string;
   readonly ports: readonly number[];
-  /** The address that each name in its configuration had, or that stands in for an address. */
+  /** The address to which each name or placeholder address in the configuration resolved at the start. */
   readonly hosts: ReadonlyMap<string, string>;
 }
 
-/** `time` tells one start from the next. */
+/** Serializes a started server for its marker file. `time` distinguishes one start from the next. */
 export const startedText = ({ file, ports, hosts }: StartedServer, time: number): string =>
   [
     `time ${time}`,
@@ -39,7 +39,7 @@ interface Disk {
   read(path: string): string | undefined;
 }
 
-/** The ports of a machine's running servers. */
+/** Returns the ports of a machine's running web servers. */
 export const serverPorts = (disk: Disk): { readonly name: MachineServer; readonly port: number }[] =>
   machineServers.flatMap((name) => {
     const mark = disk.read(serverMark(name));
@@ -49,7 +49,10 @@ export const serverPorts = (disk: Disk): { readonly name: MachineServer; readonl
 export const serverAt = (disk: Disk, port: number): MachineServer | undefined =>
   serverPorts(disk).find((one) => one.port === port)?.name;
 
-/** The ports of NFS and GlusterFS, where a machine has their servers and hasn't stopped them. They only take connections. */
+/**
+ * Returns the ports of a machine's NFS and GlusterFS servers that are installed and not stopped. They only accept
+ * connections.
+ */
 export function storagePorts(disk: Disk): { readonly name: string; readonly port: number }[] {
   const runs = (...units: string[]) => units.every((unit) => disk.read(unitMark(unit, 'stopped')) === undefined);
   const hasNfs = disk.read('/etc/exports') && runs('nfs', 'nfs-server', 'nfs-kernel-server');

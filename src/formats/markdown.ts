@@ -1,4 +1,4 @@
-/** Text as Markdown that shows exactly this text: names and errors come from others and may contain anything. */
+/** Escapes text so that Markdown shows it literally. Names and errors are untrusted and may contain anything. */
 export function escapeMarkdown(text: string): string {
   return text
     .replace(/[\\`*_{}[\]()#+\-.!|~<>&$:@]/g, (c) =>
@@ -7,7 +7,7 @@ export function escapeMarkdown(text: string): string {
     .replace(/\r?\n/g, ' ');
 }
 
-/** Text in a code span, whatever backticks it contains. */
+/** Wraps text in a Markdown code span, even if it contains backticks. */
 export function code(text: string): string {
   const flat = text.replace(/\r?\n/g, ' ');
   const longest = Math.max(0, ...[...flat.matchAll(/`+/g)].map((run) => run[0].length));

@@ -5,17 +5,17 @@ export const mountTable = '/etc/mtab';
 
 /** A folder of another machine that a machine mounts by NFS or GlusterFS. */
 export interface Share {
-  /** `HOST:PATH`, as the user wrote it. */
+  /** The source as the user wrote it, `HOST:PATH`. */
   readonly device: string;
   readonly target: string;
-  /** The address of the server, and the folder there. */
+  /** The server's address, and the exported folder on the server. */
   readonly address: string;
   readonly source: string;
   readonly isGluster?: boolean;
   readonly readOnly?: boolean;
 }
 
-/** The device of a brick of GlusterFS that shows the files of another one. Lists of mounts leave it out. */
+/** The device name of a GlusterFS brick that mirrors another brick. Mount listings omit it. */
 export const replicaDevice = 'replica';
 
 export const shareType = ({ isGluster }: Share): string => (isGluster ? 'fuse.glusterfs' : 'nfs4');
@@ -26,7 +26,7 @@ export const shareOptions = ({ address, isGluster, readOnly }: Share): string =>
 const escaped = (path: string): string => path.replaceAll(' ', '\\040');
 const unescaped = (path: string): string => path.replaceAll('\\040', ' ');
 
-/** The shares that the table's text names. */
+/** Parses the NFS and GlusterFS shares in a mount table. */
 export const readShares = (text = ''): Share[] =>
   [...text.matchAll(/^(\S+) (\/\S+) (nfs4|fuse\.glusterfs) (ro,)?\S*addr=([\d.]+),root=(\/\S*)/gm)].map(
     ([, device, target, type, readOnly, address, source]) => ({
@@ -39,7 +39,7 @@ export const readShares = (text = ''): Share[] =>
     }),
   );
 
-/** Whether the innermost share around a path is read-only. */
+/** Returns true if the innermost share that contains a path is read-only. */
 export const isInReadOnlyShare = (path: string, table = ''): boolean =>
   table.includes(' ro,') &&
   readShares(table)
@@ -54,7 +54,10 @@ export const sharesText = (shares: readonly Share[]): string =>
     )
     .join('');
 
-/** The folders that a client's path may mean on a server with this `/etc/exports`. Version 4 counts from the export with the number 0. */
+/**
+ * Returns the server folders that a client's path may mean, given `/etc/exports`. NFSv4 paths are relative to the
+ * export with `fsid=0`.
+ */
 export function exportedAs(path: string, exports = ''): string[] {
   const root = /^[ \t]*(\/\S*)[^#\n]*\bfsid=(?:0|root)\b/m.exec(exports)?.[1];
   return root ? [root + path, path] : [path];

@@ -1,4 +1,4 @@
-/** Compares names with numbers as numbers: `web.2` before `web.10`. */
+/** Compares names in natural order: `web.2` before `web.10`. */
 export function compareNatural(one: string, other: string): number {
   const [left, right] = [partsOf(one), partsOf(other)];
   for (let place = 0; place < left.length && place < right.length; place++) {

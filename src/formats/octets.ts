@@ -4,13 +4,13 @@ import { allOf, FarBytes, longestText } from './far-bytes';
 const encoder = new TextEncoder();
 const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** Where bytes that are no text are put, so that they come back as they were: lone surrogates, as Python does it. */
+/** The base of the lone surrogates that encode non-UTF-8 bytes losslessly, as Python's surrogateescape does. */
 const escapes = 0xdc00;
 
-/** Characters that are put together at a time. */
+/** The number of characters decoded per chunk. */
 const piece = 8_192;
 
-/** A file's bytes as the text that the simulated file systems keep. */
+/** Decodes a file's bytes losslessly into the string that simulated file systems store. */
 export function contentOf(bytes: Uint8Array): string {
   try {
     return strict.decode(bytes);
@@ -44,7 +44,7 @@ function escapedText(bytes: Uint8Array): string {
   return text + String.fromCharCode.apply(null, units.subarray(0, used) as unknown as number[]);
 }
 
-/** Bytes of the character that begins here in UTF-8; 0 when none does. */
+/** Returns the byte length of the UTF-8 character at an offset, or 0 if it is invalid. */
 function characterAt(bytes: Uint8Array, at: number): number {
   const lead = bytes[at]!;
   if (lead < 0x80) return 1;
@@ -61,21 +61,21 @@ function characterAt(bytes: Uint8Array, at: number): number {
   return isGood ? length : 0;
 }
 
-/** Content that may be either, as text. */
+/** Returns content as a string, decoding it if it is bytes. */
 export function asText(content: string | Uint8Array | FarBytes): string {
   return typeof content === 'string' ? content : contentOf(allOf(content));
 }
 
-/** Bytes as a file system keeps them: as text unless they are many. */
+/** Converts bytes to the form that a file system stores: a string, unless they are large. */
 export function keptOf(bytes: Uint8Array | FarBytes): Content {
   if (bytes.length <= longestText) return contentOf(allOf(bytes));
   return FarBytes.of(bytes);
 }
 
-/** The bytes of a file's text, also where text and bytes that are none were put together. */
+/** Encodes a file's string back into bytes, even if it mixes text with escaped bytes. */
 export function bytesOf(content: string): Uint8Array {
   if (!/[\udc80-\udcff]/.test(content)) return encoder.encode(content);
-  // Most of such contents are programs and archives: one byte for each letter, or little more.
+  // Such content is mostly programs and archives, with about one byte per character.
   let bytes = new Uint8Array(content.length + 64);
   let used = 0;
   for (let at = 0; at < content.length; at++) {
@@ -94,7 +94,7 @@ export function bytesOf(content: string): Uint8Array {
   return bytes.slice(0, used);
 }
 
-/** Writes a character that takes several bytes, and gives their number. */
+/** Writes a multi-byte UTF-8 character and returns its length. */
 function writeCharacter(code: number, bytes: Uint8Array, at: number): number {
   const length = code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
   bytes[at] = (0xf00 >> length) | (code >> (6 * (length - 1)));

@@ -1,4 +1,4 @@
-/** Reads the `%XX` of a part of an address. An invalid part stays as it is. */
+/** Decodes `%XX` escapes in a URL component. Returns invalid text unchanged. */
 export function decoded(text: string): string {
   try {
     return decodeURIComponent(text);

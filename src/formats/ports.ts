@@ -3,12 +3,12 @@ import type { PortConfig } from '../api';
 import { csvFields } from './csv';
 import { parseGoUint } from './go-numbers';
 
-/** One container port with the place where it is published. */
+/** A container port and the host address at which it is published. */
 export interface PortMapping {
-  /** `80/tcp`. */
+  /** The container's port and protocol, such as `80/tcp`. */
   readonly port: string;
   readonly hostIP: string;
-  /** Empty for one that the engine chooses; `8000-8010` for one of them. */
+  /** The host's port: empty if the engine chooses any, or a range such as `8000-8010` to choose from. */
   readonly hostPort: string;
 }
 
@@ -29,7 +29,7 @@ function rangeOr(text: string, message: string): readonly [number, number] {
   }
 }
 
-/** Reads `[IP:][PUBLIC:]PRIVATE[/PROTOCOL]`, with ranges. Throws with Docker's text. */
+/** Parses `[IP:][PUBLIC:]PRIVATE[/PROTOCOL]`, with ranges. Throws Docker's error messages. */
 export function parsePorts(text: string): PortMapping[] {
   const parts = text.split(':');
   const [inside = '', word = ''] = parts.at(-1)!.split('/');
@@ -54,7 +54,7 @@ export function parsePorts(text: string): PortMapping[] {
   });
 }
 
-/** A mapping as a service publishes it: one target with a range of published ports has all of them. */
+/** Converts a mapping to a service's ports. A single target with a published range gets every port of the range. */
 function published({ port, hostPort }: PortMapping): PortConfig[] {
   const [number, protocol] = port.split('/') as [string, 'tcp'];
   const [first, last] = hostPort === '' ? [0, 0] : portRange(hostPort);
@@ -66,7 +66,7 @@ function published({ port, hostPort }: PortMapping): PortConfig[] {
   }));
 }
 
-/** Reads `--publish` of a service, in its short or long form. Throws with Docker's text. */
+/** Parses a service's `--publish` in its short or long form. Throws Docker's error messages. */
 export function parseServicePorts(text: string): PortConfig[] {
   if (/\w+=\w+/.test(text)) return [longForm(text)];
   const mappings = parsePorts(text);
@@ -105,20 +105,20 @@ function onePort(value: string, what: string): number {
   }
 }
 
-/** What a port of a stack file (`8080:80/udp`) becomes. */
+/** The result of parsing a stack file's port, such as `8080:80/udp`. */
 export interface StackPorts {
   readonly ports: readonly {
     readonly mode: 'ingress';
     readonly target: number;
-    /** Absent when the swarm is to choose one. */
+    /** Absent if the swarm chooses the published port. */
     readonly published?: number;
     readonly protocol: 'tcp' | 'udp' | 'sctp';
   }[];
-  /** An address to listen on: it is left out, with this warning. */
+  /** The warning that the port's listening address is ignored, if it had one. */
   readonly warning?: string;
 }
 
-/** Reads the short form of a port in a stack file. Throws an Error when the docker command refuses it. */
+/** Parses the short form of a port in a stack file. Throws if the docker command would refuse it. */
 export function parseStackPorts(text: string): StackPorts {
   const mappings = parsePorts(text);
   const ports = mappings.flatMap(published).map(({ TargetPort = 0, PublishedPort, Protocol = 'tcp' }) => ({
@@ -127,7 +127,7 @@ export function parseStackPorts(text: string): StackPorts {
     ...(PublishedPort !== undefined && { published: PublishedPort }),
     protocol: Protocol,
   }));
-  // The docker command sorts targets as texts.
+  // The docker command sorts target ports as strings.
   ports.sort((a, b) => (String(a.target) < String(b.target) ? -1 : a.target === b.target ? 0 : 1));
   const ip = mappings[0]?.hostIP ?? '';
   if (ip === '' || ip === '0.0.0.0' || ip === '::') return { ports };
@@ -136,14 +136,14 @@ export function parseStackPorts(text: string): StackPorts {
   return { ports, warning: `ignoring IP-address (${place}) service will listen on '0.0.0.0'` };
 }
 
-/** The docker command's warning about a port that it accepts and changes. */
+/** Returns the docker command's warning about a port that it accepts but changes. */
 export function portWarning(text: string): string | undefined {
-  // Only an address is worth a word, and one has a second colon behind it.
+  // Only a port with an IP address causes a warning, and such a port has two colons.
   if (text.indexOf(':') === text.lastIndexOf(':')) return undefined;
   try {
     return parseStackPorts(text).warning;
   } catch {
-    return undefined; // It is refused.
+    return undefined; // An invalid port has no warning.
   }
 }
 

@@ -1,12 +1,12 @@
 import { DaemonError } from '../api/errors';
 
-/** An image name taken apart. */
+/** A parsed image reference. */
 export interface Reference {
-  /** Familiar: without the default domain and `library/`. */
+  /** The familiar repository name, without the default domain and `library/`. */
   readonly repository: string;
-  /** Absent when only a digest was given. */
+  /** Absent if the reference has only a digest. */
   readonly tag?: string;
-  /** `sha256:<64 hex>`. */
+  /** The digest, as `sha256:<64 hex>`. */
   readonly digest?: string;
 }
 
@@ -19,11 +19,11 @@ function isDomain(part: string): boolean {
   return part === 'localhost' || /[.:]/.test(part) || part !== part.toLowerCase();
 }
 
-/** Names that were read before; each task asks for the same few again. */
+/** A cache of parsed references, since all tasks use the same few. */
 const readBefore = new Map<string, Reference>();
 const mostRemembered = 1_000;
 
-/** Reads an image name; throws `invalid reference format` texts as the engine does. The tag is `latest` when none is given. */
+/** Parses an image reference; the default tag is `latest`. Throws the engine's `invalid reference format` errors. */
 export function parseReference(text: string): Reference {
   let reference = readBefore.get(text);
   if (!reference) {
@@ -79,7 +79,7 @@ function read(text: string): Reference {
   };
 }
 
-/** Whether a service can have an image of this name (API-25): the engine takes no bare ID there. */
+/** Returns true if a service can use this image reference. The engine refuses a bare image ID there (API-25). */
 export function isImageReference(text: string): boolean {
   try {
     const { repository } = parseReference(text);
@@ -89,7 +89,7 @@ export function isImageReference(text: string): boolean {
   }
 }
 
-/** A name with a tag that was given apart and takes the place of its own. Throws 400. */
+/** Replaces the tag of an image name with a separately given one. Throws a 400 error if either is invalid. */
 export function withTag(name: string, tag: string): string {
   const { repository } = parseReference(name);
   if (tag === '') return name;
@@ -98,14 +98,14 @@ export function withTag(name: string, tag: string): string {
   return `${repository}:${tag}`;
 }
 
-/** `repository:tag` when there is a tag, else `repository@digest`. */
+/** Returns `repository:tag`, or `repository@digest` if there is no tag. */
 export function familiarName(reference: Reference): string {
   return reference.tag !== undefined
     ? `${reference.repository}:${reference.tag}`
     : `${reference.repository}@${reference.digest}`;
 }
 
-/** A repository with the parts that people leave out: `docker.io/library/nginx`. */
+/** Returns a repository's fully qualified name: `docker.io/library/nginx`. */
 export function fullName(repository: string): string {
   const [first = '', ...rest] = repository.split('/');
   if (rest.length === 0) return `docker.io/library/${repository}`;
@@ -114,8 +114,8 @@ export function fullName(repository: string): string {
     : `docker.io/${repository}`;
 }
 
-/** A repository as its registry knows it: `library/nginx`, and `app` for `localhost:5000/app`. */
+/** Returns a repository's path in its registry: `library/nginx`, or `app` for `localhost:5000/app`. */
 export const pathInRegistry = (repository: string): string => fullName(repository).replace(/^[^/]*\//, '');
 
-/** Docker Hub takes no shorter passwords, and its tokens are longer. */
+/** The minimum length of a Docker Hub password. Access tokens are longer. */
 export const shortestHubPassword = 9;

@@ -1,6 +1,6 @@
 const prefixes = 'kmgtp';
 
-/** Reads a size of memory (`512m`, `1.5 GiB`) in bytes; throws an Error with the docker command's text. */
+/** Parses a memory size (`512m`, `1.5 GiB`) into bytes. Throws the docker command's error messages. */
 export function parseSize(text: string): number {
   const last = text.search(/[\d. ][^\d. ]*$/);
   if (last < 0) throw new Error(`invalid size: '${text}'`);
@@ -17,7 +17,7 @@ export function parseSize(text: string): number {
   return Math.trunc(size * 1024 ** power);
 }
 
-/** Reads a number of CPUs (`0.5`) in billionths; throws an Error with the docker command's text. */
+/** Parses a number of CPUs (`0.5`) into nano-CPUs. Throws the docker command's error messages. */
 export function parseCpus(text: string): number {
   const match = /^([-+]?)(\d*)(?:\.(\d*))?(?:e([-+]?\d+))?$/i.exec(text);
   if (!match || !/\d/.test(text)) throw new Error(`failed to parse ${text} as a rational number`);
@@ -29,12 +29,12 @@ export function parseCpus(text: string): number {
   return rounded;
 }
 
-/** Billionths of CPUs as `--limit-cpu` takes them: `0.5`. */
+/** Formats nano-CPUs as `--limit-cpu` takes them: `0.5`. */
 export function formatCpus(nano: number): string {
   return String(nano / 1e9);
 }
 
-/** Bytes as Docker's command line prints them: `50MiB`. */
+/** Formats bytes as the docker command does: `50MiB`. */
 export function formatSize(bytes: number): string {
   const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
   let value = bytes;

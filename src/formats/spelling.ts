@@ -1,4 +1,4 @@
-/** The candidate that a word was most likely meant to be; undefined when none is close. */
+/** Returns the candidate closest to a misspelt word, or undefined if none is close. */
 export function closest(
   word: string,
   candidates: Iterable<string>,
@@ -14,7 +14,7 @@ export function closest(
   return best;
 }
 
-/** How many letters are added, dropped, changed or swapped with their neighbour between two words. */
+/** Returns the number of insertions, deletions, substitutions and adjacent swaps between two words. */
 function editDistance(from: string, to: string): number {
   let before: number[] = [];
   let row = Array.from({ length: to.length + 1 }, (_, index) => index);

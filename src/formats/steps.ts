@@ -1,4 +1,4 @@
-/** Does all steps of a work at once. */
+/** Runs a generator to its end and returns its result. */
 export function finish<T>(steps: Generator<void, T>): T {
   for (;;) {
     const { done, value } = steps.next();

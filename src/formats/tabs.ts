@@ -1,15 +1,15 @@
 import { textWidth } from './width';
 
 export interface TabOptions {
-  /** Least width of a column, with its padding. */
+  /** The minimum width of a column, including padding. */
   readonly least: number;
-  /** Blanks after the widest cell. */
+  /** The number of spaces after a column's widest cell. */
   readonly padding: number;
 }
 
 /**
- * Turns tabs into columns as Go's tabwriter does: cells end at tabs, and a column is as wide as the widest cell among
- * neighbouring lines that have it. What follows the last tab of a line belongs to no column.
+ * Aligns tab-terminated cells as Go's tabwriter does: a column is as wide as its widest cell in adjacent lines. Text
+ * after a line's last tab belongs to no column.
  */
 export function alignTabs(text: string, options: TabOptions): string {
   const lines = text.split('\n').map((line) => line.split('\t'));
@@ -27,7 +27,7 @@ export function alignTabs(text: string, options: TabOptions): string {
     .join('\n');
 }
 
-/** Finds the blocks of lines between two that have a column, sets its width there, and goes on to the right in each. */
+/** Sets a column's width in each block of adjacent lines that have it, then recurses into the block's next column. */
 function setWidths(
   lines: readonly (readonly string[])[],
   widths: readonly number[][],

@@ -1,6 +1,6 @@
 import { contentOf, joinBytes } from './octets';
 
-/** How many bytes at the end begin a character whose rest is still to come. */
+/** Returns the number of trailing bytes that begin an incomplete UTF-8 character. */
 function unfinished(bytes: Uint8Array): number {
   for (let back = 1; back <= Math.min(3, bytes.length); back++) {
     const byte = bytes[bytes.length - back]!;
@@ -10,7 +10,7 @@ function unfinished(bytes: Uint8Array): number {
   return 0;
 }
 
-/** Makes text of bytes that come in pieces, so that the same bytes can be made of it again. */
+/** Decodes a stream of byte chunks into text, losslessly. */
 export class TextOfBytes {
   #rest = new Uint8Array();
 
@@ -22,7 +22,7 @@ export class TextOfBytes {
     return contentOf(bytes.subarray(0, whole));
   }
 
-  /** What is left when nothing more comes. */
+  /** Flushes the buffered bytes at the end of the stream. */
   end(): string {
     const rest = this.#rest;
     this.#rest = new Uint8Array();

@@ -1,9 +1,8 @@
 import { contentOf } from './octets';
 
 /**
- * Texts of files as people save them: UTF-8 with or without a mark, and UTF-16 where a mark says so (Windows PowerShell
- * writes it). An octet that isn't UTF-8 becomes a lone surrogate, U+DC00 and the octet, so the reader of each format can
- * refuse it in its own words.
+ * Decodes users' files: UTF-8 with or without a byte-order mark, and UTF-16 with one (as Windows PowerShell writes). An
+ * invalid byte becomes the lone surrogate U+DC00 + byte, so that each format's parser can report its own error.
  */
 
 const strays = /[\uDC80-\uDCFF]/;
@@ -14,27 +13,32 @@ export function textOf(bytes: Uint8Array): string {
   return utf8Of(bytes);
 }
 
-/** As \`textOf\`, for formats that know no UTF-16. */
+/** Decodes a file as UTF-8 only, dropping a byte-order mark. */
 export function utf8Of(bytes: Uint8Array): string {
   const hasMark = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
   return contentOf(hasMark ? bytes.subarray(3) : bytes);
 }
 
-/** Where the first octet stands that isn't UTF-8, if there is one. */
+/** Returns the index of the first byte that wasn't valid UTF-8, if any. */
 export function strayOctet(text: string): number | undefined {
-  // Pairs of surrogates are characters; a stray stands alone.
+  // A surrogate pair is a valid character; only a lone surrogate marks an invalid byte.
   const at = strays.exec(text)?.index;
   if (at === undefined) return undefined;
   for (let index = at; index < text.length; index++) if (isStray(text, index)) return index;
   return undefined;
 }
 
-/** Whether a file that was read as UTF-8 is UTF-16: every other octet of its first letters is zero then, or it has the other mark. */
+/**
+ * Returns true if text decoded as UTF-8 is really UTF-16: it starts with that byte-order mark, or every other byte is
+ * zero.
+ */
 export const isUtf16 = (text: string): boolean => /^(?:\udcff\udcfe|\udcfe\udcff|[^\0]\0|\0[^\0])/.test(text);
 
 export const markless = 'the file is UTF-16 text without a byte-order mark; save it as UTF-8';
 
-/** The text of a file that only Swarmscope reads, whatever ends its lines. Throws an Error that names the first place that isn't text. */
+/**
+ * Decodes a file that only Swarmscope reads, with any line endings. Throws with the position of the first invalid byte.
+ */
 export function plainTextOf(bytes: Uint8Array): string {
   const text = textOf(bytes);
   if (isUtf16(text)) throw new Error(markless);

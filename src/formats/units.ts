@@ -2,7 +2,7 @@ import { formatG } from './go-numbers';
 
 const names = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB', 'ZB', 'YB'];
 
-/** Bytes in powers of 1000: `7.05MB`. */
+/** Formats bytes in powers of 1000: `7.05MB`. */
 export function humanSize(bytes: number, precision = 4): string {
   let place = 0;
   let value = bytes;

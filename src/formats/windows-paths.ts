@@ -1,9 +1,9 @@
-/** Paths of Windows, and the form that they have in the simulation: that of Git's shell. */
+/** Converts between Windows paths and the Git Bash form that the simulation uses. */
 
-/** Whether a path starts with a drive, also as a URI's path does (`/c:/`), or with a server. */
+/** Returns true if a path starts with a drive (also as `/c:/` in a URI) or a UNC server name. */
 const isWindowsPath = (path: string): boolean => /^(?:\/?[a-z]:(?:[\\/]|$)|\\\\[^\\]+\\)/i.test(path);
 
-/** `C:\Users\me` -> `/c/Users/me`, and `\\server\share` -> `/unc/server/share`. */
+/** Converts `C:\Users\me` to `/c/Users/me`, and `\\server\share` to `/unc/server/share`. */
 export const fromWindows = (path: string): string =>
   path
     .replace(/^\\\\\?\\(?=[a-z]:)/i, '')
@@ -18,10 +18,10 @@ export const toWindows = (path: string): string =>
     .replace(/^\/unc\//, '//')
     .replaceAll('/', '\\');
 
-/** Converts a word that is a whole path of Windows, and leaves any other as it is. */
+/** Converts a word if it is an absolute Windows path, and returns any other word unchanged. */
 export const withoutDrive = (word: string): string => (isWindowsPath(word) ? fromWindows(word) : word);
 
-/** The words of a shell that starts on Windows: its script and the paths among its arguments are converted. */
+/** Converts the script's path and the path arguments of a shell that is started on Windows. */
 export function shellWords([shell = '', ...words]: readonly string[]): string[] {
   const script = words.findIndex((word) => !/^[-+]/.test(word));
   const hasText = words.slice(0, script).some((word) => /^-\w*c/.test(word));
@@ -29,7 +29,9 @@ export function shellWords([shell = '', ...words]: readonly string[]): string[] 
   return [shell, ...words.map((word, at) => (at !== script ? converted(word) : hasText ? word : fromWindows(word)))];
 }
 
-/** The variables of such a shell. The programs in the PATH of Windows don't run in it. */
+/**
+ * Converts the environment of a shell that is started on Windows. Drops PATH, whose programs can't run in the shell.
+ */
 export function shellVariables(env: Readonly<Record<string, string>>): Record<string, string> {
   const all = Object.entries({ ...(env.USERPROFILE && { HOME: env.USERPROFILE }), ...env });
   const folders = /^(?:HOME|PWD|TE?MP|TMPDIR|DOCKER_CONFIG|DOCKER_CERT_PATH)$/;

@@ -1,6 +1,6 @@
 /**
- * Splits a command as the docker command does: blanks, quotes, backslashes and comments, nothing else of a shell.
- * Throws an Error with its text.
+ * Splits a command as the docker command does, handling only whitespace, quotes, backslashes and comments. Throws its
+ * error messages.
  */
 export function splitWords(line: string): string[] {
   const words: string[] = [];
@@ -32,7 +32,7 @@ export function splitWords(line: string): string[] {
 
 export const singleQuoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
-/** A word as a shell reads it. */
+/** Quotes a word for a shell if necessary. */
 export const quoted = (text: string) => (/^[\w./:=@%+,-]+$/.test(text) ? text : singleQuoted(text));
 
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

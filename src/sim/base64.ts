@@ -1,7 +1,7 @@
-/** Bytes as base64 text and back, without Node. */
+/** Encodes bytes as base64 without Node's Buffer. */
 export function toBase64(bytes: Uint8Array): string {
   let text = '';
-  // A call takes only so many arguments.
+  // Convert in chunks, because a call's number of arguments is limited.
   for (let at = 0; at < bytes.length; at += 8_192)
     text += Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + 8_192));
   return btoa(text);

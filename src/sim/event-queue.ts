@@ -1,6 +1,6 @@
 import type { Micros } from './time';
 
-/** An event that is due; one that was taken back has nothing to run and is skipped when it comes up. */
+/** A scheduled event. A cancelled event has no `run` callback and is skipped. */
 export class QueuedEvent {
   run: (() => void) | undefined;
   readonly #queue: EventQueue;
@@ -15,7 +15,7 @@ export class QueuedEvent {
     this.run = run;
   }
 
-  /** Takes it back; harmless when it already ran. */
+  /** Cancels the event. Does nothing if it already ran. */
   cancel(): void {
     this.#queue.cancel(this);
   }
@@ -24,12 +24,15 @@ export class QueuedEvent {
 /** A binary heap of events, ordered by time and then by the order in which they were pushed. */
 export class EventQueue {
   readonly #heap: QueuedEvent[] = [];
-  /** The times of the heap's events, side by side: in a large swarm, each look into an event misses the processor's cache. */
+  /**
+   * The times of the heap's events in a parallel array, because in a large swarm each access to an event misses the CPU
+   * cache.
+   */
   readonly #times: Micros[] = [];
   #sequence = 0;
   #live = 0;
 
-  /** Number of events that are still to run. */
+  /** The number of pending events. */
   get size(): number {
     return this.#live;
   }
@@ -48,7 +51,7 @@ export class EventQueue {
     return event;
   }
 
-  /** Takes an event back; harmless when it already ran. */
+  /** Cancels an event. Does nothing if it already ran. */
   cancel(event: QueuedEvent): void {
     if (!event.run) return;
     event.run = undefined;
@@ -56,13 +59,13 @@ export class EventQueue {
     if (this.#heap.length > 64 && this.#live * 2 < this.#heap.length) this.#compact();
   }
 
-  /** The next event to run, without taking it. */
+  /** Returns the next event without removing it. */
   peek(): QueuedEvent | undefined {
     while (this.#heap.length > 0 && !this.#heap[0]!.run) this.#take();
     return this.#heap[0];
   }
 
-  /** Takes the next event. */
+  /** Removes and returns the next event. */
   pop(): QueuedEvent | undefined {
     const event = this.peek();
     if (!event) return undefined;

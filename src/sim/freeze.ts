@@ -1,4 +1,4 @@
-/** Freezes a plain object with all that is in it. What is frozen already is taken to be so to its ground. */
+/** Freezes a plain object recursively. An already frozen object is assumed to be deeply frozen. */
 export function deepFreeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
   Object.freeze(value);

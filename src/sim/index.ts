@@ -1,4 +1,4 @@
-/** The ground: virtual clock, event queue, seeded random numbers and ids. Knows nothing of swarms. */
+/** The simulation's base: virtual clock, event queue, seeded random numbers and IDs. It has no swarm logic. */
 export type { GivenIds, Ids, Slip } from './given-ids';
 export { Random } from './random';
 export { Simulation, type Timer } from './simulation';

@@ -1,6 +1,6 @@
 /**
- * A projection that is made once of each object, however often it is shown: what is in the store never changes, and tasks
- * share the specs of their service and the networks that they are on.
+ * Memoizes a projection per object. This is safe because stored objects are immutable, and pays because tasks share
+ * their specs and networks.
  */
 export function once<A extends object, B>(project: (from: A) => B): (from: A) => B {
   const made = new WeakMap<A, B>();

@@ -3,18 +3,18 @@ import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { GivenIds } from './given-ids';
 import { hashText } from './hash';
 
-/** Character codes of the digits. */
+/** The character codes of the base-36 digits. */
 const base36 = Array.from('0123456789abcdefghijklmnopqrstuvwxyz', (digit) => digit.charCodeAt(0));
 const base16 = base36.slice(0, 16);
 
 /**
- * A stream of seeded random numbers. Each part of the simulation takes a stream of its own with `stream(name)`,
- * so that more use of chance in one part does not change what happens in another.
+ * A stream of seeded random numbers. Each part of the simulation takes its own with `stream(name)`, so that extra draws
+ * in one part don't affect another.
  */
 export class Random {
   #generator: ReturnType<typeof xoroshiro128plus>;
   readonly #seed: number;
-  /** Shared by all streams that come of one seed. */
+  /** The ID tracker, shared by all streams of one seed. */
   readonly given: GivenIds;
 
   constructor(seed: number, given = new GivenIds()) {
@@ -23,12 +23,12 @@ export class Random {
     this.#generator = xoroshiro128plus(this.#seed);
   }
 
-  /** A stream that depends on the seed and the name only, not on what was drawn before. */
+  /** Returns a stream that depends only on the seed and the name, not on earlier draws. */
   stream(name: string): Random {
     return new Random(hashText(name, this.#seed), this.given);
   }
 
-  /** Remembers what is to be drawn next; the result goes back to that. */
+  /** Saves the generator's state, and returns a function that restores it. */
   mark(): () => void {
     const next = this.#generator.clone();
     return () => {
@@ -36,22 +36,22 @@ export class Random {
     };
   }
 
-  /** An integer from `low` to `high`, both included. */
+  /** Returns an integer from `low` to `high`, inclusive. */
   integer(low: number, high: number): number {
     return uniformInt(this.#generator, low, high);
   }
 
-  /** A number from 0 (included) to 1 (excluded) with 30 random bits. */
+  /** Returns a number in [0, 1) with 30 random bits. */
   fraction(): number {
     return this.integer(0, 2 ** 30 - 1) / 2 ** 30;
   }
 
-  /** One of the items; the list must not be empty. */
+  /** Returns a random item of a non-empty list. */
   pick<T>(items: readonly T[]): T {
     return items[this.integer(0, items.length - 1)] as T;
   }
 
-  /** A new list of the same items in random order, each order equally likely. */
+  /** Returns a uniformly shuffled copy of the items. */
   shuffle<T>(items: readonly T[]): T[] {
     const result = [...items];
     for (let index = result.length - 1; index > 0; index--) {
@@ -62,8 +62,8 @@ export class Random {
   }
 
   /**
-   * Where Go begins to go through a map of so many entries. Up to eight have a table of eight places, and any place
-   * may come first: an empty one leads to the first entry.
+   * Returns the index at which Go starts iterating over a map. Up to eight entries share a table of eight slots; Go
+   * picks any slot, and an empty slot leads to the first entry.
    */
   startOfRange(entries: number): number {
     if (entries > 8) return this.integer(0, entries - 1);
@@ -71,34 +71,34 @@ export class Random {
     return place < entries ? place : 0;
   }
 
-  /** The items in an order in which Go goes through a map: up to eight stay in a round, more come in any order. */
+  /** Returns the items in a possible iteration order of a Go map: up to eight are rotated, more are shuffled. */
   range<T>(items: readonly T[]): T[] {
     if (items.length > 8) return this.shuffle(items);
     const start = this.startOfRange(items.length);
     return [...items.slice(start), ...items.slice(0, start)];
   }
 
-  /** A swarm object's ID: 25 characters of base 36 for 128 random bits (ORCH-1); the first never exceeds `f`. */
+  /** Returns a swarm object's ID: 128 random bits as 25 base-36 digits, so the first never exceeds `f` (ORCH-1). */
   objectId(): string {
     return this.#digits(base36, 25, 15);
   }
 
-  /** The `objectId` of something that a request makes: the journal knows it by its kind (see `GivenIds`). */
+  /** Returns an `objectId` for an object that a request creates. The journal records it by kind (see `GivenIds`). */
   newObjectId(kind: string): string {
     return this.given.give(kind, this.objectId());
   }
 
-  /** The `hexId` of something that a request makes. */
+  /** Returns a `hexId` for an object that a request creates. The journal records it by kind. */
   newHexId(kind: string, length = 64): string {
     return this.given.give(kind, this.hexId(length));
   }
 
-  /** A container's, exec's, local network's or endpoint's ID: 64 hexadecimal digits. */
+  /** Returns an ID for a container, exec, local network or endpoint: 64 hex digits by default. */
   hexId(length = 64): string {
     const codes = scratch(length);
     const generator = this.#generator;
     codes[0] = base16[generator.next() & 15]!;
-    // As `#digits` draws them: of 2^20 values none is drawn again, so the lowest 20 bits are the draw.
+    // Draws the same digits as `#digits`: a range of 2^20 needs no rejection sampling, so the lowest 20 bits suffice.
     for (let at = 1; at < length; ) {
       let draw = generator.next() & 0xfffff;
       for (const end = Math.min(length, at + 5); at < end; at++) {
@@ -109,7 +109,7 @@ export class Random {
     return String.fromCharCode.apply(null, codes);
   }
 
-  /** `count` base-36 digits, as in join tokens (CTRL-40). */
+  /** Returns `count` base-36 digits, as in join tokens (CTRL-40). */
   base36(count: number): string {
     return this.#digits(base36, count, 35);
   }
@@ -119,7 +119,7 @@ export class Random {
     const codes = scratch(count);
     codes[0] = alphabet[this.integer(0, firstAtMost)]!;
     for (let at = 1; at < count; ) {
-      // One draw gives five digits of either alphabet: 36^5 and 16^5 are far below 2^31.
+      // One draw yields five digits of either alphabet: 36^5 and 16^5 are far below 2^31.
       let draw = this.integer(0, base ** 5 - 1);
       for (const end = Math.min(count, at + 5); at < end; at++) {
         const digit = draw % base;
@@ -133,7 +133,7 @@ export class Random {
 
 const scratches = new Map<number, number[]>();
 
-/** A list of this length to write into: IDs are made by the hundred thousand, and in a few lengths only. */
+/** Returns a reusable buffer of this length. IDs are created by the hundred thousand, in only a few lengths. */
 function scratch(length: number): number[] {
   let codes = scratches.get(length);
   if (!codes) {

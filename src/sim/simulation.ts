@@ -3,16 +3,16 @@ import { Random } from './random';
 import type { Micros } from './time';
 import { timestamp } from './time';
 
-/** A scheduled call that can be taken back. */
+/** A scheduled callback that can be cancelled. */
 export interface Timer {
-  /** When it is due. */
+  /** The virtual time at which the callback runs. */
   readonly at: Micros;
   cancel(): void;
 }
 
 /**
- * One virtual clock with its queue of events and its seed. Time moves only in `run...`: from event to event.
- * Events of the same moment run in the order in which they were scheduled. Nothing here knows wall time.
+ * A virtual clock with its event queue and seeded random numbers. Time jumps from event to event, and only in the
+ * `run...` methods. Simultaneous events run in scheduling order. Wall time is never read.
  */
 export class Simulation {
   readonly #queue = new EventQueue();
@@ -29,32 +29,32 @@ export class Simulation {
     return this.#now;
   }
 
-  /** The present as the API writes it. */
+  /** The current virtual time as an API timestamp. */
   get timestamp(): string {
     return timestamp(this.#now);
   }
 
-  /** Number of events run so far: the measure of work done. */
+  /** The number of events run so far, as a measure of work. */
   get executed(): number {
     return this.#executed;
   }
 
-  /** When the next event is due; undefined when nothing will happen by itself. */
+  /** The time of the next event, or undefined if none is scheduled. */
   get next(): Micros | undefined {
     return this.#queue.peek()?.at;
   }
 
-  /** Calls `run` at a time that is not before now. */
+  /** Schedules `run` at a virtual time, or now if that time has passed. */
   at(time: Micros, run: () => void): Timer {
     return this.#queue.push(Math.max(time, this.#now), run);
   }
 
-  /** Calls `run` after a delay of microseconds; with 0, after what is already due now. */
+  /** Schedules `run` after a delay in microseconds. With 0, it runs after the events that are already due. */
   after(delay: Micros, run: () => void): Timer {
     return this.at(this.#now + Math.max(0, Math.floor(delay)), run);
   }
 
-  /** Runs the next event if it is due by `until`; false when there was none. */
+  /** Runs the next event if it is due by `until`. Returns false if none was due. */
   step(until: Micros = Number.POSITIVE_INFINITY): boolean {
     const event = this.#queue.peek();
     if (!event || event.at > until) return false;
@@ -67,18 +67,18 @@ export class Simulation {
     return true;
   }
 
-  /** Runs everything due by `until` and leaves the clock there. */
+  /** Runs all events due by `until`, and advances the clock to that time. */
   runUntil(until: Micros): void {
     while (this.step(until));
     if (until > this.#now) this.#now = until;
   }
 
-  /** Runs for a duration of virtual time. */
+  /** Runs the simulation for a duration of virtual time. */
   runFor(duration: Micros): void {
     this.runUntil(this.#now + duration);
   }
 
-  /** Runs until nothing is due any more or `limit` events have run; true when it went quiet. */
+  /** Runs events until none is left or `limit` have run. Returns true if none is left. */
   runUntilQuiet(limit = 10_000_000): boolean {
     for (let count = 0; count < limit; count++) {
       if (!this.step()) return true;
@@ -87,8 +87,8 @@ export class Simulation {
   }
 
   /**
-   * Runs what is due by `until` while `mayGoOn()` holds, asked after each event; true when all of it ran
-   * (the clock then stands at `until`). This is how a host keeps its slices short.
+   * Runs the events due by `until`, stopping early if `mayGoOn()` returns false after one, so that a host can keep its
+   * time slices short. Returns true if all ran; the clock is then at `until`.
    */
   runSlice(until: Micros, mayGoOn: () => boolean): boolean {
     while (this.step(until)) if (!mayGoOn()) return false;

@@ -8,10 +8,10 @@ export const second = 1_000_000;
 export const minute = 60 * second;
 export const hour = 60 * minute;
 
-/** The zero time as Go's engine prints it. */
+/** Go's zero time, as the engine prints it. */
 export const zeroTime: Timestamp = '0001-01-01T00:00:00Z';
 
-/** From an API duration to virtual time, rounded down. */
+/** Converts an API duration to virtual time, rounding down. */
 export function fromNanoseconds(duration: Nanoseconds): Micros {
   return Math.floor(duration / 1_000);
 }
@@ -21,7 +21,10 @@ let lastPrefix = '';
 let lastTime = Number.NaN;
 let lastText: Timestamp = zeroTime;
 
-/** RFC 3339 with nine digits, so that timestamps compare as strings. One moment has one text, which its users share. */
+/**
+ * Formats a time as RFC 3339 with nine fractional digits, so that timestamps compare as strings. Calls for the same
+ * time share one string.
+ */
 export function timestamp(time: Micros): Timestamp {
   if (time === lastTime) return lastText;
   const whole = Math.floor(time / minute);
@@ -30,14 +33,14 @@ export function timestamp(time: Micros): Timestamp {
     lastPrefix = new Date(whole * 60_000).toISOString().slice(0, 17);
   }
   lastTime = time;
-  // V8 prints a small integer much sooner than the same value as a float.
+  // V8 formats a small integer much faster than the same value as a float.
   const digits = String((time - whole * minute) | 0).padStart(8, '0');
-  // A joined text is one piece in memory; one from a template keeps all of its parts.
+  // `join` creates a flat string, whereas a template literal keeps all its parts in memory.
   lastText = [lastPrefix, digits.slice(0, 2), '.', digits.slice(2), '000Z'].join('');
   return lastText;
 }
 
-/** The inverse of `timestamp`; also reads other RFC 3339 times, rounded down to microseconds. NaN when it is none. */
+/** Parses an RFC 3339 time, rounding down to microseconds. Returns NaN if it is invalid. */
 export function parseTimestamp(text: Timestamp): Micros {
   const match = /^(.{19})(?:\.(\d+))?(Z|[+-]\d{2}:\d{2})$/.exec(text);
   if (!match) return Number.NaN;

@@ -1,6 +1,6 @@
 /**
- * The objects in the managers' store: the Engine API's shapes plus what SwarmKit keeps and the API does not show.
- * They are immutable: a change is a new object.
+ * The objects in the managers' store: the Engine API's types plus SwarmKit's internal fields. They are immutable, so
+ * each change creates a new object.
  */
 import type {
   Annotations,
@@ -26,18 +26,21 @@ import type { Precedent } from './precedent';
 /** One address of a node's load balancer on a network (ALLOC-42). */
 export interface NodeLoadBalancer {
   readonly NetworkID: string;
-  /** CIDR. */
+  /** The address in CIDR notation. */
   readonly Address: string;
 }
 
 export interface StoredNode extends Omit<Node, 'ManagerStatus'> {
   /** The actual role, by the node's certificate; `Spec.Role` is the desired one (CTRL-20). */
   readonly Role: NodeRole;
-  /** Set by every update: the Engine API does not carry it, and lists by membership then miss the node among the accepted. */
+  /**
+   * Set by every node update, because the Engine API doesn't carry the membership. Filters for accepted nodes then miss
+   * the node.
+   */
   readonly Membership?: 'pending';
   /** Load balancer addresses, ingress first (ALLOC-42). */
   readonly Attachments?: readonly NodeLoadBalancer[];
-  /** Of its certificate, where that differs from the cluster's: during a root rotation and shortly after. */
+  /** The node's TLS information where it differs from the cluster's: during a root rotation and shortly after. */
   readonly TLSInfo?: TLSInfo;
 }
 
@@ -45,20 +48,20 @@ export interface StoredService extends Omit<Service, 'ServiceStatus'> {
   /** `Version` at the last change of the spec; tasks of another version are candidates for an update (ORCH-80). */
   readonly SpecVersion: Version;
   readonly PreviousSpecVersion?: Version;
-  /** What the allocator got for `Endpoint`; false or absent while it could not allocate (ALLOC-2). */
+  /** True once the allocator has allocated `Endpoint` (ALLOC-2). */
   readonly Allocated?: boolean;
-  /** Only the copy of a real swarm has them. */
+  /** Observed outcomes of real tasks. Only copies of a real swarm have them. */
   readonly Precedents?: readonly Precedent[];
 }
 
 interface StoredTaskStatus extends TaskStatus {
-  /** When the manager received the status (ORCH-54). */
+  /** The time at which the manager received the status (ORCH-54). */
   readonly AppliedAt?: Timestamp;
 }
 
 export interface StoredTask extends Task {
   readonly Status: StoredTaskStatus;
-  /** Copied from the service at creation (ORCH-16); absent for network attachments. */
+  /** The service's spec version when the task was created (ORCH-16). Absent for network attachments. */
   readonly SpecVersion?: Version;
   readonly ServiceAnnotations: Annotations;
   /** Copy of the service's endpoint at allocation time (ALLOC-40). */
@@ -68,28 +71,28 @@ export interface StoredTask extends Task {
 }
 
 export interface StoredNetwork extends SwarmNetwork {
-  /** Node-local network that every swarm has, `bridge` or `host` (ALLOC-12). */
+  /** True for the node-local networks `bridge` and `host`, which every swarm has (ALLOC-12). */
   readonly Predefined?: boolean;
-  /** Subnets, gateways and VNIs are allocated; absent while they could not be (ALLOC-15). */
+  /** True once the network's subnets, gateways and VNIs are allocated (ALLOC-15). */
   readonly Allocated?: boolean;
-  /** Why the allocation did not work; the engine only logs it. */
+  /** The reason why allocation failed. A real engine only logs it. */
   readonly AllocationError?: string;
 }
 
 export interface StoredCluster extends ClusterInfo {
   readonly JoinTokens: { readonly Worker: string; readonly Manager: string };
-  /** `SWMKEY-1-...` while autolock is on (CTRL-50). */
+  /** The key `SWMKEY-1-...`, present while autolock is on (CTRL-50). */
   readonly UnlockKey?: string;
-  /** The root before and the one to come, while nodes change from one to the other. */
+  /** The old and new root CA during a root rotation. */
   readonly RootRotation?: { readonly From: Required<TLSInfo>; readonly To: Required<TLSInfo> };
   /** IDs of removed nodes: their certificates are not accepted any more (CTRL-23). */
   readonly BlacklistedNodes?: readonly string[];
 }
 
-/** A cluster volume (CSI): what was asked for, and what its driver and its nodes made of it. */
+/** A cluster volume (CSI): its spec, and its state in the driver and on nodes. */
 export interface StoredVolume extends Omit<ClusterVolume, 'Spec'> {
   readonly Spec: ClusterVolumeSpec & Annotations & { readonly Driver: Driver };
-  /** It is to be deleted, and no task can have it any more. */
+  /** True if the volume is marked for deletion, so no new task can use it. */
   readonly PendingDelete?: boolean;
 }
 
@@ -106,7 +109,7 @@ export interface StoredObjects {
 
 export type ObjectKind = keyof StoredObjects;
 
-/** A task's name: `<service>.<slot>.<taskID>`, with slot 0 the node's ID in the middle (ORCH-15). */
+/** Returns a task's name, `<service>.<slot>.<taskID>`. The node's ID replaces slot 0 (ORCH-15). */
 export function taskName(task: Pick<StoredTask, 'ID' | 'Slot' | 'NodeID' | 'ServiceAnnotations'>): string {
   return [task.ServiceAnnotations.Name, task.Slot || String(task.NodeID), task.ID].join('.');
 }

@@ -1,10 +1,11 @@
-// A copy of a real swarm knows how tasks fared in the original. That counts for more than the simulation of their programs.
+// The task fields that precedents match. In a copy of a real swarm, a precedent records a real task's outcome, and
+// overrides the simulation of its program.
 import type { ContainerSpec, Endpoint, Task } from '../api';
 import { sameSpec } from './orchestrator/spec-equality';
 
 type Subject = Pick<Task, 'Spec' | 'NodeID'> & { readonly Endpoint?: Endpoint };
 
-/** The parts of a task that may decide whether it runs. */
+/** Returns the parts of a task that may decide whether it runs. */
 export const traitsOf = ({ Spec, NodeID, Endpoint }: Subject) => ({
   ...(Spec.ContainerSpec as ContainerSpec),
   ContainerSpec: Spec.ContainerSpec,
@@ -19,13 +20,13 @@ export const traitsOf = ({ Spec, NodeID, Endpoint }: Subject) => ({
 export type Trait = keyof ReturnType<typeof traitsOf>;
 
 export type Outcome =
-  /** The node refuses the task, or its container never comes to run. */
+  /** The node rejects the task, or its container never starts. */
   | { readonly Kind: 'rejected' | 'failed'; readonly Err: string }
-  /** Its program ends right after the start. */
+  /** The task's program exits right after starting. */
   | { readonly Kind: 'exits'; readonly ExitCode: number }
   /**
-   * `starts`: its node accepts the `Waived` settings. `healthy`: its health check passes too. `runs`: a plain server also takes the
-   * place of its program; without `Waived`, that server has none of these settings.
+   * `starts`: the node accepts the `Waived` settings. `healthy`: the health check passes too. `runs`: a plain server
+   * also replaces the program; without `Waived`, that server has none of these settings.
    */
   | { readonly Kind: 'starts' | 'healthy' | 'runs'; readonly Waived?: readonly NodeSetting[] };
 
@@ -35,13 +36,13 @@ export type NodeSetting = 'LogConfig' | 'Sysctls' | 'Ulimits';
 /** The outcome of a service's tasks that have these traits. Null stands for a trait that isn't set. */
 export type Precedent = Outcome & { readonly When: Readonly<Partial<Record<Trait, unknown>>> };
 
-/** A precedent for all tasks that share some traits with this one. */
+/** Creates a precedent for all tasks that have the same `shared` traits as this task. */
 export function precedentOf(task: Subject, shared: readonly Trait[], outcome: Outcome): Precedent {
   const traits = traitsOf(task);
   return { ...outcome, When: Object.fromEntries(shared.map((name) => [name, traits[name] ?? null])) };
 }
 
-/** The first precedent that applies to a task. */
+/** Returns the first precedent that applies to a task. */
 export function precedentFor(task: Subject, precedents: readonly Precedent[] | undefined): Precedent | undefined {
   if (!precedents?.length) return undefined;
   const traits = traitsOf(task);

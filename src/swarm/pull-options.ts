@@ -1,5 +1,6 @@
-// SwarmKit keeps a service's login for its registry in `PullOptions`, which the Engine API doesn't show. Stored swarms keep no
-// passwords, so ours only says whether there was a login. Those of earlier releases lack it, and pull as if there was one.
+// SwarmKit keeps a service's registry login in `PullOptions`, which the Engine API hides. Stored swarms keep no
+// passwords, so ours records only whether there was a login. Swarms from earlier releases lack the field, and pull as
+// if logged in.
 import type { ContainerSpec, TaskSpec } from '../api';
 
 type StoredContainerSpec = ContainerSpec & { readonly PullOptions?: { readonly isAnonymous: boolean } };

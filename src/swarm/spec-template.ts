@@ -1,7 +1,7 @@
 import type { TemplateFunction } from '../template';
 import { GoNil, GoStruct, Template, valueOfMissing } from '../template';
 
-/** What the templates of a task may name (ORCH-121). */
+/** The values that a task's templates can refer to (ORCH-121). */
 export interface TemplateValues {
   readonly service: {
     readonly id: string;
@@ -17,10 +17,10 @@ export interface TemplateValues {
   readonly task: { readonly id: string; readonly name: string; readonly slot: string };
 }
 
-/** What `secret "name"`, `config "name"` and `env "name"` give in payloads; undefined for what is not there. */
+/** The template functions `secret`, `config` and `env` of payloads. Each returns undefined for an unknown name. */
 export type PayloadFunctions = Readonly<Record<string, (name: string) => string | undefined>>;
 
-/** SwarmKit's own: the separator comes first. */
+/** SwarmKit's `join` template function, which takes the separator first. */
 const join: TemplateFunction = {
   parameters: [],
   more: true,
@@ -32,8 +32,8 @@ const join: TemplateFunction = {
 };
 
 /**
- * Fills a template of a service's spec, or with `functions` that of a secret or config. Throws an Error with the text of
- * Go's template package, whose types' names stand in it.
+ * Expands a template in a service's spec or, with `functions`, in a secret or config. Throws the errors of Go's
+ * template package, including Go's type names.
  */
 export function expandTemplate(text: string, values: TemplateValues, functions?: PayloadFunctions): string {
   if (!text.includes('{{')) return text;

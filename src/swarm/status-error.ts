@@ -1,4 +1,4 @@
-/** The gRPC codes that the managers' control API answers with. */
+/** The gRPC status codes of the managers' control API. */
 export type StatusCode =
   | 'InvalidArgument'
   | 'FailedPrecondition'
@@ -15,8 +15,8 @@ export type StatusCode =
   | 'Aborted';
 
 /**
- * A refusal by the control API. The engine turns it into the status of API-8 and the text
- * `rpc error: code = <code> desc = <desc>` (API-9).
+ * An error of the control API. The engine turns it into an HTTP status (API-8) and the text `rpc error: code = <code>
+ * desc = <desc>` (API-9).
  */
 export class StatusError extends Error {
   constructor(

@@ -1,4 +1,4 @@
-// The values that may be shown without a second look.
+// Patterns of values that are always safe to show.
 
 const simple = [
   /^[-+]?\d{1,12}(?:\.\d{1,6})?(?:%| ?[kmgt]i?b?|b)?$/i,
@@ -18,7 +18,10 @@ const simple = [
 const part =
   /^(?:[A-Z]?[a-z]{0,19}\d{0,2}|\d{1,8}|[a-z]{1,8}\d\d?[a-z]|[A-Z]{1,10}|[a-z]{0,12}(?:[A-Z][a-z]{2,12}){1,4})$/;
 
-/** Whether a name consists of words and small numbers, as `db1`, `MyShop` or `app-2.conf`. A generated token doesn't. */
+/**
+ * Returns true if a name consists of words and small numbers, such as `db1`, `MyShop` or `app-2.conf`, unlike a
+ * generated token.
+ */
 export const isWordy = (name: string): boolean => name.split(/[-_.]/).every((one) => part.test(one));
 
 const isPath = (value: string): boolean =>
@@ -27,7 +30,7 @@ const isPath = (value: string): boolean =>
 const isHost = (host: string): boolean =>
   /^\[[\da-f:]+\]$/i.test(host) || (host === host.toLowerCase() && isWordy(host));
 
-/** A name without a port or a domain, such as `hunter2`, may be a password. */
+/** Returns true for a host with a port or domain. A bare name such as `hunter2` may be a password. */
 const isAddress = (value: string): boolean =>
   /:\d{1,5}$|\.[a-z][a-z_-]+$|^[\d.]+$/.test(value) && isHost(value.replace(/:\d{1,5}$/, ''));
 
@@ -36,7 +39,10 @@ function isPlainUrl(value: string): boolean {
   return host !== undefined && isHost(host) && isPath(path);
 }
 
-/** Whether a value is a number, boolean, size, duration, schedule, lower-case or technical word, option for memory, path, host and port, or URL without user, query or token. */
+/**
+ * Returns true for a number, boolean, size, duration, schedule, lower-case or technical word, memory option, path, host
+ * and port, or URL without user, query or token.
+ */
 export const isHarmless = (value: string): boolean =>
   value.length <= 500 &&
   (simple.some((form) => form.test(value)) ||

@@ -1,4 +1,4 @@
-// Finds credentials in commands, labels, options and lines of logs. A NUL parts the words of a command that has no shell.
+// Finds credentials in commands, labels, options and log lines. NUL separates the words of a command that has no shell.
 
 import { generatedWords } from './generated';
 import { isHarmless, isWordy } from './harmless';
@@ -8,7 +8,7 @@ import { isCredentialOption } from './names';
 import type { Span } from './span';
 import { joined } from './span';
 
-/** The first group of each is a credential. */
+/** Patterns whose first capture group is a credential. */
 const shapes = [
   /(-----BEGIN [A-Z ]*PRIVATE KEY-----[^\0]*?(?:-----END [A-Z ]*-----|(?=\0)|$))/dg,
   /:\/\/[^\s\0/:]{0,200}:(?!\d+[/,])([^\s\0/]{1,500}|[^\s\0@]{1,500})@/dg,
@@ -23,7 +23,7 @@ const shapes = [
 const optionOf = (programs: string, option: string): RegExp =>
   new RegExp(`\\b(?:${programs})\\b(?:(?![;&|] )[^\\n]){0,300}?[\\s\\0](?:${option})`, 'g');
 
-/** A credential follows each of these. */
+/** Patterns that directly precede a credential. */
 const cues = [
   optionOf('mysql\\w*|mariadb', '-p(?![\\s\\0])'),
   optionOf('(?:redis|valkey|keydb)-(?:cli|benchmark)', '(?:-a|AUTH|auth)[ \\0]+'),
@@ -37,11 +37,17 @@ const cues = [
   /\b(?:requirepass|masterauth|auth-pass [\w-]+) +/g,
 ];
 
-/** `name=`, `"name": `, `name:[`, `'name' => `, `<name>`, `Header: Bearer ` and `--name `. */
+/**
+ * Matches a name before its value: `name=`, `"name": `, `name:[`, `'name' => `, `<name>`, `Header: Bearer ` and `--name
+ * `.
+ */
 const named =
   /(?<![\w.-])(?:([\w.-]{1,200})(?:\\?["']\]?)?( ?=> ?| ?:= ?|=| = | ?: +|:(?![:/])|(?<=<[\w.-]+)>)(?:\[(?=\w+ |\\?["']))?(?:(?:Bearer|Basic|[Tt]oken) )?|(--?(?!-|no-|skip-|enable-|disable-|with-)[\w.-]{2,200})(?: +|\0|", ?(?="))(?!"?--))/g;
 
-/** `password x`, `password is x` and `api_key x`. Alone, `secret` and `key` stand before the names of things. */
+/**
+ * Matches the name in `password x`, `password is x` and `api_key x`. A bare `secret` or `key` doesn't count, as it
+ * usually precedes an object's name.
+ */
 const spaced = /(?<![\w./-])(\w{0,60}(?:pass(?:w(?:or)?d|phrase)|token|_(?:key|secret)))(?: is| was)?[ \0]+/gi;
 
 const quoted = /\\"([^"\0]*)\\"|"((?:[^"\\\0]|\\.)*)"|'([^'\0]*)'/dy;
@@ -50,7 +56,7 @@ const wholeWord = /[^\0]*/y;
 const listMember = /[^\s\0"',]*/y;
 const bare = /(?:(?![,;&|](?:[\s\0&|"']|$|[\w .-]{1,40}=))[^\s\0"'`])*/y;
 
-/** The value that starts at a place, without its quotes. */
+/** Returns the span of the value at `start`, without its quotes. */
 function valueAt(text: string, start: number, form: RegExp): Span {
   quoted.lastIndex = start;
   const inQuotes = quoted.exec(text)?.indices?.slice(1).find(Boolean);
@@ -60,23 +66,23 @@ function valueAt(text: string, start: number, form: RegExp): Span {
   return [start, start + (form === bare ? withoutClosers(value) : value).length];
 }
 
-/** Drops the brackets at the end that were opened before the value. */
+/** Drops trailing brackets that were opened before the value. */
 function withoutClosers(value: string): string {
   const [closers] = /[)\]}]{0,20}$/.exec(value.slice(-20))!;
   const open = value.split(/[([{]/).length - value.slice(0, value.length - closers.length).split(/[)\]}]/).length;
   return value.slice(0, value.length - Math.max(0, closers.length - Math.max(0, open)));
 }
 
-/** Whether a value comes from a variable, a command or a template. */
+/** Returns true if a value comes from a variable, a command or a template. */
 export const isComputed = (value: string): boolean =>
   /^\$\$?(?:[A-Z_][A-Z\d_]*$|[a-z_]+$|\d$|\{\w+(?:\}|:?\?)|\()|^`|^\{\{|^(?:os\.(?:environ|getenv)|process\.env|(?:open|getenv)\()/.test(
     value,
   );
 
-/** The ways in which an error's text goes on behind a credential's name. */
+/** Matches the prose that follows a credential's name in error messages. */
 const prose = new RegExp(
   [
-    // A word, and more that isn't the next pair: `permission denied`, `rpc error: code`.
+    // A word followed by text that isn't another name-value pair: `permission denied`, `rpc error: code`.
     /(?:[A-Z]?[a-z]+(?:n't)?|E[A-Z]{3,}|oauth2|x509):? (?:(?:error|fail\w*|denied|refused|status|found|set|required|tcp|udp)\b|(?![\w.-]+[=:])[\w"'/])/,
     /(?:required|missing|expired|malformed|invalid(?:_[a-z]+)?|empty|unset|undefined|denied|[Uu]nauthorized|[Ff]orbidden)(?![^\s.,:)])/,
     /(?:null|<?nil>?|[Nn]one|EOF|[A-Z][A-Za-z]*(?:Error|Exception))(?![^\s.,:)])/,
@@ -87,7 +93,9 @@ const prose = new RegExp(
   'y',
 );
 
-/** Whether the text behind a credential's name and a colon says something about it, instead of giving it. */
+/**
+ * Returns true if the text after a credential's name and a colon describes the credential instead of being its value.
+ */
 function isAbout(text: string, name: string, span: Span, known: Known): boolean {
   const value = text.slice(...span).replace(/[:.]$/, '');
   if (/^\W{0,2}$/.test(value) || (value.startsWith('/') && isHarmless(value))) return true;
@@ -102,14 +110,14 @@ function* namedValues(text: string, known: Known): Generator<Span> {
   let end = 0;
   for (const { 0: all, 1: key, 2: sign = '', 3: flag, index } of text.matchAll(named)) {
     const name = key ?? flag!;
-    // The name alone decides first, so that a long text with many pairs is read once.
+    // Check the name alone first, so that a long text with many pairs is scanned only once.
     if (index < end || !isCredentialOption(name, '?')) continue;
     const isWhole = all.endsWith('\0') || (text[index - 1] === '\0' && key?.startsWith('-'));
     const form = sign === '>' ? inElement : isWhole ? wholeWord : text[index - 1] === ',' ? listMember : bare;
     const span = valueAt(text, index + all.length, form);
     const value = text.slice(...span);
     if (!isCredentialOption(name, value) || /^[{[]$/.test(value)) continue;
-    // `auth:8080` is an address, and `acme/token:1.2` an image.
+    // Not credentials: `auth:8080` is an address, and `acme/token:1.2` an image.
     const isPlace = all === `${key}:` && (text[index - 1] === '/' || /^(?:v?[\d.]{1,8}|latest)(?:[/:,]|$)/.test(value));
     if (isPlace && !/pass|pwd/i.test(name)) continue;
     if (/: *$/.test(all) && isAbout(text, name, span, known)) continue;
@@ -118,7 +126,10 @@ function* namedValues(text: string, known: Known): Generator<Span> {
   }
 }
 
-/** Without a sign behind the name, only a word with digits among its letters differs from prose. */
+/**
+ * Yields values that follow a credential's name after only a space. They must mix letters and digits to differ from
+ * prose.
+ */
 function* spacedValues(text: string, known: Known): Generator<Span> {
   for (const { 0: all, 1: name, index } of text.matchAll(spaced)) {
     const span = valueAt(text, index + all.length, bare);
@@ -128,14 +139,14 @@ function* spacedValues(text: string, known: Known): Generator<Span> {
   }
 }
 
-/** Generated tokens in the user, path and query of URLs, as webhooks have them. */
+/** Yields generated tokens in the user, path and query of URLs, as in webhooks. */
 function* urlTokens(text: string): Generator<Span> {
   for (const url of text.matchAll(/:\/\/[^\s\0"'`]+/g))
     for (const { 0: token, index } of url[0].matchAll(/(?<=:\/\/)[\w-]{8,}(?=@)|(?<=[^/][/=:])(?<!sha256:)[\w-]{16,}/g))
       if (!isWordy(token)) yield [url.index + index, url.index + index + token.length];
 }
 
-/** The places of the credentials in a text, in order and apart from each other. */
+/** Returns the spans of all credentials in a text, sorted and not overlapping. */
 export function credentialsIn(text: string, known: Known, findsGenerated = true): Span[] {
   const found = [...namedValues(text, known), ...spacedValues(text, known), ...urlTokens(text)];
   for (const shape of shapes) for (const { indices } of text.matchAll(shape)) found.push(indices![1]!);

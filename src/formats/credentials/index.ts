@@ -1,4 +1,5 @@
-// Decides which values plans, diffs, diagnoses, snapshots and shared swarms may show. `docs/sharing.md` says what the rule can miss.
+// Decides which values plans, diffs, diagnoses, snapshots and shared swarms may show. `docs/sharing.md` lists the
+// credentials that this rule can miss.
 
 import { isHarmless, isWordy } from './harmless';
 import { credentialsIn } from './in-text';
@@ -10,25 +11,25 @@ import type { Span } from './span';
 export type { Known };
 export { namesIn };
 
-/** Stands in the place of a credential. */
+/** The placeholder for a hidden credential. */
 export const hiddenValue = '(hidden)';
 
-/** Gives the text that replaces a credential. */
+/** Returns the text that replaces a credential. */
 export type Hide = (credential: string, isInUrl?: boolean) => string;
 
 const hidden: Hide = () => hiddenValue;
 
-/** Whether a variable names a host, a user, a database or the like, in plain words. */
+/** Returns true if a variable holds the plain name of a host, user, database or the like. */
 export const isNaming = (name: string, value: string): boolean =>
   /(?:database|db|host|name|user|interface)$/i.test(name) && value.length < 64 && isWordy(value);
 
-/** A variable is hidden unless its value is plainly harmless and its name isn't a credential's. */
+/** Returns true if a variable must be hidden: its name suggests a credential, or its value isn't plainly harmless. */
 export function isHiddenVariable(name: string, value: string): boolean {
   const filled = value.replace(/\{\{ ?\.[A-Za-z.]+ ?\}\}/g, 'x');
   return isNamedCredential(name, value) || !(isHarmless(filled) || isNaming(name, filled));
 }
 
-/** `NAME=value`, without the value if that is hidden. A typing mistake may have put another sign behind the name. */
+/** Returns `NAME=value` with the value hidden if necessary. Also accepts a mistyped separator after the name. */
 export const shownVariable = (variable: string, hide = hidden, known = nothingKnown): string =>
   variable.replace(/^([^=:\s]*)(\s*[=:]|\s)(.*)/s, (all, name, sign, value) =>
     isHiddenVariable(name, value) || (known.values.has(value) && !known.names.has(value))
@@ -36,14 +37,19 @@ export const shownVariable = (variable: string, hide = hidden, known = nothingKn
       : all,
   );
 
-/** Values with parts that a program needs: URLs, options, JSON, settings, references to variables, schedules, lists of ports. */
+/**
+ * Matches values whose structure a program needs: URLs, options, JSON, settings, variable references, schedules and
+ * port lists.
+ */
 const structured =
   /:\/\/|@tcp\(|^--?[a-z]{2,}[ =-]|^--[a-z]+$|^-[DX]|^[{[]\s*["{]|\$\{?[A-Z_]{3,}\b|^[a-z_ .]{2,}=[^=]+[ ;,][\w .]+=|^(?:Server|Host|Data Source)=|^[\d*/,-]+(?: [\d*/,-]+){4,5}$|^(?:[\w.-]*:\d{2,5}(?:[ ,]+|$))+$/;
 
-/** Variables that choose code, an image or a place. */
+/** Matches names of variables that select code, an image or a location. */
 const choosing = /(?:^|_)(?:app|module|class|image|base|tag|version|dir|folder|file|path|email|hosts|args|opts)$/i;
 
-/** The value of a variable for a swarm that must still run: a value with a structure keeps that and its plain words. */
+/**
+ * Hides a variable's value for a swarm that must still run: a structured value keeps its structure and its plain words.
+ */
 export function runnableValue(name: string, value: string, hide: Hide): string {
   if (!isHiddenVariable(name, value)) return value;
   const isNamed = isNamedCredential(name, value);
@@ -65,19 +71,22 @@ function without(text: string, credentials: readonly Span[], hide: Hide): string
   return shown + text.slice(at);
 }
 
-/** A command line or a message without its credentials. */
+/** Returns a command line or message with its credentials hidden. */
 export const shownText = (text: string, hide = hidden, known = nothingKnown): string =>
   without(text, credentialsIn(text, known), hide);
 
-/** A terminal's control sequences, also as JSON and Go spell them. */
+/** Matches terminal control sequences, also as escaped by JSON and Go. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the ones to drop
 const colours = /(?:\x1b|\\u001[bB]|\\x1[bB]|\\033)(?:\[[\d;:?]*[A-Za-z]|\(B)/g;
 
-/** A program's or an engine's output without credentials and colours. A colour may stand between a name and its value. */
+/**
+ * Returns a program's or engine's output without credentials. Drops colours first, as they may separate a name from its
+ * value.
+ */
 export const shownOutput = (text: string, known = nothingKnown): string =>
   shownText(text.replace(colours, ''), hidden, known);
 
-/** The words of a command without their credentials. `program` has the words before them, as an entrypoint. */
+/** Returns a command's words with credentials hidden. `program` holds the preceding words, such as an entrypoint. */
 export function shownWords(
   words: readonly string[],
   hide = hidden,
@@ -90,7 +99,7 @@ export function shownWords(
     .slice(program.length + 1);
 }
 
-/** The value of a label, or of an option of a driver, without its credentials. */
+/** Returns the value of a label or driver option with credentials hidden. */
 export function shownOption(name: string, value: string, hide = hidden, known = nothingKnown): string {
   if (/(?:(?:basic|digest)_?auth|auth\.basic)(?:\.users)?$|\.users$/i.test(name) && value.includes(':'))
     return value.replace(/(?<=:)[^,]+/g, (password) => hide(password));
@@ -105,7 +114,10 @@ const isWords = (value: unknown): value is string[] =>
 
 type Owner = Readonly<Record<string, unknown>>;
 
-/** A member of an object of the Engine API without its credentials; undefined if it isn't a command, labels or options. */
+/**
+ * Returns a field of an Engine API object with credentials hidden, or undefined if it isn't a command, labels or
+ * options.
+ */
 export function shownMember(owner: Owner, key: string, hide = hidden, known = nothingKnown): unknown {
   const value = owner[key];
   if (typeof value !== 'object' || value === null) return undefined;
@@ -115,7 +127,7 @@ export function shownMember(owner: Owner, key: string, hide = hidden, known = no
   }
   if (!/^(?:labels|options|driverOpts|config)$/i.test(key) || Array.isArray(value) || !isWords(Object.values(value)))
     return undefined;
-  // Constraints compare the labels of nodes.
+  // Keep plain node labels readable, because constraints compare them.
   const isNode = 'Availability' in owner || 'EngineVersion' in owner;
   const isCompared = (name: string, text: string) =>
     isNode && (isHarmless(text) || (/^[\w.-]+$/.test(text) && !isCredentialOption(name, text)));
@@ -127,7 +139,10 @@ export function shownMember(owner: Owner, key: string, hide = hidden, known = no
   );
 }
 
-/** `knownOf` gives the facts for an object and all below it, or undefined to keep those from above. */
+/**
+ * Copies data with credentials hidden. `knownOf` returns the context for an object and its children, or undefined to
+ * inherit the outer one.
+ */
 function mapped<T>(data: T, hide: Hide, outer: Known, knownOf?: (owner: Owner) => Known | undefined): T {
   if (Array.isArray(data)) return data.map((item) => mapped(item, hide, outer, knownOf)) as T;
   if (typeof data !== 'object' || data === null) return data;
@@ -140,7 +155,7 @@ function mapped<T>(data: T, hide: Hide, outer: Known, knownOf?: (owner: Owner) =
   return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, shown(key, value)])) as T;
 }
 
-/** The hidden values and the names of some specs. `others` has further ones. */
+/** Collects the hidden values and the names in specs, and adds those of `others`. */
 export function knownFrom(specs: unknown, others = nothingKnown): Known {
   const found = new Set(others.values);
   const note = (credential: string): string => {
@@ -155,9 +170,11 @@ export function knownFrom(specs: unknown, others = nothingKnown): Known {
   return { values: new Set([...found].flatMap(spellingsOf)), names };
 }
 
-/** Objects of the Engine API without the credentials in their variables, commands, health checks, labels, options and errors. */
+/**
+ * Copies Engine API objects, hiding the credentials in variables, commands, health checks, labels, options and errors.
+ */
 export const withoutCredentials = <T>(data: T, hide = hidden): T =>
-  // A task's spec and its service's template are judged alone, so that equal ones stay equal.
+  // Task specs and service templates each get their own context, so that equal specs stay equal.
   mapped(data, hide, nothingKnown, (owner) =>
     'ContainerSpec' in owner || 'TaskTemplate' in owner || (owner.Status as Owner | undefined)?.Err
       ? knownFrom(owner)

@@ -1,8 +1,8 @@
 import type { Span } from './span';
 
-/** The facts about a service that decide what a text about it may show. */
+/** The facts about a service that decide which parts of a text about it are hidden. */
 export interface Known {
-  /** The values that its spec hides. */
+  /** The hidden values of the service's spec. */
   readonly values: ReadonlySet<string>;
   /** Names of objects, images and variables, which stay readable. */
   readonly names: ReadonlySet<string>;
@@ -10,10 +10,10 @@ export interface Known {
 
 export const nothingKnown: Known = { values: new Set(), names: new Set() };
 
-/** Shorter values would also be found in ordinary words. */
+/** The minimum length of a known value. Shorter values would also match ordinary words. */
 const shortest = 4;
 
-/** The ways in which programs print a value: line by line, in a URL, in JSON. */
+/** Returns the forms in which programs may print a value: line by line, URL-encoded or decoded, and JSON-escaped. */
 export function spellingsOf(value: string): string[] {
   const lines = value.split('\n').map((line) => line.trim());
   const inUrl = value.replace(/[^\w.~-]/g, (sign) => (sign < '\x80' ? encodeURIComponent(sign) : sign));
@@ -21,10 +21,10 @@ export function spellingsOf(value: string): string[] {
   return [...lines, inUrl, decoded, JSON.stringify(value).slice(1, -1)].filter(({ length }) => length >= shortest);
 }
 
-/** The members of the Engine API's objects that hold a name or an ID. */
+/** Matches the fields of Engine API objects that hold a name or an ID. */
 const naming = /^(?:Name|Image|Hostname|Aliases|Source|(?:Secret|Config)Name|com\.docker\.stack\.namespace|\w*I[Dd])$/;
 
-/** The names in objects of the Engine API, with those of their variables and the parts of their images' names. */
+/** Collects the names in Engine API objects, including variable names and the parts of image names. */
 export function namesIn(data: unknown, names = new Set<string>(), key = ''): Set<string> {
   if (typeof data === 'string') {
     if (key === 'Env') names.add(/^[\w.-]*/.exec(data)![0]);
@@ -35,7 +35,7 @@ export function namesIn(data: unknown, names = new Set<string>(), key = ''): Set
   return names;
 }
 
-/** Whether a span is a name, or lies within one. */
+/** Returns true if a span is a known name or lies within one. */
 export function isInName(text: string, [start, end]: Span, { names }: Known): boolean {
   const [before, after] = [text.slice(Math.max(0, start - 200), start), text.slice(end, end + 200)];
   const part = text.slice(start, end);
@@ -46,7 +46,7 @@ export function isInName(text: string, [start, end]: Span, { names }: Known): bo
   ].some((word) => names.has(word));
 }
 
-/** The places of the known values. A value of letters alone doesn't count inside a longer word. */
+/** Yields the spans of known values. A short value of only letters doesn't match inside a longer word. */
 export function* knownValues(text: string, { values }: Known): Generator<Span> {
   for (const value of values)
     for (let start = text.indexOf(value); start >= 0; start = text.indexOf(value, start + 1)) {

@@ -1,7 +1,7 @@
-/** A part of a text. */
+/** A range of characters in a text. */
 export type Span = readonly [start: number, end: number];
 
-/** The spans in order, with those that touch each other joined. */
+/** Sorts spans and merges those that touch or overlap. */
 export function joined(found: readonly Span[]): Span[] {
   const spans: [number, number][] = [];
   for (const [start, end] of found.toSorted((a, b) => a[0] - b[0])) {

@@ -192,7 +192,7 @@ describe('addresses of services, tasks and nodes', () => {
     expect(both.Allocated).toBeUndefined();
     const rr = testbed.service('rr', [wide!.ID, tiny!.ID], { EndpointSpec: { Mode: 'dnsrr' } });
     expect(testbed.tasks(rr, 3).map((task) => task.Status.State)).toEqual(['new', 'new', 'new']);
-    // All of the /29 but network, broadcast and gateway is to be had.
+    // All addresses of the /29 are free, except network, broadcast and gateway.
     const all = testbed.service('all', [wide!.ID], { EndpointSpec: { Mode: 'dnsrr' } });
     expect(testbed.tasks(all, 5).map((task) => task.Status.State)).toEqual(Array(5).fill('pending'));
     expect(holder.Allocated).toBe(true);
@@ -471,7 +471,7 @@ describe('a new leader', () => {
       });
     });
     testbed.settle();
-    // All of it in the one commit that answered.
+    // The allocator wrote all allocations in a single commit.
     expect(testbed.store.index).toBe(index + 2);
     const address = (text: string | undefined) => text?.split('.').at(-1);
     expect(address(testbed.store.get('service', 'x')?.Endpoint.VirtualIPs?.[0]?.Addr)).toBe('2/24');
@@ -565,7 +565,7 @@ describe('a new leader', () => {
         }
         for (const each of [...one.store.all('task')]) one.remove('task', each);
         for (const each of [...one.store.all('service')]) one.remove('service', each);
-        // All of the /28 but network, broadcast, gateway and the VIP is to be had again.
+        // All addresses of the /28 are free again, except network, broadcast, gateway and the VIP.
         expect(one.tasks(one.service('last', [networks[0]!.ID]), 12).flatMap(ips)).toHaveLength(12);
       }),
       { numRuns: 60 },

@@ -20,13 +20,13 @@ export const defaultSubnetSize = 24;
 
 const retryInterval: Micros = 5 * minute;
 
-/** What a task will be once the transaction of this reaction is written. */
+/** A task's allocation, waiting to be written with the current batch. */
 interface TaskAllocation {
   readonly attachments: readonly NetworkAttachment[];
   readonly endpoint: Endpoint | undefined;
 }
 
-/** Everything that the allocator keeps in memory; it is lost with the leader. */
+/** The allocator's in-memory state, which is lost when the leader changes. */
 class Memory {
   readonly networks: NetworkAllocations;
   readonly endpoints: EndpointAllocations;
@@ -39,7 +39,7 @@ class Memory {
   readonly newTasks = new Set<string>();
   ingressID: string | undefined;
   somethingWasDeallocated = false;
-  /** Most reactions collect nothing, and leave their results to the next one. */
+  /** An empty results object for reuse, since most batches of changes produce no results. */
   unused: Results | undefined;
 
   constructor(
@@ -53,7 +53,7 @@ class Memory {
   }
 }
 
-/** Results that a reaction collects, written together at its end. */
+/** The allocations made for one batch of changes, written in one transaction at its end. */
 class Results {
   readonly networks = new Map<string, NetworkAllocation | string>();
   readonly endpoints = new Map<string, Endpoint>();
@@ -67,8 +67,8 @@ class Results {
 }
 
 /**
- * The leader's allocator: subnets, addresses, virtual IPs, ports (ALLOC-1). What it cannot allocate waits without an
- * error to anybody (ALLOC-2), and is tried again when something was given back.
+ * Allocates subnets, addresses, virtual IPs and ports on the leader (ALLOC-1). An object that can't be allocated waits
+ * silently (ALLOC-2), and is retried when a resource is released.
  */
 export class Allocator implements ControlLoop {
   readonly #context: ControlContext;
@@ -81,12 +81,12 @@ export class Allocator implements ControlLoop {
     this.#makePools = makePools;
   }
 
-  /** Claims again what stored objects have, then allocates the rest (ALLOC-5). */
+  /** Restores the allocations of stored objects, then allocates the rest (ALLOC-5). */
   start(resumes = false): void {
     this.stop();
     const { store, sim } = this.#context;
     const { DefaultAddrPool, SubnetSize } = store.cluster ?? {};
-    // A subnet size without pools of its own counts for nothing (recorded).
+    // The subnet size is ignored unless custom pools are given too (recorded).
     const pools = DefaultAddrPool?.length
       ? this.#makePools(DefaultAddrPool, SubnetSize || defaultSubnetSize)
       : this.#makePools(defaultAddressPool, defaultSubnetSize);
@@ -96,7 +96,7 @@ export class Allocator implements ControlLoop {
     const results = new Results();
     this.#restore(memory);
     this.#allocateRest(memory, results);
-    // Who claims a service's addresses again also writes it again: its version grows, and older ones are out of date (recorded).
+    // A new leader rewrites each service whose addresses it restores, so the service's version increases (recorded).
     for (const { ID, Endpoint } of resumes ? [] : store.all('service')) {
       if (Endpoint.VirtualIPs?.length && !results.endpoints.has(ID)) results.endpoints.set(ID, Endpoint);
     }
@@ -110,19 +110,19 @@ export class Allocator implements ControlLoop {
     this.#memory = undefined;
   }
 
-  /** What is in use of a network's subnets; undefined while it isn't allocated. */
+  /** Returns the address usage of a network's subnets, or undefined if it isn't allocated. */
   usage(networkID: string): Readonly<Record<string, SubnetStatus>> | undefined {
     return this.#memory?.networks.usage(networkID);
   }
 
-  /** Why a task is still NEW, in words; undefined when the allocator is not what it waits for. */
+  /** Returns the reason why a task is still NEW, or undefined if it isn't waiting for the allocator. */
   explainNew(taskID: string): string | undefined {
     const memory = this.#memory;
     const waiting = memory?.backlog.reason(taskID);
     if (!memory || !waiting) return undefined;
     const why = memory.unallocated.get(waiting.blockedBy);
     if (!why) return waiting.reason;
-    // The engine's text has the network's ID, and not what is wrong with it.
+    // The engine's message has only the network's ID, so add its name and its error.
     const network = this.#context.store.get('network', /^network (\w+) is not allocated/.exec(why)?.[1] ?? '');
     const deeper = network && `network ${network.Spec.Name} is not allocated: ${network.AllocationError ?? 'not yet'}`;
     return `${waiting.reason}: ${deeper ?? why}`;
@@ -253,7 +253,8 @@ export class Allocator implements ControlLoop {
     }
     try {
       results.endpoints.set(id, memory.endpoints.allocate(service, memory.ingressID));
-      // A changed service may have given a port or address back; one that waited lets its tasks go on.
+      // Trigger a retry: a changed service may have released a port or address, and a newly allocated one unblocks its
+      // tasks.
       const had = service.Endpoint.Ports?.length || service.Endpoint.VirtualIPs?.length;
       if (memory.unallocated.delete(id) || had) memory.somethingWasDeallocated = true;
     } catch (error) {
@@ -268,7 +269,7 @@ export class Allocator implements ControlLoop {
     results.touchedNodes.add(id);
   }
 
-  /** What the nodes whose addresses may have changed have now: worked out once, however often they were touched. */
+  /** Computes the attachments of each touched node, once per batch. */
   #collectNodes(memory: Memory, results: Results): void {
     for (const id of results.touchedNodes) {
       const before = this.#context.store.get('node', id)?.Attachments ?? [];
@@ -277,7 +278,7 @@ export class Allocator implements ControlLoop {
     }
   }
 
-  /** The tasks that are new since the last time, in the order of a Go map (ALLOC-3). */
+  /** Allocates the tasks created since the last batch, in the iteration order of a Go map (ALLOC-3). */
   #allocateNewTasks(memory: Memory, results: Results): void {
     if (memory.newTasks.size === 0) return;
     const ids = this.#context.random.range([...memory.newTasks]);
@@ -285,7 +286,10 @@ export class Allocator implements ControlLoop {
     for (const id of ids) this.#allocateTask(memory, results, id);
   }
 
-  /** Networks, then services, then tasks again (ALLOC-2). Of tasks that wait for one thing, until the first that fails. */
+  /**
+   * Retries networks, then services, then tasks (ALLOC-2). Among tasks with the same blocker, stops at the first
+   * failure.
+   */
   #retry(memory: Memory, results: Results): void {
     memory.somethingWasDeallocated = false;
     memory.lastRetry = this.#context.sim.now;
@@ -353,7 +357,8 @@ export class Allocator implements ControlLoop {
       if (attachments.length > 0) {
         allocated.NetworksAttachments = written.size > 0 ? attachments.map((one) => fresh(one, written)) : attachments;
       }
-      // A service that needed nothing has no endpoint: its task keeps the mode that it was made with (ORCH-80).
+      // A service that needed no allocation has no endpoint, so its task keeps the mode that it was created with
+      // (ORCH-80).
       if (endpoint && !isPlain(endpoint)) allocated.Endpoint = endpoint;
       allocated.Status = newStatus(sim.timestamp, 'pending', 'pending task scheduling');
       tx.replace('task', allocated);
@@ -361,7 +366,7 @@ export class Allocator implements ControlLoop {
   }
 }
 
-/** The ingress network has the first subnet and VXLAN id (ALLOC-11). */
+/** Sorts the ingress network first, so that it gets the first subnet and VXLAN ID (ALLOC-11). */
 function ingressFirst(networks: readonly StoredNetwork[]): StoredNetwork[] {
   return [...networks.filter((one) => one.Spec.Ingress), ...networks.filter((one) => !one.Spec.Ingress)];
 }
@@ -372,7 +377,7 @@ function withAllocation(network: StoredNetwork, result: NetworkAllocation | stri
   return { ...rest, ...result, Allocated: true };
 }
 
-/** The attachment with its network as it is written in the same transaction. */
+/** Returns the attachment with the version of its network that the same transaction writes. */
 function fresh(attachment: NetworkAttachment, written: ReadonlyMap<string, StoredNetwork>): NetworkAttachment {
   const network = written.get(attachment.Network.ID);
   return network ? { ...attachment, Network: network } : attachment;
@@ -389,7 +394,7 @@ function sameAttachments(one: readonly NodeLoadBalancer[], other: readonly NodeL
   );
 }
 
-/** An endpoint without a mode of its own, without ports and addresses. */
+/** Returns true if an endpoint has no mode, ports or virtual IPs. */
 function isPlain({ Spec, Ports, VirtualIPs }: Endpoint): boolean {
   return !Ports?.length && !VirtualIPs?.length && Object.keys(Spec ?? {}).length === 0;
 }

@@ -4,7 +4,7 @@ import type { Store } from '../store';
 import { needsIngress } from './endpoints';
 import type { HeldAddress, NetworkAllocations } from './networks';
 
-/** A task could not be allocated: `blockedBy` names the network in the way. */
+/** Thrown when a task can't be allocated. `blockedBy` is the ID of the blocking network. */
 export class BlockedError extends Error {
   constructor(
     readonly blockedBy: string,
@@ -15,9 +15,9 @@ export class BlockedError extends Error {
 }
 
 /**
- * The networks of a new task: ingress, then those of its spec in order (ALLOC-40), with their aliases (ALLOC-41).
- * Networks that do not exist are left out (ALLOC-35). Attachments that a task came with, as those of `docker run`
- * have them, stay (ALLOC-45).
+ * Returns a new task's attachments: ingress, then its spec's networks in order (ALLOC-40), with their aliases
+ * (ALLOC-41). Skips missing networks (ALLOC-35). A task created with attachments, as for `docker run`, keeps them
+ * (ALLOC-45).
  */
 export function attachmentsOf(
   task: StoredTask,
@@ -47,7 +47,7 @@ function current(store: Store, network: SwarmNetwork): SwarmNetwork {
   return store.get('network', network.ID) ?? network;
 }
 
-/** Addresses of tasks (ALLOC-40, ALLOC-24 … ALLOC-26). In memory only. */
+/** Tracks the addresses of tasks, in memory only (ALLOC-40, ALLOC-24 … ALLOC-26). */
 export class TaskAllocations {
   readonly #networks: NetworkAllocations;
   readonly #held = new Map<string, readonly HeldAddress[]>();
@@ -56,7 +56,10 @@ export class TaskAllocations {
     this.#networks = networks;
   }
 
-  /** One address on each network that is not node-local; throws BlockedError, and takes none, when one has none. */
+  /**
+   * Claims one address on each network that isn't node-local. If any network has none, claims nothing and throws
+   * BlockedError.
+   */
   allocate(taskID: string, attachments: readonly NetworkAttachment[]): NetworkAttachment[] {
     const taken: HeldAddress[] = [];
     const result: NetworkAttachment[] = [];
@@ -75,12 +78,12 @@ export class TaskAllocations {
         throw new BlockedError(ID, `network ${Spec.Name}: ${(error as Error).message}`);
       }
     }
-    // Copies have no room to spare, and there is one for each task.
+    // Copy the arrays to drop their spare capacity, since every task keeps them.
     if (taken.length > 0) this.#held.set(taskID, taken.slice());
     return result.slice();
   }
 
-  /** Claims again what a stored task has (ALLOC-5). */
+  /** Reclaims the addresses of a stored task (ALLOC-5). */
   restore(task: StoredTask): void {
     const taken: HeldAddress[] = [];
     for (const { Network, Addresses } of task.NetworksAttachments ?? []) {
@@ -89,13 +92,13 @@ export class TaskAllocations {
         const held = this.#networks.takeAddress(Network.ID, Addresses[0]);
         if (held) taken.push(held);
       } catch {
-        // Its network is gone, or another holds the address: there is nothing to give back later.
+        // The network is gone or the address is taken, so there is nothing to release later.
       }
     }
     if (taken.length > 0) this.#held.set(task.ID, taken);
   }
 
-  /** True when the task had addresses. */
+  /** Releases a task's addresses. Returns true if it had any. */
   release(taskID: string): boolean {
     const held = this.#held.get(taskID);
     if (!held) return false;

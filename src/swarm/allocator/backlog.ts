@@ -1,4 +1,6 @@
-/** What waits, and for what: tasks by the network or service in their way, so that a retry looks at one of each kind. */
+/**
+ * Unallocated tasks, grouped by the network or service that blocks them, so that a retry can test one task per group.
+ */
 export class Backlog {
   readonly #waiting = new Map<string, Set<string>>();
   readonly #reasons = new Map<string, { readonly blockedBy: string; readonly reason: string }>();
@@ -25,12 +27,12 @@ export class Backlog {
     return this.#reasons.get(id);
   }
 
-  /** What stands in the way of somebody. */
+  /** Returns the IDs of the networks and services that block tasks. */
   blockers(): string[] {
     return [...this.#waiting.keys()];
   }
 
-  /** Live: what is deleted while looking is left out, what is added comes last. */
+  /** Returns a live view of a blocker's tasks: iteration skips deleted tasks and visits added ones last. */
   waitingFor(blockedBy: string): Iterable<string> {
     return this.#waiting.get(blockedBy) ?? [];
   }

@@ -3,28 +3,28 @@ import type { StoredService } from '../objects';
 import type { HeldAddress, NetworkAllocations } from './networks';
 import { isIngressPort, lacksHostPort, PortAllocations } from './ports';
 
-/** The IDs of a service's networks: of its task template, else of the deprecated place (ALLOC-30). */
+/** Returns a service's network IDs from its task template, or else from the deprecated `Networks` field (ALLOC-30). */
 export function networksOf(spec: ServiceSpec): string[] {
   const configs = spec.TaskTemplate.Networks?.length ? spec.TaskTemplate.Networks : (spec.Networks ?? []);
   return [...new Set(configs.flatMap((config) => config.Target ?? []))];
 }
 
-/** Whether a service publishes a port on the ingress network (ALLOC-31). */
+/** Returns true if a service publishes a port on the ingress network (ALLOC-31). */
 export function needsIngress(spec: ServiceSpec): boolean {
   return spec.EndpointSpec?.Ports?.some(isIngressPort) ?? false;
 }
 
-/** Whether there is nothing to allocate for a service: such ones are never written by the allocator. */
+/** Returns true if a service needs no allocation. The allocator never writes such a service. */
 export function needsNothing(spec: ServiceSpec): boolean {
   if (spec.EndpointSpec?.Ports?.length) return false;
   return spec.EndpointSpec?.Mode === 'dnsrr' || networksOf(spec).length === 0;
 }
 
-/** Virtual IPs and ports of services (ALLOC-30 … ALLOC-34, ALLOC-50 … ALLOC-57). In memory only. */
+/** Tracks the virtual IPs and ports of services, in memory only (ALLOC-30 … ALLOC-34, ALLOC-50 … ALLOC-57). */
 export class EndpointAllocations {
   readonly #networks: NetworkAllocations;
   readonly #ports: PortAllocations;
-  /** By service, then network; node-local networks are held without address. */
+  /** Virtual IPs by service ID, then network ID. Node-local networks have an entry without an address. */
   readonly #virtualIPs = new Map<string, Map<string, HeldAddress | undefined>>();
 
   constructor(networks: NetworkAllocations) {
@@ -32,7 +32,7 @@ export class EndpointAllocations {
     this.#ports = new PortAllocations(networks.given);
   }
 
-  /** Whether the service's endpoint is what its spec asks for, and is held. */
+  /** Returns true if the service's endpoint matches its spec and is fully allocated. */
   settled(service: StoredService, ingressID: string | undefined): boolean {
     return this.#isAllocated(service, ingressID) && !hostPortsChanged(service);
   }
@@ -51,9 +51,9 @@ export class EndpointAllocations {
   }
 
   /**
-   * The service's endpoint by its spec: virtual IPs and ports that it has stay, others are given back or claimed.
-   * Throws an Error when something is not to be had; the service then keeps what it had. Without an EndpointSpec nothing
-   * stays: all virtual IPs are given back first, and new ones taken (recorded).
+   * Allocates a service's endpoint for its spec, keeping the virtual IPs and ports that still apply. Throws if one is
+   * unavailable; the service then keeps its old allocation. Without an EndpointSpec, all virtual IPs are released first
+   * and replaced (recorded).
    */
   allocate(service: StoredService, ingressID: string | undefined): Endpoint {
     const { Spec } = service;
@@ -91,14 +91,14 @@ export class EndpointAllocations {
     }
   }
 
-  /** Claims again what a service's stored endpoint says (ALLOC-5); what somebody else holds meanwhile is left out. */
+  /** Reclaims the resources of a service's stored endpoint, skipping any that are taken (ALLOC-5). */
   restore(service: StoredService): void {
     const held = new Map<string, HeldAddress | undefined>();
     for (const { NetworkID, Addr } of service.Endpoint.VirtualIPs ?? []) {
       try {
         held.set(NetworkID, this.#virtualIP(NetworkID, Addr));
       } catch {
-        // Not held: the service is not settled and gets a new address in the second pass.
+        // The service stays unsettled, and gets a new address in the second pass.
       }
     }
     if (held.size > 0) this.#virtualIPs.set(service.ID, held);
@@ -106,11 +106,11 @@ export class EndpointAllocations {
     try {
       if (ports.length > 0) this.#ports.allocate(service.ID, ports, undefined);
     } catch {
-      // As above.
+      // The service stays unsettled, and its ports are allocated in the second pass.
     }
   }
 
-  /** Gives all of a deleted service back (ALLOC-34, ALLOC-57); true when there was something. */
+  /** Releases a removed service's virtual IPs and ports (ALLOC-34, ALLOC-57). Returns true if it had any. */
   release(serviceID: string): boolean {
     const held = this.#virtualIPs.get(serviceID);
     this.#virtualIPs.delete(serviceID);
@@ -118,7 +118,7 @@ export class EndpointAllocations {
     return this.#ports.release(serviceID) || held !== undefined;
   }
 
-  /** The address `wanted`, or a new one for `serviceID`. */
+  /** Claims the address `wanted`, or a new address for `serviceID`. */
   #virtualIP(networkID: string, wanted: string | undefined, serviceID = ''): HeldAddress | undefined {
     try {
       return wanted ? this.#networks.takeAddress(networkID, wanted) : this.#networks.newAddress(networkID, serviceID);
@@ -139,14 +139,17 @@ function hostPortsChanged({ Spec, Endpoint }: StoredService): boolean {
   return lacksHostPort(Spec.EndpointSpec?.Ports ?? [], Endpoint.Ports ?? []);
 }
 
-/** Where nothing but host ports changed these are copied anew, behind the ingress ports (ALLOC-55). */
+/**
+ * Updates an endpoint in which only host ports changed: they are copied from the spec, after the ingress ports
+ * (ALLOC-55).
+ */
 function withHostPorts({ Spec, Endpoint }: StoredService): Endpoint {
   const hostPorts = (Spec.EndpointSpec?.Ports ?? []).filter((port) => !isIngressPort(port));
   const Ports = [...(Endpoint.Ports ?? []).filter(isIngressPort), ...hostPorts];
   return { ...Endpoint, Spec: allocatedSpec(Spec), ...(Ports.length > 0 ? { Ports } : {}) };
 }
 
-/** Networks on which a service gets a virtual IP, ingress first; none in dnsrr mode (ALLOC-32). */
+/** Returns the networks on which a service needs a virtual IP, ingress first; none in dnsrr mode (ALLOC-32). */
 function wantedNetworks(spec: ServiceSpec, ingressID: string | undefined): string[] {
   if (spec.EndpointSpec?.Mode === 'dnsrr') return [];
   const ingress = needsIngress(spec) && ingressID !== undefined ? [ingressID] : [];

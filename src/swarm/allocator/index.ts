@@ -1,4 +1,7 @@
-/** The leader's allocator: what a network, service, node and task get of subnets, addresses and ports. Not here: the address space itself. */
+/**
+ * The leader's allocator, which gives subnets, addresses and ports to networks, services, nodes and tasks. The address
+ * space itself is injected.
+ */
 export { Allocator, defaultAddressPool, defaultSubnetSize } from './allocator';
 export { needsIngress, needsNothing, networksOf } from './endpoints';
 export { isIngressPort, protocolOf } from './ports';

@@ -4,7 +4,7 @@ import type { StoredNode, StoredTask } from '../objects';
 import { LoadBalancerAllocations } from './load-balancers';
 import type { HeldAddress, NetworkAllocations } from './networks';
 
-/** Networks of a few addresses each: the lowest free one is given. */
+/** Fake networks with a few addresses each, which allocate the lowest free address. */
 class Addresses {
   readonly #given = new Map<string, Set<string>>();
   readonly #gone = new Set<string>();
@@ -98,7 +98,7 @@ it('ALLOC-42: after every change a node has an address on ingress and on what it
           else tasks.delete(id);
           for (const node of [before?.NodeID, after?.NodeID]) if (node) touched.add(node);
         }
-        // Nobody holds what it does not use; who lacks something found none.
+        // No node holds an address that it doesn't use, and a node lacks one only if none was free.
         for (const id of touched) {
           bring(id);
           const used = new Set(['n0']);

@@ -2,13 +2,19 @@ import { isTerminal } from '../../api';
 import type { NodeLoadBalancer, StoredNode, StoredTask } from '../objects';
 import type { HeldAddress, NetworkAllocations } from './networks';
 
-/** The networks on which a task makes its node need a load balancer (ALLOC-42): once it has an address there itself. */
+/**
+ * Returns the networks on which a task requires a load balancer on its node. That starts once the task is allocated
+ * (ALLOC-42).
+ */
 function usedNetworks(task: StoredTask | undefined): readonly string[] {
   if (!task?.NodeID || task.Status.State === 'new' || isTerminal(task.Status.State)) return [];
   return (task.NetworksAttachments ?? []).map(({ Network }) => Network.ID);
 }
 
-/** Whether two versions of a task use the same networks on the same node. Unchanged parts are the same objects. */
+/**
+ * Returns true if two versions of a task use the same networks on the same node. Relies on unchanged parts being
+ * identical objects.
+ */
 function usesAlike(a: StoredTask, b: StoredTask): boolean {
   return (
     a.NodeID === b.NodeID &&
@@ -18,13 +24,13 @@ function usesAlike(a: StoredTask, b: StoredTask): boolean {
   );
 }
 
-/** Networks that a node began to use, and ceased to, since its addresses were last brought in line. */
+/** The networks that a node started or stopped using since its last allocation. */
 interface Turn {
   readonly begun: Set<string>;
   readonly ceased: Set<string>;
 }
 
-/** An address, and as the node's object tells it. */
+/** An allocated address and its entry in the node's `Attachments`. */
 interface Held {
   readonly held: HeldAddress;
   readonly told: NodeLoadBalancer;
@@ -32,26 +38,32 @@ interface Held {
 
 const none: readonly NodeLoadBalancer[] = [];
 
-/** The addresses of nodes' load balancers: one on ingress, one on each network that a task of theirs uses (ALLOC-42). */
+/**
+ * Tracks the addresses of nodes' load balancers: one on ingress, and one on each network that the node's tasks use
+ * (ALLOC-42).
+ */
 export class LoadBalancerAllocations {
   readonly #networks: NetworkAllocations;
-  /** By node, then network: how many of its tasks use the network. */
+  /** The number of tasks that use a network, by node ID, then network ID. */
   readonly #uses = new Map<string, Map<string, number>>();
   readonly #held = new Map<string, Map<string, Held>>();
-  /** By node: what it has, as its object tells it. Another list whenever that changes. */
+  /** Each node's `Attachments` list, replaced on every change. */
   readonly #told = new Map<string, readonly NodeLoadBalancer[]>();
-  /** By node: networks on which it should have an address and has none. */
+  /** The networks on which each node needs an address but has none. */
   readonly #missing = new Map<string, readonly string[]>();
-  /** By node: what changed in its uses. */
+  /** Each node's pending changes in network use. */
   readonly #turns = new Map<string, Turn>();
-  /** Nodes in line but for their turns, with the ingress network at that time. */
+  /** The nodes that are up to date apart from their pending changes, with the ingress network's ID at that time. */
   readonly #inLine = new Map<string, string | undefined>();
 
   constructor(networks: NetworkAllocations) {
     this.#networks = networks;
   }
 
-  /** Notes that a task changed; without `task` it is gone. True when nodes may need other addresses now. */
+  /**
+   * Updates the use counts for a changed task, or a removed one if `task` is undefined. Returns true if a node may now
+   * need other addresses.
+   */
   count(task: StoredTask | undefined, previous: StoredTask | undefined): boolean {
     if (task && previous && usesAlike(task, previous)) return false;
     let changed = false;
@@ -60,28 +72,28 @@ export class LoadBalancerAllocations {
     return changed;
   }
 
-  /** Whether the node lacks an address that it may get now. */
+  /** Returns true if the node lacks an address on a network that may have one free. */
   lacks(nodeID: string): boolean {
     const missing = this.#missing.get(nodeID);
     if (missing) for (const id of missing) if (!this.#networks.isFull(id)) return true;
     return false;
   }
 
-  /** Claims again what a stored node has (ALLOC-5). */
+  /** Reclaims the addresses of a stored node (ALLOC-5). */
   restore(node: StoredNode): void {
     for (const { NetworkID, Address } of node.Attachments ?? []) this.#take(node.ID, NetworkID, Address);
   }
 
   /**
-   * Brings a node's addresses in line with its tasks. Where no address is to be had the node goes without; that is
-   * tried again with the next event of the node or its tasks only. True when addresses were given back.
+   * Claims and releases a node's addresses to match its tasks. A failed claim is retried only on the next event of the
+   * node or its tasks. Returns true if any address was released.
    */
   allocate(node: StoredNode, ingressID: string | undefined): boolean {
     const turn = this.#turns.get(node.ID);
     this.#turns.delete(node.ID);
     const inLine = this.#inLine.has(node.ID) && this.#inLine.get(node.ID) === ingressID;
     if (!inLine || this.lacks(node.ID)) return this.#allocateAll(node, ingressID);
-    // Only what changed is looked at: a node may be on many networks. Of those that are full it still lacks an address.
+    // Process only the changes, since a node may be on many networks. It still lacks addresses on the full ones.
     if (!turn) return false;
     const held = this.#held.get(node.ID);
     const still = (id: string) => !turn.begun.has(id) && (id === ingressID || !turn.ceased.has(id));
@@ -119,7 +131,7 @@ export class LoadBalancerAllocations {
     return unwanted.length > 0;
   }
 
-  /** What a node has, the address on ingress first. The same list as long as nothing changes. */
+  /** Returns a node's attachments, ingress first. The list stays the same object until it changes. */
   attachments(nodeID: string, ingressID: string | undefined): readonly NodeLoadBalancer[] {
     const told = this.#told.get(nodeID) ?? none;
     const ingress = ingressID === undefined ? undefined : this.#held.get(nodeID)?.get(ingressID)?.told;
@@ -129,7 +141,7 @@ export class LoadBalancerAllocations {
     return ordered;
   }
 
-  /** The network is gone: nodes that had an address on it, with what they have left. */
+  /** Releases all addresses on a removed network, and returns the IDs of the nodes that had one. */
   forget(networkID: string): string[] {
     const nodes = [...this.#held].filter(([, held]) => held.has(networkID)).map(([nodeID]) => nodeID);
     for (const nodeID of nodes) {
@@ -139,7 +151,7 @@ export class LoadBalancerAllocations {
     return nodes;
   }
 
-  /** The node is gone; true when it had addresses. */
+  /** Releases a removed node's addresses. Returns true if it had any. */
   release(nodeID: string): boolean {
     const held = [...(this.#held.get(nodeID)?.keys() ?? [])];
     for (const id of held) this.#give(nodeID, id);
@@ -151,7 +163,7 @@ export class LoadBalancerAllocations {
     return held.length > 0;
   }
 
-  /** False when there is no address now. */
+  /** Claims an address for a node on a network. Returns false if none is available. */
   #take(nodeID: string, networkID: string, wanted?: string): boolean {
     if (wanted === undefined && this.#networks.isFull(networkID)) return false;
     try {
@@ -162,11 +174,11 @@ export class LoadBalancerAllocations {
       const held = this.#held.get(nodeID);
       if (held) held.set(networkID, one);
       else this.#held.set(nodeID, new Map([[networkID, one]]));
-      // The swarm's past keeps each of these lists, and `concat` leaves no spare room in them.
+      // The history keeps every version of this list, and `concat` leaves no spare capacity.
       this.#told.set(nodeID, (this.#told.get(nodeID) ?? none).concat(one.told));
       return true;
     } catch {
-      // Only looked at again when something happens at the node (ALLOC-42).
+      // The claim is retried only on the node's next event (ALLOC-42).
       return false;
     }
   }
@@ -184,7 +196,7 @@ export class LoadBalancerAllocations {
   }
 
   #turned(nodeID: string, networkID: string, began: boolean): void {
-    // All of a node that is not in line will be looked at.
+    // A node that isn't up to date gets a full allocation anyway.
     if (!this.#inLine.has(nodeID)) return;
     let turn = this.#turns.get(nodeID);
     if (!turn) {
@@ -195,7 +207,7 @@ export class LoadBalancerAllocations {
     (began ? turn.ceased : turn.begun).delete(networkID);
   }
 
-  /** True when the node began or ceased to use the network. */
+  /** Adjusts a node's use count of a network. Returns true if the node started or stopped using it. */
   #add(nodeID: string, networkID: string, change: 1 | -1): boolean {
     const uses = this.#uses.get(nodeID) ?? new Map<string, number>();
     const count = (uses.get(networkID) ?? 0) + change;

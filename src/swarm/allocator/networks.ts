@@ -11,14 +11,14 @@ const serialOption = 'com.docker.network.ipam.serial';
 const firstVxlanID = 4096;
 const lastVxlanID = 2 ** 24 - 1;
 
-/** What the allocator writes into a network. */
+/** The fields that the allocator writes into a network. */
 export type NetworkAllocation = Required<Pick<SwarmNetwork, 'IPAMOptions' | 'DriverState'>>;
 
-/** An address that is held: needed to give it back. */
+/** An allocated address, with the IDs needed to release it. */
 export interface HeldAddress {
   readonly networkID: string;
   readonly poolID: string;
-  /** CIDR. */
+  /** The address in CIDR notation. */
   readonly address: string;
 }
 
@@ -28,24 +28,24 @@ interface Held {
   readonly vxlanIDs: readonly number[];
 }
 
-/** The driver of a network; overlay when none is named. */
+/** Returns a network's driver; the default is overlay. */
 function driverOf(network: SwarmNetwork): string {
   return network.Spec.DriverConfiguration?.Name || 'overlay';
 }
 
-/** Networks of one node get their addresses from its own engine (ALLOC-12). */
+/** Returns true for a node-local network, whose addresses come from the node's own engine (ALLOC-12). */
 function isNodeLocal(network: SwarmNetwork): boolean {
   return !spansNodes(driverOf(network));
 }
 
-/** Subnets, gateways, VXLAN ids and addresses of the swarm's networks. In memory only (ALLOC-1, ALLOC-5). */
+/** Tracks the subnets, gateways, VXLAN IDs and addresses of swarm networks, in memory only (ALLOC-1, ALLOC-5). */
 export class NetworkAllocations {
   readonly #pools: AddressPools;
   readonly #vxlanIDs = new SerialIDs(firstVxlanID, lastVxlanID);
-  /** Those below the ones that are handed out: only who names one gets it. */
+  /** VXLAN IDs below the automatic range, which a network gets only on explicit request. */
   readonly #lowVxlanIDs = new SerialIDs(1, firstVxlanID - 1);
   readonly #held = new Map<string, Held>();
-  /** Networks in which the last request found no address, until one is given back. */
+  /** The networks that had no free address at the last request and have released none since. */
   readonly #full = new Set<string>();
 
   constructor(
@@ -60,8 +60,8 @@ export class NetworkAllocations {
   }
 
   /**
-   * Claims what the network has already (ALLOC-5), else what its spec asks for, else a default subnet; then its
-   * gateways (ALLOC-16) and VXLAN ids (ALLOC-17). Throws an Error and claims nothing when a part is not to be had.
+   * Claims a network's existing subnets (ALLOC-5), or else its spec's, or else a default subnet; then its gateways
+   * (ALLOC-16) and VXLAN IDs (ALLOC-17). Throws and claims nothing if any is unavailable.
    */
   allocate(network: SwarmNetwork): NetworkAllocation {
     if (isNodeLocal(network)) {
@@ -90,7 +90,7 @@ export class NetworkAllocations {
     }
   }
 
-  /** Gives everything of a network back, its addresses with the subnets. */
+  /** Releases a network's VXLAN IDs and subnets, including their addresses. */
   release(networkID: string): void {
     const held = this.#held.get(networkID);
     if (!held) return;
@@ -101,8 +101,8 @@ export class NetworkAllocations {
   }
 
   /**
-   * An address on an allocated network, from the first subnet with room (ALLOC-15), or `wanted` itself; undefined on
-   * node-local networks (ALLOC-31). Throws an Error when there is none (ALLOC-24, ALLOC-25).
+   * Claims `wanted`, or an address from the first subnet with room (ALLOC-15). Returns undefined on node-local networks
+   * (ALLOC-31). Throws if none is available (ALLOC-24, ALLOC-25).
    */
   takeAddress(networkID: string, wanted?: string): HeldAddress | undefined {
     const held = this.#held.get(networkID);
@@ -121,7 +121,7 @@ export class NetworkAllocations {
     throw new Error('could not find an available IP');
   }
 
-  /** An address for a service or task, by ID: the one that it had, where its creation is played again. */
+  /** Claims an address for the object with the ID `owner`. A replay reuses the recorded address if it is free. */
   newAddress(networkID: string, owner: string): HeldAddress | undefined {
     const { given } = this;
     if (!given.matters) return this.takeAddress(networkID);
@@ -136,23 +136,23 @@ export class NetworkAllocations {
     try {
       return this.takeAddress(networkID, address);
     } catch {
-      // Somebody else has it.
+      // The recorded address is taken.
       return undefined;
     }
   }
 
-  /** Whether a network is known to have no address left, without looking. */
+  /** Returns true if a network is already known to have no free address. */
   isFull(networkID: string): boolean {
     return this.#full.has(networkID);
   }
 
-  /** What is in use of a network's subnets; undefined for one that isn't allocated. */
+  /** Returns the address usage of a network's subnets, or undefined if it isn't allocated. */
   usage(networkID: string): Readonly<Record<string, SubnetStatus>> | undefined {
     const held = this.#held.get(networkID);
     return held && Object.assign({}, ...held.poolIDs.map((pool) => this.#pools.usage(pool)));
   }
 
-  /** Gives an address back; nothing is left to give when its network is gone. */
+  /** Releases an address. Does nothing if its network is gone. */
   giveAddress({ networkID, poolID, address }: HeldAddress): void {
     if (!this.#held.has(networkID)) return;
     this.#pools.releaseAddress(poolID, address);
@@ -165,7 +165,7 @@ export class NetworkAllocations {
     poolIDs.push(id);
     const gateway = this.#pools.requestAddress(id, config.Gateway || undefined, { serial: true });
     return {
-      // The subnet stays as it was written, host bits and all.
+      // Keep the subnet as the user wrote it, including host bits.
       Subnet: config.Subnet && !isAnySubnet(config.Subnet) ? config.Subnet : subnet,
       ...(config.Range ? { Range: config.Range } : {}),
       Gateway: gateway.split('/')[0]!,
@@ -201,7 +201,7 @@ export class NetworkAllocations {
   }
 }
 
-/** What the creator told the address manager stays, with how the managers have it choose (recorded). */
+/** Returns a network's IPAM driver. If the user gave options, adds the one for serial allocation (recorded). */
 function ipamDriver({ Spec }: SwarmNetwork): Driver {
   const { Name, Options } = Spec.IPAMOptions?.Driver ?? {};
   const told = Options && Object.keys(Options).length > 0;

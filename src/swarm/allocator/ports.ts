@@ -9,17 +9,17 @@ interface PortSpace {
   readonly dynamic: SerialIDs;
 }
 
-/** The protocol of a port; tcp when none is named. */
+/** Returns a port's protocol; the default is tcp. */
 export function protocolOf(port: PortConfig): Protocol {
   return port.Protocol ?? 'tcp';
 }
 
-/** Ports are published on the ingress network unless they say otherwise. */
+/** Returns true if a port is published in ingress mode, which is the default. */
 export function isIngressPort(port: PortConfig): boolean {
   return (port.PublishMode ?? 'ingress') === 'ingress';
 }
 
-/** Whether an allocated port stands for a port of the spec: the same but for a published number chosen here. */
+/** Returns true if an allocated port matches a spec's port, ignoring a dynamically chosen published port. */
 function stands(allocated: PortConfig, spec: PortConfig): boolean {
   return (
     isIngressPort(allocated) === isIngressPort(spec) &&
@@ -31,8 +31,8 @@ function stands(allocated: PortConfig, spec: PortConfig): boolean {
 }
 
 /**
- * Whether a host port with a published number is not among the allocated ones. One that gives its number up is not missed:
- * the service keeps it (recorded).
+ * Returns true if a host port with a published number isn't allocated yet. If the spec only drops a number, the service
+ * keeps it (recorded).
  */
 export function lacksHostPort(wanted: readonly PortConfig[], allocated: readonly PortConfig[]): boolean {
   const rest = [...allocated];
@@ -43,12 +43,12 @@ function sameNumber(one: PortConfig, other: PortConfig): boolean {
   return (one.PublishedPort ?? 0) === (other.PublishedPort ?? 0);
 }
 
-/** Whether the published number is to be chosen here. */
+/** Returns true if the allocator must choose the published port. */
 function isDynamic(port: PortConfig): boolean {
   return isIngressPort(port) && !port.PublishedPort;
 }
 
-/** Published ports of services: one space of numbers a protocol (ALLOC-50). */
+/** Tracks the published ports of services, with one port space per protocol (ALLOC-50). */
 export class PortAllocations {
   readonly #spaces: Readonly<Record<Protocol, PortSpace>> = { tcp: space(), udp: space(), sctp: space() };
   /** The ingress ports that each service holds. */
@@ -59,7 +59,10 @@ export class PortAllocations {
     this.#given = given;
   }
 
-  /** Whether the service holds the ingress ports that its spec asks for, in `allocated`; of host ports the target counts alone. */
+  /**
+   * Returns true if `allocated` matches the spec's ports and the service holds its ingress ports. Host ports are
+   * compared by target only.
+   */
   settled(serviceID: string, wanted: readonly PortConfig[], allocated: readonly PortConfig[]): boolean {
     if (wanted.length !== allocated.length) return false;
     if ((this.#held.get(serviceID)?.length ?? 0) !== wanted.filter(isIngressPort).length) return false;
@@ -71,8 +74,8 @@ export class PortAllocations {
   }
 
   /**
-   * Ports for a service's spec: ingress ports get numbers, host ports are copied (ALLOC-51). Dynamic numbers stick
-   * when the count is unchanged (ALLOC-54). Throws an Error, and leaves the service what it had, on a conflict.
+   * Allocates a spec's ingress ports and copies its host ports (ALLOC-51). Dynamic ports keep their numbers if the port
+   * count is unchanged (ALLOC-54). On a conflict, throws and keeps the old ports.
    */
   allocate(
     serviceID: string,
@@ -99,7 +102,7 @@ export class PortAllocations {
     }
   }
 
-  /** Gives all ports of a service back (ALLOC-57); true when there were any. */
+  /** Releases a service's ports (ALLOC-57). Returns true if it had any. */
   release(serviceID: string): boolean {
     const held = this.#held.get(serviceID);
     this.#held.delete(serviceID);
@@ -107,7 +110,7 @@ export class PortAllocations {
     return held !== undefined;
   }
 
-  /** A published number that is chosen here is the one that the service had, where its creation is played again. */
+  /** Claims a published port. For a dynamic port, a replay reuses the recorded number if it is free. */
   #claim(port: PortConfig, serviceID: string): PortConfig {
     const { master, dynamic } = this.#spaces[protocolOf(port)];
     const wanted = port.PublishedPort;
@@ -141,14 +144,17 @@ function byExplicitness(ports: readonly PortConfig[]): PortConfig[] {
   return [...ports.filter((port) => !isDynamic(port)), ...ports.filter(isDynamic)];
 }
 
-/** The ports to claim: explicit and host ones, then dynamic ones with the numbers they had (ALLOC-54, ALLOC-55). */
+/**
+ * Returns the ports to claim: explicit and host ports first, then dynamic ports with their previous numbers (ALLOC-54,
+ * ALLOC-55).
+ */
 function reconcile(wanted: readonly PortConfig[], previous: readonly PortConfig[] | undefined): readonly PortConfig[] {
   if (!previous || previous.length !== wanted.length) return wanted;
   const rest = [...previous];
   return byExplicitness(wanted).map((port) => take(rest, port) ?? port);
 }
 
-/** Takes the port that stands for `spec` out of `ports`. */
+/** Removes the port that matches `spec` from `ports`, and returns it. */
 function take(ports: PortConfig[], spec: PortConfig): PortConfig | undefined {
   const index = ports.findIndex((port) => stands(port, spec));
   return index < 0 ? undefined : ports.splice(index, 1)[0];

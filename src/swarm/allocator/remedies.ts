@@ -12,7 +12,7 @@ function moreAddresses(network: StoredNetwork): string[] {
   ];
 }
 
-/** The network that has no free address, where that is the allocator's `reason`. */
+/** Returns the exhausted network that the allocator's `reason` names, if any. */
 export function fullNetwork(store: Store, reason: string): StoredNetwork | undefined {
   if (!reason.includes('available IP')) return undefined;
   return [...store.all('network')].find(
@@ -20,7 +20,7 @@ export function fullNetwork(store: Store, reason: string): StoredNetwork | undef
   );
 }
 
-/** What would let a task go on that waits for networks, addresses or ports; `reason` is what the allocator says (ALLOC-24). */
+/** Suggests fixes for a task that waits for networks, addresses or ports, given the allocator's `reason` (ALLOC-24). */
 export function allocationRemedies(store: Store, task: StoredTask, reason: string): string[] {
   const service = store.get('service', task.ServiceID ?? '');
   const targets = service?.Spec.TaskTemplate.Networks ?? service?.Spec.Networks ?? task.Spec.Networks ?? [];
@@ -43,12 +43,12 @@ export function allocationRemedies(store: Store, task: StoredTask, reason: strin
   return [];
 }
 
-/** What would help a task that waits on its node until the node's load balancer has an address (ORCH-114). */
+/** Suggests fixes for a task that waits until its node's load balancer has an address (ORCH-114). */
 export function attachmentRemedies(store: Store, task: StoredTask): string[] {
   return networksWithoutBalancer(store, task).flatMap(moreAddresses);
 }
 
-/** The networks on which the node of a waiting task has no address. */
+/** Returns the networks on which a waiting task's node has no load balancer address. */
 export function networksWithoutBalancer(store: Store, task: StoredTask): StoredNetwork[] {
   if (task.Status.State !== 'preparing') return [];
   const held = new Set(store.get('node', task.NodeID ?? '')?.Attachments?.map(({ NetworkID }) => NetworkID));

@@ -1,4 +1,7 @@
-/** Numbers from `first` to `last`, handed out serially: the next free one after the last, wrapping (ALLOC-17, ALLOC-50). */
+/**
+ * Allocates numbers from `first` to `last` serially: the next free one after the previous, wrapping around (ALLOC-17,
+ * ALLOC-50).
+ */
 export class SerialIDs {
   readonly #used = new Set<number>();
   #cursor: number;
@@ -10,7 +13,7 @@ export class SerialIDs {
     this.#cursor = first;
   }
 
-  /** Undefined when all are used. */
+  /** Claims the next free number, or returns undefined if all are used. */
   next(): number | undefined {
     const size = this.last - this.first + 1;
     if (this.#used.size >= size) return undefined;
@@ -21,7 +24,7 @@ export class SerialIDs {
     return id;
   }
 
-  /** Claims one by name, without moving the pointer; false when it is used or outside. */
+  /** Claims a specific number without moving the cursor. Returns false if it is used or out of range. */
   claim(id: number): boolean {
     if (!this.covers(id) || this.#used.has(id)) return false;
     this.#used.add(id);

@@ -6,23 +6,23 @@ import { toBase64 } from '../../sim/base64';
 import { StatusError } from '../status-error';
 import { pemBlocks, pemText } from './pem';
 
-/** A root certificate must live at least a year. */
+/** A root certificate must be valid for at least another year. */
 const leastLife = 365 * 24 * hour;
 
 type Bytes = Uint8Array;
 type Item = ReturnType<typeof fromBER>['result'];
 
-/** The blocks of a PEM text as the engine keeps them: no headers, nothing around them, lines of 64 characters. */
+/** Normalizes PEM text as the engine does: no headers, no surrounding text, and lines of 64 characters. */
 export function normalizedPEM(text: string): string {
   return pemBlocks(text).map(pemText).join('');
 }
 
 /**
- * The root of trust that somebody gives to a swarm, with its key (`docker swarm ca --rotate --ca-cert --ca-key`).
- * Throws with the engine's texts, as recorded, when they cannot be read, do not belong together or expire too soon.
- * Signatures are not looked at: there is no cryptography here. Nor is the day from which a certificate is valid, for
- * virtual time may lag behind the day on which somebody made it. No external authority can be reached from a simulation,
- * so a certificate without key is refused as one whose authority does not answer.
+ * Validates a user's root certificate and key (`docker swarm ca --rotate --ca-cert --ca-key`). Throws the engine's
+ * recorded errors if they are unreadable, don't match or expire too soon.
+ *
+ * Signatures aren't verified. Neither is the start of validity, because virtual time may lag behind the certificate's
+ * creation. A simulation reaches no external CA, so a certificate without a key is refused as if its CA didn't answer.
  */
 export function readAuthority(certificate: string, key: string, now: Micros): Required<TLSInfo> {
   const roots = pemBlocks(certificate).map(({ bytes }) => readCertificate(bytes));
@@ -45,7 +45,7 @@ export function readAuthority(certificate: string, key: string, now: Micros): Re
   return { TrustRoot: certificate, CertIssuerSubject: root.subject, CertIssuerPublicKey: root.publicKey };
 }
 
-/** The end of the first certificate in a PEM text; undefined when it can't be read. */
+/** Returns the expiry time of the first certificate in a PEM text, or undefined if it is unreadable. */
 export function expiryOf(certificate: string): Micros | undefined {
   try {
     return readCertificate(pemBlocks(certificate)[0]?.bytes ?? new Uint8Array()).until;
@@ -59,14 +59,14 @@ const refused = (text: string): StatusError => new StatusError('InvalidArgument'
 interface ReadCertificate {
   readonly subject: string;
   readonly publicKey: string;
-  /** What a private key must agree with. */
+  /** The public key material that a private key must match. */
   readonly identity: string;
   readonly until: Micros;
 }
 
 function readCertificate(bytes: Bytes): ReadCertificate {
   const fields = childrenOf(childrenOf(parse(bytes))[0]);
-  // The version comes first, and is left out by certificates of the oldest.
+  // The version field comes first, but version 1 certificates omit it.
   const first = fields[0] instanceof Integer ? 0 : 1;
   const until = timeOf(childrenOf(fields[first + 3])[1]);
   const [subject, publicKey] = [fields[first + 4], fields[first + 5]];
@@ -82,7 +82,7 @@ function readCertificate(bytes: Bytes): ReadCertificate {
   };
 }
 
-/** The public part that a private key tells of itself; undefined when it keeps it to itself. */
+/** Returns the public key material embedded in a private key, or undefined if it has none. */
 function publicPartOf(key: string): string | undefined {
   const block = pemBlocks(key).find(({ label }) => label.endsWith('PRIVATE KEY'));
   if (!block) throw refused('malformed private key: {"code":2002,"message":"Failed to decode private key"}');
@@ -98,7 +98,7 @@ function publicPartOf(key: string): string | undefined {
   return bits && toBase64(bits);
 }
 
-/** Of an RSA key: a list of modulus and exponent. */
+/** Returns the modulus of an RSA public key, which is a sequence of modulus and exponent. */
 function modulusOf(bits: Bytes): Bytes | undefined {
   const [modulus, exponent] = childrenOf(parse(bits));
   return modulus instanceof Integer && exponent instanceof Integer ? bytesOf(modulus) : undefined;

@@ -4,26 +4,25 @@ import type { ControlContext } from '../control-loop';
 import type { StoredNode } from '../objects';
 import { defaultClusterSpec } from './cluster';
 
-/** A certificate is renewed at a share of its life between these two (CTRL-42). */
+/** A certificate is renewed at a random fraction of its lifetime within this range (CTRL-42). */
 const renewedAt = { least: 0.5, most: 0.8 };
 
 interface Certificate {
-  /** When it, or the first of those that followed it without a word, was issued. */
+  /** The issue time of the last certificate that the simulation tracked. Silent renewals since then aren't counted. */
   issued: Micros;
   life: Micros;
-  /** How long its holder waits with each renewal. */
+  /** The interval at which the node renews its certificate. */
   renewal: Micros;
-  /** When it ends; known only while its holder cannot renew it. */
+  /** The expiry time, set only while the node can't renew its certificate. */
   expires?: Micros | undefined;
 }
 
-/** The certificates as they are stored, by node ID. */
+/** The stored form of the certificates, by node ID. */
 export type StoredCertificates = Readonly<Record<string, Readonly<Certificate>>>;
 
 /**
- * The certificates of a swarm's nodes (CTRL-42). Nodes that reach the managers renew them in time, and nobody sees it: no
- * event is spent on that. What remains to be known is when the last one of a node ends that cannot renew it any more.
- * They are the nodes', not the leader's, and so outlive it.
+ * Tracks the certificates of a swarm's nodes (CTRL-42). Connected nodes renew in time, which costs no events, so only
+ * the expiry of unreachable nodes is computed. Certificates belong to the nodes and survive a change of leader.
  */
 export class Certificates {
   readonly #context: ControlContext;
@@ -49,13 +48,16 @@ export class Certificates {
     for (const [nodeID, certificate] of Object.entries(certificates)) this.#held.set(nodeID, { ...certificate });
   }
 
-  /** Whether a node can ask the managers for a certificate from now on. One that has expired cannot, for good. */
+  /**
+   * Records whether a node can reach the managers to renew its certificate. An expired certificate can never be
+   * renewed.
+   */
   setReachable(nodeID: string, reachable: boolean): void {
     const held = this.#held.get(nodeID);
     if (!held || reachable === (held.expires === undefined) || this.hasExpired(nodeID)) return;
     const { now } = this.#context.sim;
     if (reachable) {
-      // What was missed in the meantime is made up for at once.
+      // Catch up on a missed renewal at once.
       if (now >= held.issued + held.renewal) this.#issue(nodeID);
       held.expires = undefined;
       return;
@@ -70,7 +72,7 @@ export class Certificates {
     held.expires = held.issued + held.life;
   }
 
-  /** Whether a node's certificate ended while nobody could renew it. */
+  /** Returns true if a node's certificate expired while the node couldn't renew it. */
   hasExpired(nodeID: string): boolean {
     const expires = this.#held.get(nodeID)?.expires;
     return expires !== undefined && this.#context.sim.now >= expires;
@@ -80,7 +82,7 @@ export class Certificates {
     this.#held.set(nodeID, { issued: this.#context.sim.now, ...this.#terms(nodeID), expires: undefined });
   }
 
-  /** What a certificate of now is issued for, and when its holder comes for the next: whole minutes, as the engine counts. */
+  /** Returns the lifetime of a new certificate, and its renewal interval in whole minutes, as in the engine. */
   #terms(nodeID: string): { life: Micros; renewal: Micros } {
     const { store, random } = this.#context;
     const expiry = store.cluster?.Spec.CAConfig?.NodeCertExpiry || defaultClusterSpec.CAConfig.NodeCertExpiry;
@@ -90,7 +92,7 @@ export class Certificates {
   }
 }
 
-/** A new role or another root comes with a new certificate (CTRL-20). */
+/** Returns true if a node got a new certificate, because its role or root CA changed (CTRL-20). */
 function isReissued(node: StoredNode, previous: StoredNode): boolean {
   return (
     node.Role !== previous.Role ||

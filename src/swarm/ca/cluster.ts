@@ -6,10 +6,10 @@ import type { NewObject, Store, Transaction } from '../store';
 import { newTrustRoot } from './root';
 import { newJoinToken, newUnlockKey, roleOfToken } from './tokens';
 
-/** Names a network that every swarm has (ALLOC-12). */
+/** The label that marks the predefined networks of every swarm (ALLOC-12). */
 export const predefinedLabel = 'com.docker.swarm.predefined';
 
-/** A node's certificate lives at least this long, in nanoseconds (CTRL-42). */
+/** The minimum lifetime of a node's certificate, in nanoseconds (CTRL-42). */
 export const minNodeCertExpiry = hour * 1_000;
 
 /** The spec of a new cluster (ORCH-9). */
@@ -30,26 +30,26 @@ export const defaultClusterSpec: Required<ClusterSpec> = {
   EncryptionConfig: { AutoLockManagers: false },
 };
 
-/** What a node says of itself when it enters a swarm. */
+/** The data that a node provides when it creates or joins a swarm. */
 export interface EnteringNode {
-  /** Left out, an ID is drawn. */
+  /** The node's ID; generated if absent. */
   readonly ID?: string;
-  /** Where it is reached, without port. */
+  /** The node's address, without a port. */
   readonly addr: string;
   readonly availability?: NodeAvailability;
-  /** Normally known from its first session only. */
+  /** The node's description, which normally arrives only with its first session. */
   readonly description?: NodeDescription;
 }
 
-/** The leader's means to write down a cluster. */
+/** The dependencies needed to create a cluster or add a node. */
 export interface ClusterContext {
   readonly store: Store;
   readonly random: Random;
 }
 
 /**
- * `swarm init`: the cluster object (ORCH-9), the first manager, the ingress network (ALLOC-11) and the predefined
- * ones (ALLOC-12). The store must be empty of clusters. Subnets come from the allocator later.
+ * Implements `swarm init`: creates the cluster object (ORCH-9), the first manager, the ingress network (ALLOC-11) and
+ * the predefined networks (ALLOC-12). Throws if a cluster exists. The allocator adds subnets later.
  */
 export function createCluster(
   { store, random }: ClusterContext,
@@ -88,7 +88,7 @@ export function createCluster(
 }
 
 /**
- * `swarm join`: a node with a valid token is accepted; it is UNKNOWN until its first session (CTRL-27).
+ * Implements `swarm join`: accepts a node with a valid token. The node is UNKNOWN until its first session (CTRL-27).
  * Throws JoinTokenError or StatusError (CTRL-41).
  */
 export function joinNode({ store, random }: ClusterContext, token: string, node: EnteringNode): StoredNode {
@@ -96,7 +96,7 @@ export function joinNode({ store, random }: ClusterContext, token: string, node:
   if (!cluster) throw new Error('there is no cluster to join');
   const role = roleOfToken(cluster, token);
   const rotation = cluster.RootRotation;
-  // While the root changes, new certificates are of the next one already.
+  // During a root rotation, new certificates are already issued by the new root.
   const TLSInfo = rotation && { ...rotation.To, TrustRoot: rotation.From.TrustRoot };
   return store.update((tx) => createNode(tx, random, node, role, TLSInfo));
 }
@@ -135,7 +135,7 @@ function newCluster(
     },
     TLSInfo,
     RootRotationInProgress: false,
-    // Left empty when none is given, as recorded; the allocator then takes its own default (ALLOC-10).
+    // Empty if no pool is given (recorded); the allocator then uses its default (ALLOC-10).
     DefaultAddrPool: request.DefaultAddrPool ?? [],
     SubnetSize: request.SubnetSize || 24,
     DataPathPort: request.DataPathPort || 4789,

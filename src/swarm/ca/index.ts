@@ -1,4 +1,7 @@
-/** The swarm's identity: root of trust, join tokens, unlock keys, and how clusters and nodes begin. No real cryptography. */
+/**
+ * The swarm's certificate authority: root of trust, join tokens, unlock keys, and the creation of clusters and nodes.
+ * It uses no real cryptography.
+ */
 export { normalizedPEM, readAuthority } from './authority';
 export { Certificates, type StoredCertificates } from './certificates';
 export {

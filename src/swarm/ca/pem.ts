@@ -1,14 +1,14 @@
 import { fromBase64 } from '../../sim/base64';
 
-/** A part of a PEM text, such as a certificate or a key. */
+/** One block of a PEM text, such as a certificate or a key. */
 export interface PemBlock {
   readonly label: string;
-  /** In base64, without spaces. */
+  /** The block's contents in base64, without whitespace. */
   readonly body: string;
   readonly bytes: Uint8Array;
 }
 
-/** The blocks of a PEM text, without their headers. */
+/** Parses the blocks of a PEM text, dropping their headers. */
 export function pemBlocks(text: string): PemBlock[] {
   const found = text.matchAll(/-----BEGIN ([A-Z0-9 ]+)-----\r?\n([^-]*)-----END \1-----/g);
   return [...found].flatMap(([, label = '', inside = '']): PemBlock[] => {
@@ -16,11 +16,11 @@ export function pemBlocks(text: string): PemBlock[] {
     try {
       return [{ label, body, bytes: fromBase64(body) }];
     } catch {
-      return []; // no base64
+      return []; // invalid base64
     }
   });
 }
 
-/** A block with lines of 64 characters. */
+/** Formats a PEM block with lines of 64 characters. */
 export const pemText = ({ label, body }: Pick<PemBlock, 'label' | 'body'>): string =>
   `-----BEGIN ${label}-----\n${body.replace(/.{1,64}/g, '$&\n')}-----END ${label}-----\n`;

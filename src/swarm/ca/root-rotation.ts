@@ -6,39 +6,41 @@ import type { StoredCluster, StoredNode } from '../objects';
 import type { Transaction, Watch } from '../store';
 import { newJoinToken } from './tokens';
 
-/** The leader looks this often which nodes still have a certificate of the old root. */
+/** The interval at which the leader checks for nodes with a certificate of the old root. */
 const lookInterval: Micros = 3 * second;
-/** So many of them are told at a time to get a new one. */
+/** The number of nodes that the leader asks to renew at a time. */
 const batch = 30;
-/** A node waits half a second before it asks, and is served soon. */
+/** The duration of a renewal: a node waits half a second before its request, which is served quickly. */
 const renewalTakes: readonly [Micros, Micros] = [550 * millisecond, 900 * millisecond];
-/** How long a node takes to hear of the root that it is to trust, and to tell that it does. */
+/** The time that a node takes to learn the new root and report that it trusts it. */
 const hearingTakes: readonly [Micros, Micros] = [50 * millisecond, 250 * millisecond];
 
-/** What a node's description says of its certificate: its own where it differs from the cluster's, as during a rotation. */
+/**
+ * Returns the TLS information for a node's description: its own if that differs from the cluster's, as during a
+ * rotation.
+ */
 export function nodeTLSInfo(cluster: StoredCluster | undefined, node: StoredNode): TLSInfo | undefined {
   return node.TLSInfo ?? cluster?.RootRotation?.From ?? cluster?.TLSInfo;
 }
 
 /**
- * Replaces the root of trust (`docker swarm ca --rotate`): a node after the other gets a certificate of the new root, and
- * when all have one the old root is forgotten, and with it the join tokens. Nodes that are away hold it up until they are
- * back or removed.
+ * Replaces the root of trust (`docker swarm ca --rotate`). Nodes renew their certificates in batches; then the old root
+ * and its join tokens are dropped. Unreachable nodes block the rotation until they return or are removed.
  */
 export class RootRotation implements ControlLoop {
   readonly #context: ControlContext;
   readonly #hears: (nodeID: string) => boolean;
   #watch: Watch | undefined;
-  /** The key of the new root; undefined while there is no rotation. */
+  /** The new root's public key, or undefined if no rotation is in progress. */
   #target: string | undefined;
   #begun: Micros = 0;
   #look: Timer | undefined;
-  /** Nodes that were told to renew their certificate. */
+  /** The nodes that were asked to renew their certificate. */
   readonly #told = new Set<string>();
-  /** Nodes that are about to change what they say of their certificate. */
+  /** The timers of nodes that are about to report new TLS information. */
   readonly #busy = new Map<string, Timer>();
 
-  /** `hears` tells whether a node is in the leader's reach. */
+  /** `isReachable` returns true if the leader can reach a node. */
   constructor(context: ControlContext, hears: (nodeID: string) => boolean) {
     this.#context = context;
     this.#hears = hears;
@@ -97,7 +99,7 @@ export class RootRotation implements ControlLoop {
     return node.TLSInfo?.CertIssuerPublicKey === this.#target;
   }
 
-  /** The next look is a whole number of intervals after the first. */
+  /** Schedules the next check, a whole number of intervals after the rotation's start. */
   #lookLater(): void {
     const { sim, store } = this.#context;
     const passed = (sim.now - this.#begun) % lookInterval;
@@ -116,13 +118,13 @@ export class RootRotation implements ControlLoop {
     }
     const next = others.filter(({ ID }) => !this.#told.has(ID)).slice(0, batch);
     for (const { ID } of next) this.#told.add(ID);
-    // Those that are away renew when they are back: nothing is to be looked at before.
+    // Unreachable nodes renew when they return, so they need no polling.
     const present = others.filter(({ Status }) => Status.State === 'ready');
     for (const { ID } of present) if (this.#told.has(ID)) this.#describeLater(ID, renewalTakes);
     if (present.length > 0 || others.some(({ ID }) => !this.#told.has(ID))) this.#lookLater();
   }
 
-  /** The node gets its certificate, or hears of its root, and its description says so. */
+  /** After a random delay, updates a node's TLS information with its new certificate or root. */
   #describeLater(nodeID: string, [least, most]: readonly [Micros, Micros]): void {
     if (this.#busy.has(nodeID)) return;
     const { store, random } = this.#context;

@@ -1,5 +1,5 @@
 import { sha256 as digest } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 
-/** SHA-256 of a text in UTF-8, as 64 hexadecimal digits. */
+/** Returns the SHA-256 of a UTF-8 text as 64 hex digits. */
 export const sha256 = (text: string): string => bytesToHex(digest(utf8ToBytes(text)));

@@ -2,7 +2,7 @@ import ipaddr from 'ipaddr.js';
 
 type Address = ipaddr.IPv4 | ipaddr.IPv6;
 
-/** An IPv4 (four decimal parts) or IPv6 address; IPv4 inside IPv6 is IPv4. */
+/** Parses a dotted IPv4 or an IPv6 address. An IPv4-mapped address becomes IPv4. */
 function parseAddress(text: string): Address | undefined {
   if (ipaddr.IPv4.isValidFourPartDecimal(text)) return ipaddr.IPv4.parse(text);
   if (!text.includes(':') || !ipaddr.IPv6.isValid(text)) return undefined;
@@ -10,7 +10,7 @@ function parseAddress(text: string): Address | undefined {
   return address.isIPv4MappedAddress() ? address.toIPv4Address() : address;
 }
 
-/** An address with the number of leading bits that count. */
+/** Parses a subnet into its address and prefix length. */
 function parseSubnet(text: string): { readonly base: Address; readonly bits: number } | undefined {
   const match = /^(.+)\/(\d{1,3})$/.exec(text);
   const base = match && parseAddress(match[1]!);
@@ -33,8 +33,8 @@ function contains(subnet: { readonly base: Address; readonly bits: number }, add
 }
 
 /**
- * Whether a node's address is the one, or in the subnet, that `node.ip` names (SCHED-35).
- * Undefined when the value is neither address nor subnet: then no operator matches.
+ * Returns true if a node's address equals the address, or lies in the subnet, of a `node.ip` constraint (SCHED-35).
+ * Returns undefined for an invalid value, which no operator matches.
  */
 export function matchesAddress(value: string, nodeAddress: string | undefined): boolean | undefined {
   const node = nodeAddress ? parseAddress(nodeAddress) : undefined;

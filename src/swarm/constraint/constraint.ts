@@ -10,17 +10,14 @@ export interface Constraint {
   readonly value: string;
 }
 
-/** What constraints look at. */
+/** The node fields that constraints can test. */
 export type ConstrainedNode = Pick<StoredNode, 'ID' | 'Role' | 'Spec' | 'Description' | 'Status'>;
 
 const operators: readonly ConstraintOperator[] = ['==', '!='];
 const keyPattern = /^[a-z_][a-z0-9\-_.]+$/i;
 const valuePattern = /^[a-z0-9:\-_\t\n\f\r .*()?+[\]\\^$|/]+$/i;
 
-/**
- * Reads placement constraints (SCHED-30).
- * Throws an Error with the engine's text (SCHED-31) at the first one that is malformed.
- */
+/** Parses placement constraints (SCHED-30). Throws the engine's error for the first malformed one (SCHED-31). */
 export function parseConstraints(expressions: readonly string[]): Constraint[] {
   return expressions.map(parseConstraint);
 }
@@ -36,12 +33,12 @@ function parseConstraint(expression: string): Constraint {
   return { key, operator, value };
 }
 
-/** Whether the node satisfies every constraint (SCHED-32). */
+/** Returns true if the node satisfies every constraint (SCHED-32). */
 export function nodeMatches(constraints: readonly Constraint[], node: ConstrainedNode): boolean {
   return constraints.every((constraint) => constraintHolds(constraint, node));
 }
 
-/** The first constraint that the node does not satisfy, with the node's own value; undefined when all hold. */
+/** Returns the first constraint that the node fails, with the node's value, or undefined if all hold. */
 export function failedConstraint(
   constraints: readonly Constraint[],
   node: ConstrainedNode,
@@ -50,7 +47,7 @@ export function failedConstraint(
   return constraint && { constraint, value: constrainedValue(constraint.key, node) };
 }
 
-/** Whether the node satisfies one constraint (SCHED-32, SCHED-35); an unknown key never does (SCHED-34). */
+/** Returns true if the node satisfies a constraint (SCHED-32, SCHED-35). An unknown key never matches (SCHED-34). */
 export function constraintHolds(constraint: Constraint, node: ConstrainedNode): boolean {
   if (constraint.key.toLowerCase() === 'node.ip') {
     const same = matchesAddress(constraint.value, node.Status.Addr);
@@ -65,8 +62,8 @@ const nodeLabels = 'node.labels.';
 const engineLabels = 'engine.labels.';
 
 /**
- * The node's value for a constraint key (SCHED-33): missing ones are the empty string, an unknown key gives undefined.
- * Keys ignore case, but the name of a label does not.
+ * Returns the node's value for a constraint key (SCHED-33): empty if missing, undefined for an unknown key. Keys ignore
+ * case, but label names don't.
  */
 export function constrainedValue(key: string, node: ConstrainedNode): string | undefined {
   const lower = key.toLowerCase();
@@ -97,7 +94,7 @@ function label(labels: Readonly<Record<string, string>> | undefined, name: strin
   return labels && Object.hasOwn(labels, name) ? labels[name]! : '';
 }
 
-/** The constraint as it is written on a command line. */
+/** Formats a constraint as on a command line. */
 export function constraintText(constraint: Constraint): string {
   return `${constraint.key}${constraint.operator}${constraint.value}`;
 }

@@ -1,4 +1,4 @@
-/** Placement constraints: reading and matching them (SCHED-30 to SCHED-36). Knows nodes, not tasks. */
+/** Parses placement constraints and matches them against nodes (SCHED-30 to SCHED-36). */
 export {
   type ConstrainedNode,
   type Constraint,

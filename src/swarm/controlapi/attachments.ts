@@ -3,20 +3,19 @@ import { StatusError } from '../status-error';
 import type { ControlAPIContext } from './context';
 import { required, write } from './context';
 
-/** A container of one node that wants onto a swarm network. */
+/** A request to attach a standalone container on one node to a swarm network. */
 export interface AttachmentRequest {
   readonly nodeID: string;
-  /** The network's ID. */
   readonly networkID: string;
   readonly containerID: string;
-  /** Addresses asked for by name, as with `--ip`. */
+  /** Static addresses requested for the container, as with `--ip`. */
   readonly addresses?: readonly string[];
   readonly aliases?: readonly string[];
 }
 
 /**
- * Makes the task without service that brings a plain container onto an attachable network (ALLOC-45). It runs when
- * the allocator and the scheduler are through with it. Throws PermissionDenied when the network is not attachable.
+ * Creates the serviceless task that attaches a standalone container to a network (ALLOC-45). The task runs once it is
+ * allocated and scheduled. Throws PermissionDenied if the network isn't attachable.
  */
 export function attachNetwork(context: ControlAPIContext, request: AttachmentRequest): StoredTask {
   const { sim, random } = context;
@@ -45,7 +44,7 @@ export function attachNetwork(context: ControlAPIContext, request: AttachmentReq
   );
 }
 
-/** Takes the task of a plain container away again. */
+/** Removes a standalone container's attachment task. */
 export function detachNetwork(context: ControlAPIContext, taskID: string): void {
   required(context, 'task', taskID);
   write(context, taskID, (tx) => tx.remove('task', taskID));

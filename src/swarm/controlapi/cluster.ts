@@ -6,7 +6,7 @@ import type { ControlAPIContext } from './context';
 import { versionOf, write } from './context';
 import { invalid } from './names';
 
-/** What `POST /swarm/update` may rotate besides. */
+/** The tokens and keys that `POST /swarm/update` should rotate. */
 export interface Rotation {
   readonly workerToken?: boolean;
   readonly managerToken?: boolean;
@@ -14,9 +14,9 @@ export interface Rotation {
 }
 
 /**
- * Updates the one cluster object: parts that the spec leaves out stay. Rotation replaces the secrets of join tokens
- * (CTRL-40) and the unlock key (CTRL-52); turning autolock on makes a key, off removes it (CTRL-50); a new
- * `ForceRotate` or another root certificate begins a root rotation, in place of the one that is in progress.
+ * Updates the cluster object, keeping the parts that the spec omits. Rotates join tokens (CTRL-40) and the unlock key
+ * (CTRL-52) on request. Turning autolock on creates a key, and off removes it (CTRL-50). A new `ForceRotate` or root
+ * certificate starts a root rotation, replacing any in progress.
  */
 export function updateCluster(
   context: ControlAPIContext,
@@ -35,7 +35,7 @@ export function updateCluster(
     const { UnlockKey: _, ...rest } = rotated;
     return tx.update('cluster', {
       ...rest,
-      // The root that was given is in effect now, and no answer ever shows it or its key.
+      // Drop the user's root certificate and key from the spec, so that no response shows them.
       Spec: spec.CAConfig ? { ...spec, CAConfig: withoutAuthority(spec.CAConfig) } : spec,
       JoinTokens: {
         Worker: rotation.workerToken ? newJoinToken(random, root) : Worker,
@@ -47,7 +47,7 @@ export function updateCluster(
   });
 }
 
-/** The unlock key, empty while autolock is off (CTRL-52). */
+/** Returns the unlock key, or an empty string while autolock is off (CTRL-52). */
 export function unlockKey(context: ControlAPIContext): string {
   return theCluster(context).UnlockKey ?? '';
 }
@@ -66,7 +66,7 @@ function merged(before: ClusterSpec, given: Partial<ClusterSpec>): ClusterSpec {
   return { ...before, ...spec, Name: before.Name };
 }
 
-/** Certificates have to last an hour at least (CTRL-42). */
+/** Validates a cluster's spec. Certificates must last at least an hour (CTRL-42). */
 function validateClusterSpec(spec: ClusterSpec): void {
   const expiry = spec.CAConfig?.NodeCertExpiry;
   if (expiry !== undefined && expiry !== 0 && expiry < minNodeCertExpiry) {
@@ -86,7 +86,7 @@ function withoutAuthority(config: NonNullable<ClusterSpec['CAConfig']>): Cluster
   return rest;
 }
 
-/** The cluster with the root that the spec asks for: the one that it gives, or a new one when it is to be changed. */
+/** Starts a rotation to the spec's root certificate, or to a generated one if `ForceRotate` changed. */
 function withRoot(cluster: StoredCluster, spec: ClusterSpec, context: ControlAPIContext): StoredCluster {
   const { SigningCACert = '', SigningCAKey = '', ForceRotate = 0 } = spec.CAConfig ?? {};
   const certificate = normalizedPEM(SigningCACert);
@@ -94,7 +94,7 @@ function withRoot(cluster: StoredCluster, spec: ClusterSpec, context: ControlAPI
   const From = cluster.RootRotation?.From ?? (cluster.TLSInfo as Required<TLSInfo>);
   const To = certificate ? readAuthority(certificate, SigningCAKey, context.sim.now) : newTrustRoot(context.random);
   if (To.TrustRoot === From.TrustRoot) {
-    // Back to the root that all know: nothing is left to do.
+    // Rotating back to the root that all nodes trust ends the rotation.
     const { RootRotation: _, ...rest } = cluster;
     return { ...rest, TLSInfo: From, RootRotationInProgress: false };
   }
@@ -104,7 +104,7 @@ function withRoot(cluster: StoredCluster, spec: ClusterSpec, context: ControlAPI
   if (To.TrustRoot === cluster.RootRotation?.To.TrustRoot) return cluster;
   return {
     ...cluster,
-    // The root that is trusted stays until all have certificates of the next one.
+    // The old root stays trusted until all nodes have certificates of the new one.
     TLSInfo: { ...To, TrustRoot: From.TrustRoot },
     RootRotationInProgress: true,
     RootRotation: { From, To },

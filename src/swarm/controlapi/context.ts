@@ -5,21 +5,25 @@ import type { Transaction } from '../store';
 import { StoreError } from '../store';
 import type { TaskCounts } from './service-statuses';
 
-/** What the control API asks of raft. */
+/** The control API's interface to raft. */
 interface Membership {
-  /** Whether the node is a member of the raft cluster. */
+  /** Returns true if the node is a raft member. */
   isMember(nodeID: string): boolean;
-  /** Whether enough managers stay reachable without it (CTRL-21). */
+  /** Returns true if a quorum stays reachable without this node (CTRL-21). */
   canRemoveMember(nodeID: string): boolean;
 }
 
 export interface ControlAPIContext extends ControlContext {
   readonly membership: Membership;
-  /** Kept for a living swarm, whose faces ask all the time; without them tasks are looked at when somebody asks. */
+  /**
+   * Task counts, maintained for a live swarm because views poll constantly. If absent, tasks are counted per request.
+   */
   readonly counts?: TaskCounts;
 }
 
-/** The object with this full ID; throws NotFound. Names and prefixes are the engine's affair (API-24). */
+/**
+ * Returns the object with this full ID, or throws NotFound. The engine resolves names and prefixes beforehand (API-24).
+ */
 export function required<K extends ObjectKind>({ store }: ControlContext, kind: K, id: string): StoredObjects[K] {
   const object = store.get(kind, id);
   if (!object) throw new StatusError('NotFound', `${kind} ${id} not found`);
@@ -27,8 +31,8 @@ export function required<K extends ObjectKind>({ store }: ControlContext, kind: 
 }
 
 /**
- * The version that a client says an object has. An update that was in time is in time again when it is played again: versions count all
- * that the managers wrote, and they may have written more or less by then.
+ * Converts a client's version index to the version to write with. An update that was current stays current in a replay,
+ * where the index may differ because the managers wrote more or less.
  */
 export function versionOf({ random }: ControlContext, { Version }: StoredObjects[ObjectKind], Index: number) {
   const known = random.given.give('version', Index === Version.Index ? 'present' : 'other');
@@ -36,8 +40,8 @@ export function versionOf({ random }: ControlContext, { Version }: StoredObjects
 }
 
 /**
- * One write of the control API: refusals of the store become gRPC statuses (CTRL-16, CTRL-17). `named` is what the
- * object is called in a name conflict. Without a leader the store's own error goes through.
+ * Runs a transaction and converts the store's conflicts to gRPC statuses (CTRL-16, CTRL-17). `named` is the object's
+ * name for a name conflict. The store's error for a missing leader passes through.
  */
 export function write<T>({ store }: ControlContext, named: string, action: (tx: Transaction) => T): T {
   try {

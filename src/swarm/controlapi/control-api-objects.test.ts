@@ -119,7 +119,7 @@ describe('nodes', () => {
     expect(refusal(() => role(manager, 'worker'))).toBe(
       'FailedPrecondition: attempting to demote the last manager of the swarm',
     );
-    // One that is promoted and does not manage yet is not the last one.
+    // A promoted node that isn't managing yet doesn't count as the last manager.
     const pending = addNode('worker', 'ready');
     role(pending, 'manager');
     expect(refusal(() => role(pending, 'worker'))).toBe("NotFound: can't find manager in raft memberlist");

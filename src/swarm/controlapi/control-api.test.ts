@@ -126,7 +126,7 @@ describe('creating services', () => {
     expect(refused(wrong)).toMatch(/DNS name/);
     expect(refused({ ...wrong, Name: 'a' })).toMatch(/memory/);
     expect(refused({ ...wrong, Name: 'a', task: { RestartPolicy: { Delay: -1 } } })).toMatch(/restart-delay/);
-    // The rest is as a 20.10 answers: references, image, mode, update, ports.
+    // The remaining checks run in 20.10's order: references, image, mode, update, ports.
     const Secrets = [{ SecretID: '', SecretName: 's' }];
     const job: Given = {
       Mode: { GlobalJob: {} },
@@ -273,7 +273,7 @@ describe('creating services', () => {
     expect(refused({ task: { Networks: [{ Target }] } })).toBe(
       'InvalidArgument: Service cannot be explicitly attached to the ingress network "ingress"',
     );
-    // The engine looks only at the networks of the task template.
+    // The engine checks only the task template's networks.
     expect(api.createService(spec({ Name: 'old', Networks: [{ Target }] })).ID).toBeTruthy();
     const ids = ['a', 'b', 'c'].map((Name) => api.createNetwork({ Name }).ID);
     const service = api.createService(spec({ task: { Networks: ids.map((id) => ({ Target: id })) } }));

@@ -8,7 +8,7 @@ import { listServiceStatuses } from './service-statuses';
 import { createService, getService, removeService, updateService } from './services';
 import { createVolume, removeVolume, updateVolume } from './volumes';
 
-/** Each of them takes the context first. */
+/** The control API's operations. Each takes the context as its first argument. */
 const operations = {
   createService,
   updateService,
@@ -37,9 +37,9 @@ const operations = {
 type Operations = typeof operations;
 
 /**
- * The managers' control API: the one way for users' wishes into the store. Every refusal is a StatusError with
- * SwarmKit's text and changes nothing; without a leader, writes fail with the store's own error (CTRL-5). IDs are full
- * IDs. What a spec leaves out is already decided when it comes here: the engine converts it (API-27).
+ * The managers' control API: the only path from user requests to the store. A refusal is a StatusError with SwarmKit's
+ * message, and changes nothing. Without a leader, writes throw the store's error (CTRL-5). IDs must be full IDs, and
+ * the engine has already filled in a spec's defaults (API-27).
  */
 export type ControlAPI = {
   readonly [Name in keyof Operations]: Operations[Name] extends (

@@ -1,3 +1,6 @@
-/** The managers' control API: checks users' wishes with SwarmKit's texts and writes them to the store. Not here: HTTP, names, filters. */
+/**
+ * The managers' control API, which validates requests with SwarmKit's messages and writes them to the store. HTTP, name
+ * lookup and filters live in the engine.
+ */
 export { type ControlAPI, controlAPI } from './control-api';
 export { TaskCounts } from './service-statuses';

@@ -12,8 +12,8 @@ import { invalid, validateName } from './names';
 const drivers: ReadonlySet<string> = new Set(['', 'overlay', 'bridge', 'host', 'macvlan', 'ipvlan']);
 
 /**
- * Creates a network; its subnets come later, or never (ALLOC-15). `hasDriver`: the manager's engine has a plugin for it. `id` comes
- * from a backup. Throws StatusError (ALLOC-18).
+ * Creates a network; the allocator adds its subnets later, if it can (ALLOC-15). `hasDriver` is true if the manager has
+ * a plugin for the driver. `id` comes from a backup. Throws StatusError (ALLOC-18).
  */
 export function createNetwork(
   context: ControlAPIContext,
@@ -119,7 +119,7 @@ function validateIPAMConfig(config: IPAMConfig | null | undefined): void {
 
 type Address = ipaddr.IPv4 | ipaddr.IPv6;
 
-/** Only the forms that Go reads: four decimal parts, or colons. */
+/** Parses an address, accepting only Go's forms: four decimal parts, or IPv6. */
 function parseAddress(text: string): Address | undefined {
   if (ipaddr.IPv4.isValidFourPartDecimal(text)) return ipaddr.IPv4.parse(text);
   return text.includes(':') && ipaddr.IPv6.isValid(text) ? ipaddr.IPv6.parse(text) : undefined;

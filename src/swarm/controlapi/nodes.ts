@@ -6,8 +6,8 @@ import type { ControlAPIContext } from './context';
 import { required, versionOf, write } from './context';
 
 /**
- * Sets a node's spec: availability, labels, desired role (CTRL-20, CTRL-26). Demotion is refused where it would end
- * the swarm or its quorum (CTRL-21).
+ * Sets a node's spec: availability, labels and desired role (CTRL-20, CTRL-26). Refuses a demotion that would remove
+ * the last manager or break the quorum (CTRL-21).
  */
 export function updateNode(context: ControlAPIContext, nodeID: string, version: number, Spec: NodeSpec): StoredNode {
   const node = required(context, 'node', nodeID);
@@ -31,8 +31,8 @@ function checkDemotion({ store, membership }: ControlAPIContext, nodeID: string)
 }
 
 /**
- * Removes a node that is not a manager and, without `force`, not READY (CTRL-23). Its tasks turn ORPHANED (ORCH-107)
- * and it may not come back under its ID.
+ * Removes a node that isn't a manager and, without `force`, isn't READY (CTRL-23). Its tasks become ORPHANED
+ * (ORCH-107), and its ID can't rejoin.
  */
 export function removeNode(
   context: ControlAPIContext,
@@ -41,7 +41,7 @@ export function removeNode(
 ): void {
   const { store, sim, membership } = context;
   const node = required(context, 'node', nodeID);
-  // One that was demoted a moment ago is a member still, and may go.
+  // A just-demoted node is still a raft member, but may be removed.
   if (node.Spec.Role === 'manager' && membership.isMember(nodeID)) {
     throw new StatusError(
       'FailedPrecondition',

@@ -5,8 +5,8 @@ import type { Store } from '../store';
 import { invalid } from './names';
 
 /**
- * Refuses published ports that another service has, by its spec or by what it was given (ALLOC-53). Host ports of two
- * services do not conflict here: the scheduler keeps them apart.
+ * Throws if another service has one of the published ports, in its spec or by allocation (ALLOC-53). Two host-mode
+ * ports don't conflict here, because the scheduler keeps them apart.
  */
 export function checkPortConflicts(store: Store, spec: ServiceSpec, serviceID?: string): void {
   const wanted = (spec.EndpointSpec?.Ports ?? []).filter((port) => port.PublishedPort);

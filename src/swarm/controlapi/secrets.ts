@@ -7,11 +7,14 @@ import type { ControlAPIContext } from './context';
 import { required, versionOf, write } from './context';
 import { invalid, validateObjectName } from './names';
 
-/** Payloads are smaller than this, in bytes (API-29). */
+/** The exclusive upper limits on payloads, in bytes (API-29). */
 const maxSecretSize = 512_000;
 const maxConfigSize = 1_024_000;
 
-/** Throws StatusError for a bad name or size (API-26, API-29) or a name that is taken (CTRL-17). `id` comes from a backup. */
+/**
+ * Creates a secret. Throws StatusError for an invalid name or size (API-26, API-29) or a taken name (CTRL-17). `id`
+ * comes from a backup.
+ */
 export function createSecret(context: ControlAPIContext, Spec: SecretSpec, id?: string): Secret {
   validateObjectName(Spec.Name);
   if (Spec.Driver) checkDriver(Spec.Driver);
@@ -21,7 +24,7 @@ export function createSecret(context: ControlAPIContext, Spec: SecretSpec, id?: 
   );
 }
 
-/** As `createSecret`. */
+/** Creates a config, with the same checks as `createSecret`. */
 export function createConfig(context: ControlAPIContext, Spec: ConfigSpec, id?: string): Config {
   validateObjectName(Spec.Name);
   checkSize('config', Spec.Data, maxConfigSize);
@@ -30,7 +33,7 @@ export function createConfig(context: ControlAPIContext, Spec: ConfigSpec, id?: 
   );
 }
 
-/** Sets a secret's labels; nothing else of it may change (CTRL-18). */
+/** Sets a secret's labels. Refuses any other change (CTRL-18). */
 export function updateSecret(context: ControlAPIContext, id: string, version: number, spec: SecretSpec): Secret {
   const secret = required(context, 'secret', id);
   checkLabelsOnly(secret.Spec, spec);
@@ -39,7 +42,7 @@ export function updateSecret(context: ControlAPIContext, id: string, version: nu
   return write(context, spec.Name, (tx) => tx.update('secret', { ...secret, Spec, Version }));
 }
 
-/** Sets a config's labels; nothing else of it may change (CTRL-18). */
+/** Sets a config's labels. Refuses any other change (CTRL-18). */
 export function updateConfig(context: ControlAPIContext, id: string, version: number, spec: ConfigSpec): Config {
   const config = required(context, 'config', id);
   checkLabelsOnly(config.Spec, spec);
@@ -48,21 +51,21 @@ export function updateConfig(context: ControlAPIContext, id: string, version: nu
   return write(context, spec.Name, (tx) => tx.update('config', { ...config, Spec, Version }));
 }
 
-/** Refused while a service's spec refers to it, tasks or not (API-29). */
+/** Removes a secret. Throws if any service's spec refers to it, even a service without tasks (API-29). */
 export function removeSecret(context: ControlAPIContext, id: string): void {
   const { Spec } = required(context, 'secret', id);
   checkUnused('secret', Spec.Name, usersOf(context.store, 'Secrets', 'SecretID', id));
   write(context, id, (tx) => tx.remove('secret', id));
 }
 
-/** As `removeSecret`. */
+/** Removes a config. Throws if any service's spec refers to it. */
 export function removeConfig(context: ControlAPIContext, id: string): void {
   const { Spec } = required(context, 'config', id);
   checkUnused('config', Spec.Name, usersOf(context.store, 'Configs', 'ConfigID', id));
   write(context, id, (tx) => tx.remove('config', id));
 }
 
-/** A secret may come from a plugin instead of having data; there are no plugins here. */
+/** Always throws, because the simulation has no secret driver plugins. */
 function checkDriver({ Name }: Driver): never {
   if (!Name) throw invalid('secret driver must have a name');
   throw new StatusError('Unknown', `plugin ${goQuote(Name)} not found`);
@@ -73,12 +76,12 @@ function checkSize(kind: string, data: string | undefined, limit: number): void 
   if (size === 0 || size >= limit) throw invalid(`${kind} data must be larger than 0 and less than ${limit} bytes`);
 }
 
-/** The number of bytes that a base64 text stands for. */
+/** Returns the decoded size of a base64 text in bytes. */
 function sizeOfBase64(text: string): number {
   return Math.floor((text.replace(/[=\s]+/g, '').length * 3) / 4);
 }
 
-/** A copy of a swarm learns the contents that it doesn't know. */
+/** Applies new labels. In a swarm's copy, also fills in contents that were unknown. */
 function relabelled<T extends SecretSpec>(before: T, { Labels = {}, Data }: SecretSpec): T {
   return { ...before, Labels, ...(before.Data === unknownContents && Data ? { Data } : {}) };
 }
@@ -90,7 +93,7 @@ function checkLabelsOnly(before: SecretSpec, now: SecretSpec): void {
   if (renamed || rewritten) throw invalid('only updates to Labels are allowed');
 }
 
-/** Names of the services whose spec refers to a secret or config. */
+/** Returns the names of the services whose spec refers to a secret or config. */
 function usersOf(store: Store, list: 'Secrets' | 'Configs', member: 'SecretID' | 'ConfigID', id: string): string[] {
   const names: string[] = [];
   for (const { Spec } of store.all('service')) {

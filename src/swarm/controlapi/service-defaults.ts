@@ -2,7 +2,7 @@ import type { RestartPolicy, ServiceSpec, UpdateConfig } from '../../api';
 
 const fiveSeconds = 5_000_000_000;
 
-/** Of updates and rollbacks that say nothing (ORCH-85). */
+/** The default settings of updates and rollbacks (ORCH-85). */
 const defaultUpdateConfig: UpdateConfig = {
   Parallelism: 1,
   FailureAction: 'pause',
@@ -11,12 +11,12 @@ const defaultUpdateConfig: UpdateConfig = {
   Order: 'stop-first',
 };
 
-/** Of tasks that say nothing (ORCH-50). */
+/** The default restart policy of tasks (ORCH-50). */
 const defaultRestartPolicy: RestartPolicy = { Condition: 'any', Delay: fiveSeconds, MaxAttempts: 0 };
 
 const defaultStopGracePeriod = 2 * fiveSeconds;
 
-/** A spec with the defaults written out, as `insertDefaults=true` shows it (API-31). */
+/** Returns a spec with its defaults filled in, as `insertDefaults=true` shows it (API-31). */
 export function interpolateService(spec: ServiceSpec): ServiceSpec {
   const { TaskTemplate } = spec;
   const container = TaskTemplate.ContainerSpec;

@@ -4,7 +4,7 @@ import type { StoredService, StoredTask } from '../objects';
 import type { Store } from '../store';
 import type { ControlAPIContext } from './context';
 
-/** How many tasks of each service run, and how many are to run: kept up to date, as faces ask for it all the time. */
+/** Counts each service's running and desired tasks incrementally, because views poll these numbers constantly. */
 export class TaskCounts {
   readonly #counts = new Map<string, { running: number; wanted: number }>();
 
@@ -23,7 +23,7 @@ export class TaskCounts {
     });
   }
 
-  /** Counts all tasks anew, as when the store was filled with what was stored. */
+  /** Recounts all tasks, for example after the store was restored. */
   recount(): void {
     this.#counts.clear();
     for (const task of this.#store.all('task')) this.#count(task, 1);
@@ -55,7 +55,7 @@ function countsAlike(a: StoredTask, b: StoredTask): boolean {
   );
 }
 
-/** How many tasks a service has, should have and has completed, as `GET /services?status=true` counts them (API-30). */
+/** Returns a service's running, desired and completed task counts for `GET /services?status=true` (API-30). */
 export function serviceStatus(store: Store, service: StoredService, counts?: TaskCounts): ServiceStatus {
   const { Replicated, Global, ReplicatedJob, GlobalJob } = service.Spec.Mode ?? {};
   if (counts && !ReplicatedJob && !GlobalJob) {
@@ -85,7 +85,7 @@ function willComplete(task: StoredTask): boolean {
   return task.DesiredState === 'complete' && compareTaskStates(task.Status.State, 'complete') < 0;
 }
 
-/** The statuses of those of the given services that exist, by ID (API-30). */
+/** Returns the statuses of services by ID, skipping unknown IDs (API-30). */
 export function listServiceStatuses(
   { store, counts }: ControlAPIContext,
   ids: readonly string[],

@@ -9,7 +9,10 @@ import { interpolateService } from './service-defaults';
 import { checkTaskLimit } from './task-limit';
 import { checkReferences, modeKind, validateNetworks, validateServiceSpec } from './validate-service';
 
-/** Creates a service; its tasks, ports and addresses come later. `id` comes from a backup. Throws StatusError in the order of API-25. */
+/**
+ * Creates a service; control loops add its tasks, ports and addresses later. `id` comes from a backup. Throws
+ * StatusError in the order of API-25.
+ */
 export function createService(context: ControlAPIContext, Spec: ServiceSpec, id?: string): StoredService {
   const { store, random, sim } = context;
   validateServiceSpec(Spec);
@@ -31,8 +34,8 @@ export function createService(context: ControlAPIContext, Spec: ServiceSpec, id?
 }
 
 /**
- * Updates a service that has exactly this version (CTRL-16), or rolls it back to its previous spec; then `spec` is
- * checked but not applied (API-28, ORCH-94, ORCH-95). Jobs begin a new iteration (ORCH-44).
+ * Updates a service if `version` is current (CTRL-16). A rollback validates `spec` but applies the previous spec
+ * (API-28, ORCH-94, ORCH-95). A job starts a new iteration (ORCH-44).
  */
 export function updateService(
   context: ControlAPIContext,
@@ -89,7 +92,7 @@ function rolledBack(stored: StoredService, now: string): StoredService {
   };
 }
 
-/** A service whose networks or ports changed is not allocated until the allocator says so. */
+/** Marks a service as unallocated if its networks or ports changed and need allocation. */
 function withAllocation(changed: StoredService, stored: StoredService): StoredService {
   const before = stored.Spec;
   const now = changed.Spec;
@@ -110,7 +113,7 @@ function nextIteration(service: StoredService, now: string): Pick<StoredService,
   return { JobStatus: { JobIteration: { Index }, LastExecution: now } };
 }
 
-/** What an update may not change (API-28). */
+/** Throws if an update changes the service's mode or name (API-28). */
 function checkUnchanged(before: ServiceSpec, now: ServiceSpec): void {
   if (modeKind(before.Mode) !== modeKind(now.Mode)) {
     throw new StatusError('Unimplemented', 'service mode change is not allowed');
@@ -118,14 +121,14 @@ function checkUnchanged(before: ServiceSpec, now: ServiceSpec): void {
   if (before.Name !== now.Name) throw new StatusError('Unimplemented', 'renaming services is not supported');
 }
 
-/** The deprecated place of networks cannot be changed alone (API-28). */
+/** Throws if an update changes the deprecated `Networks` field without the task template's networks (API-28). */
 function checkNetworksMoved(before: ServiceSpec, now: ServiceSpec): void {
   if (!same(before.Networks, now.Networks) && same(before.TaskTemplate.Networks, now.TaskTemplate.Networks)) {
     throw new StatusError('Unimplemented', 'networks must be migrated to TaskSpec before being changed');
   }
 }
 
-/** Ports in ingress mode need the ingress network (ALLOC-20). */
+/** Throws if a service has ingress ports but the ingress network is missing (ALLOC-20). */
 function checkIngress({ store }: ControlAPIContext, spec: ServiceSpec): void {
   if (!needsIngress(spec)) return;
   for (const network of store.all('network')) if (network.Spec.Ingress) return;
@@ -136,7 +139,7 @@ function isJob(spec: ServiceSpec): boolean {
   return spec.Mode?.ReplicatedJob !== undefined || spec.Mode?.GlobalJob !== undefined;
 }
 
-/** Whether two parts of specs say the same; order of members and absent ones do not count, an empty list is absent. */
+/** Compares parts of specs deeply, ignoring key order and absent fields. An empty list counts as absent. */
 function same(one: unknown, other: unknown): boolean {
   return canonical(one) === canonical(other);
 }
@@ -152,7 +155,7 @@ function canonical(value: unknown): string {
   return members.length === 0 ? '' : `{${members.map(([key, text]) => `${key}:${text}`).join(',')}}`;
 }
 
-/** A service, with `insertDefaults` as the defaults make it (API-31). */
+/** Returns a service, with its defaults filled in if `insertDefaults` is set (API-31). */
 export function getService(
   context: ControlAPIContext,
   id: string,

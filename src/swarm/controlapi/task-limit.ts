@@ -2,10 +2,12 @@ import type { ServiceSpec } from '../../api';
 import type { Store } from '../store';
 import { invalid } from './names';
 
-/** Tasks that the services of a swarm may ask for together: above the largest real swarms, and within a usual memory. */
+/**
+ * The limit on the tasks of all services together: more than the largest real swarms have, but within typical memory.
+ */
 export const mostTasks = 200_000;
 
-/** Services with fewer tasks are not summed up: it takes thousands of them to reach the limit. */
+/** Services with at most this many tasks skip the check, since it takes thousands of them to reach the limit. */
 const few = 100;
 
 /** Refuses more tasks than the simulation can hold. A real engine would accept them and run out of memory later. */

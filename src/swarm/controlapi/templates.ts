@@ -3,14 +3,14 @@ import type { TemplateValues } from '../spec-template';
 import { expandTemplate } from '../spec-template';
 import { invalid } from './names';
 
-/** A made-up task, as SwarmKit fills the templates of a new spec: its service has no labels. */
+/** The dummy task with which SwarmKit tests a new spec's templates. Its service has no labels. */
 const sample: TemplateValues = {
   service: { id: 'serviceid', name: 'servicename', labels: undefined },
   node: { id: 'nodeid', hostname: 'nodeHostname', architecture: 'architecture', os: 'os' },
   task: { id: '', name: 'servicename.1.', slot: '1' },
 };
 
-/** Throws when a template in the environment, mounts or hostname of a container cannot be filled. */
+/** Throws if a template in a container's environment, mounts or hostname can't be expanded. */
 export function validateTemplates(spec: ContainerSpec): void {
   for (const entry of spec.Env ?? []) {
     const equals = entry.indexOf('=');

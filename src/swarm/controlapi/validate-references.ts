@@ -1,7 +1,7 @@
 import type { ContainerSpec, FileTarget } from '../../api';
 import { invalid } from './names';
 
-/** Throws StatusError at the first reference of a container to a secret or config that is not well formed (API-25). */
+/** Throws StatusError for a container's first malformed reference to a secret or config (API-25). */
 export function validateReferences({ Secrets = [], Configs = [], Privileges }: ContainerSpec): void {
   validateTargets(
     'secret',
@@ -13,7 +13,7 @@ export function validateReferences({ Secrets = [], Configs = [], Privileges }: C
       return { id: ConfigID, name: ConfigName, file: File, target: File ?? Runtime };
     }),
   );
-  // The engine reads a credential spec from the config itself, so the task must have it without a file.
+  // The engine reads a credential spec directly from its config, which must therefore have a runtime target.
   const credential = Privileges?.CredentialSpec?.Config;
   if (credential && !Configs.some(({ ConfigID, Runtime }) => ConfigID === credential && Runtime)) {
     throw invalid(

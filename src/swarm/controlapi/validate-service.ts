@@ -5,8 +5,8 @@ import { invalid, validateName } from './names';
 import { validateTaskSpec } from './validate-task';
 
 /**
- * Throws StatusError at the first thing that SwarmKit does not take in a service's spec. The texts are those of API-25;
- * the order is the engine's own, as asked of a 20.10 with several mistakes at once.
+ * Throws StatusError for the first error in a service's spec, with the messages of API-25. The order of checks was
+ * recorded from engine 20.10.
  */
 export function validateServiceSpec(spec: ServiceSpec): void {
   validateName(spec.Name);
@@ -26,7 +26,7 @@ function validateUpdateConfig(config: UpdateConfig | undefined): void {
   }
 }
 
-/** Refuses ports that the mode can't have, and ports that come twice (ALLOC-32, ALLOC-53). */
+/** Refuses ingress ports in dnsrr mode, and duplicate published ports (ALLOC-32, ALLOC-53). */
 function validateEndpointSpec(spec: EndpointSpec | undefined): void {
   const published = new Set<string>();
   for (const port of spec?.Ports ?? []) {
@@ -48,7 +48,10 @@ function validateMode(spec: ServiceSpec): void {
   if ((ReplicatedJob || GlobalJob) && spec.UpdateConfig) throw invalid('Jobs may not have an update config');
 }
 
-/** ALLOC-35: a service names no ingress network. In the deprecated place of networks nobody looks. */
+/**
+ * Throws if a service attaches to the ingress network explicitly (ALLOC-35). The deprecated `Networks` field isn't
+ * checked.
+ */
 export function validateNetworks(store: Store, { TaskTemplate }: ServiceSpec): void {
   for (const { Target = '' } of TaskTemplate.Networks ?? []) {
     const network = store.get('network', Target);
@@ -57,7 +60,7 @@ export function validateNetworks(store: Store, { TaskTemplate }: ServiceSpec): v
   }
 }
 
-/** Every secret and config that a service refers to must exist under the name it gives (API-25). */
+/** Throws unless every secret and config that a service refers to exists under the given name (API-25). */
 export function checkReferences(store: Store, { TaskTemplate }: ServiceSpec): void {
   const { Secrets = [], Configs = [] } = TaskTemplate?.ContainerSpec ?? {};
   const secrets = Secrets.filter((one) => store.get('secret', one.SecretID)?.Spec.Name !== one.SecretName);
@@ -76,7 +79,7 @@ function refuseMissing(kind: string, names: readonly string[]): void {
   if (names.length > 0) throw invalid(`${kind}${names.length > 1 ? 's' : ''} not found: ${names.join(', ')}`);
 }
 
-/** The one mode that a spec has; an empty one is replicated (ORCH-4). */
+/** Returns the kind of a service's mode. An empty mode is replicated (ORCH-4). */
 export function modeKind(mode: ServiceMode | undefined): 'Replicated' | 'Global' | 'ReplicatedJob' | 'GlobalJob' {
   if (mode?.Global) return 'Global';
   if (mode?.ReplicatedJob) return 'ReplicatedJob';

@@ -10,7 +10,7 @@ import { validateReferences } from './validate-references';
 const minCPUs = 1_000_000;
 const minMemory = 4 * 1024 * 1024;
 
-/** Throws StatusError at the first thing that SwarmKit does not take in a task's spec, in its order (API-25). */
+/** Throws StatusError for the first error in a task's spec, checking in SwarmKit's order (API-25). */
 export function validateTaskSpec(spec: TaskSpec | undefined): void {
   validateResources(spec?.Resources?.Limits);
   validateResources(spec?.Resources?.Reservations);
@@ -21,7 +21,7 @@ export function validateTaskSpec(spec: TaskSpec | undefined): void {
   else if (!spec?.PluginSpec && !spec?.NetworkAttachmentSpec) throw invalid('TaskSpec: missing runtime');
 }
 
-/** Refuses less CPU or memory than a task can have (SCHED-60). */
+/** Refuses CPU or memory values below the minimum (SCHED-60). */
 function validateResources(resources: Resources | undefined): void {
   const { NanoCPUs = 0, MemoryBytes = 0 } = resources ?? {};
   if (NanoCPUs !== 0 && NanoCPUs < minCPUs) {
@@ -32,7 +32,7 @@ function validateResources(resources: Resources | undefined): void {
   }
 }
 
-/** A number as Go's `%g` prints it: below 0.0001 with an exponent of two digits. */
+/** Formats a number like Go's `%g`: below 0.0001, with a two-digit exponent. */
 function shortest(value: number): string {
   if (value === 0 || Math.abs(value) >= 1e-4) return String(value);
   return value.toExponential().replace(/e-(\d)$/, 'e-0$1');
@@ -43,7 +43,7 @@ function validateRestartPolicy(policy: RestartPolicy | undefined): void {
   if ((policy?.Window ?? 0) < 0) throw invalid('TaskSpec: restart-window cannot be negative');
 }
 
-/** SCHED-31: its errors have no code of their own. */
+/** Throws for malformed constraints, with the gRPC code Unknown (SCHED-31). */
 function validateConstraints(constraints: readonly string[] | undefined): void {
   try {
     parseConstraints(constraints ?? []);

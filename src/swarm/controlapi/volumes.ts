@@ -6,7 +6,7 @@ import type { ControlAPIContext } from './context';
 import { required, versionOf, write } from './context';
 import { invalid } from './names';
 
-/** Creates a cluster volume; its driver makes it later (ORCH-130). Throws StatusError for what it lacks. */
+/** Stores a cluster volume, which its driver creates later (ORCH-130). Throws StatusError if the spec is incomplete. */
 export function createVolume(context: ControlAPIContext, Spec: StoredVolume['Spec']): StoredVolume {
   if (!Spec.Name) throw invalid('meta: name must be provided');
   const { AccessMode, Secrets = [] } = Spec;
@@ -26,7 +26,7 @@ export function createVolume(context: ControlAPIContext, Spec: StoredVolume['Spe
   }
 }
 
-/** Sets a cluster volume's availability: nothing else of it may change. */
+/** Sets a cluster volume's availability, the only field that may change. */
 export function updateVolume(
   context: ControlAPIContext,
   id: string,
@@ -39,7 +39,9 @@ export function updateVolume(
   return write(context, Spec.Name, (tx) => tx.update('volume', { ...volume, Spec, Version }));
 }
 
-/** Marks a cluster volume for deletion: its driver has to delete it. Refused while it is in use; forced, it is gone at once. */
+/**
+ * Marks a cluster volume for deletion by its driver. Throws if it is in use. `force` removes it from the store at once.
+ */
 export function removeVolume(
   context: ControlAPIContext,
   id: string,

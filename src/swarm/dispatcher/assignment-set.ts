@@ -7,7 +7,10 @@ import type { Assignments } from './ports';
 /** Fields that the agent itself reports, or that change with every write. */
 const own: ReadonlySet<string> = new Set(['Status', 'Version', 'UpdatedAt']);
 
-/** Whether two versions of a task mean the same to its agent. Unchanged parts are the same objects. */
+/**
+ * Returns true if two versions of a task are equivalent for its agent. Relies on unchanged parts being identical
+ * objects.
+ */
 export function sameForAgent(a: StoredTask, b: StoredTask): boolean {
   return differsNowhere(a, b) && differsNowhere(b, a);
 }
@@ -19,12 +22,12 @@ function differsNowhere(a: StoredTask, b: StoredTask): boolean {
   return true;
 }
 
-/** A task concerns its node's agent from ASSIGNED on; finished ones too, as their containers stay until removed. */
+/** Returns true from ASSIGNED on. Finished tasks still concern the agent, as their containers stay until removed. */
 export function concernsAgent(task: StoredTask): boolean {
   return compareTaskStates(task.Status.State, 'assigned') >= 0;
 }
 
-/** All that a node is to run, keep or stop (ORCH-106). */
+/** Returns the complete set of tasks that a node must run, keep or stop (ORCH-106). */
 export function completeAssignments(store: Store, nodeID: string): Assignments {
   const update = [...store.tasksOnNode(nodeID).values()].filter(concernsAgent);
   return { type: 'complete', update, remove: [], ...references(store, update) };
@@ -40,7 +43,7 @@ export function incrementalAssignments(
 
 const noReferences = { secrets: [], configs: [] };
 
-/** The secrets and configs that tasks refer to, each once. */
+/** Returns the distinct secrets and configs that the tasks refer to. */
 function references(store: Store, tasks: readonly StoredTask[]): Pick<Assignments, 'secrets' | 'configs'> {
   if (store.count('secret') + store.count('config') === 0) return noReferences;
   const secrets = new Map<string, Secret>();

@@ -5,23 +5,23 @@ import type { Store } from '../store';
 import { completeAssignments, concernsAgent, incrementalAssignments, sameForAgent } from './assignment-set';
 import type { Agent } from './ports';
 
-/** A batch goes out when nothing was added for this long, or when it is full (ORCH-124). */
+/** A batch is sent after this long without changes, or when it is full (ORCH-124). */
 const batchingWaitTime = 100 * millisecond;
 const modificationBatchLimit = 100;
 
-/** What one node's agent is sent: first all of its tasks, then changes in batches. */
+/** Sends assignments to one node's agent: first all its tasks, then batches of changes. */
 export class AssignmentStream {
   readonly #sim: Simulation;
   readonly #store: Store;
   readonly #nodeID: string;
   readonly #agent: Agent;
-  /** Changed tasks by ID; undefined for those that are gone. */
+  /** The changed tasks by ID; undefined marks a removed task. */
   #changes = new Map<string, StoredTask | undefined>();
   #timer: Timer | undefined;
   #due: Micros = 0;
   #begun = false;
   #held = false;
-  /** It was stored while it was held, and what waited then isn't known any more. */
+  /** True if the stream was restored while held, so its pending changes are lost. */
   #missed = false;
   #ended = false;
 
@@ -32,18 +32,18 @@ export class AssignmentStream {
     this.#agent = agent;
   }
 
-  /** Whether the agent has still to hear of something. */
+  /** True if the agent may not have received all assignments. */
   get behind(): boolean {
     return !this.#begun || this.#held || this.#changes.size > 0;
   }
 
-  /** Goes on as it was stored: the agent has heard of everything, or hears of it all once the stream isn't held. */
+  /** Resumes a restored stream. An agent that was behind gets the complete set once the stream isn't held. */
   resume(behind: boolean): void {
     if (!behind) this.#begun = true;
     else if (this.#held) this.#missed = true;
   }
 
-  /** Sends the complete set, unless it went out already. */
+  /** Sends the complete set of assignments, unless it was already sent. */
   begin(): void {
     if (this.#begun || this.#ended) return;
     this.#begun = true;
@@ -52,7 +52,7 @@ export class AssignmentStream {
 
   changed(task: StoredTask, previous: StoredTask | undefined): void {
     if (!this.#begun || !concernsAgent(task)) return;
-    // States up to ASSIGNED are the managers'; later ones are the agent's own news (ORCH-13).
+    // Managers set the states up to ASSIGNED. Later states come from the agent and aren't echoed back (ORCH-13).
     const known = previous !== undefined && concernsAgent(previous);
     if (known && task.Status.State !== 'assigned' && sameForAgent(previous, task)) return;
     this.#add(task.ID, task);
@@ -62,7 +62,7 @@ export class AssignmentStream {
     if (this.#begun && concernsAgent(task)) this.#add(task.ID, undefined);
   }
 
-  /** While nothing gets through to the node, batches wait. */
+  /** Holds batches back while the node is unreachable, or resumes sending them. */
   hold(held: boolean): void {
     this.#held = held;
     if (held) return;

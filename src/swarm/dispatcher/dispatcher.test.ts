@@ -90,7 +90,7 @@ function join(id: string, agent: Agent = new TestAgent()): Session {
   return session;
 }
 
-/** A started dispatcher with one registered node. */
+/** Starts the dispatcher and registers one node. */
 function one(): { agent: TestAgent; session: Session } {
   addNode('n1');
   dispatcher.start();
@@ -146,7 +146,7 @@ describe('sessions', () => {
     );
     sim.runFor(8 * second);
     expect(() => dispatcher.register('n1', description, '', agent)).not.toThrow();
-    // An agent that comes back by itself is not told that its old session ended.
+    // An agent that registers again isn't notified of its old session's end.
     expect(agent.ended).toEqual([]);
   });
 
@@ -184,7 +184,7 @@ describe('heartbeats', () => {
   it('ORCH-101: nothing runs while all is well', () => {
     one();
     settle(second);
-    sim.runFor(minute); // the wait for nodes that did not register is over
+    sim.runFor(minute); // the registration timeout has passed
     expect(sim.next).toBeUndefined();
   });
 

@@ -12,14 +12,14 @@ import { defaultPeriod, Heartbeat, unknownGrace } from './heartbeat';
 import type { Agent, DispatcherPort, Session, TaskStatusReport } from './ports';
 import { RateLimit } from './rate-limit';
 
-/** Statuses are committed this often, or when there are this many (ORCH-124). */
+/** Task statuses are committed at this interval, or when the batch is full (ORCH-124). */
 const maxBatchInterval = 100 * millisecond;
 const maxBatchItems = 10_000;
-/** Most changes of one transaction (CTRL-10). */
+/** The maximum number of changes per transaction (CTRL-10). */
 const maxChanges = 200;
-/** After this long DOWN, a node's tasks are given up (ORCH-103). */
+/** A node's tasks become ORPHANED after it has been DOWN this long (ORCH-103). */
 const nodeDownPeriod = 24 * hour;
-/** A write that was refused for lack of a quorum is tried again. */
+/** The delay before retrying a write that failed for lack of a quorum. */
 const retryInterval = second;
 
 const heartbeatFailure = 'heartbeat failure';
@@ -31,61 +31,61 @@ interface NodeSession extends Session {
   readonly agent: Agent;
   readonly stream: AssignmentStream;
   readonly heartbeat: Heartbeat;
-  /** Runs while the node's heartbeats do not get through. */
+  /** The timer that marks the node DOWN. It runs only while heartbeats are lost. */
   expiry: Timer | undefined;
   expiresAt: Micros;
   /** Statuses that wait until the node is reachable again. */
   unsent: TaskStatusReport[];
   ended: boolean;
-  /** The agent closed it: no more is said to it. */
+  /** True if the agent closed the session, so it gets no more messages. */
   closed: boolean;
 }
 
-/** The dispatcher as it is stored. */
+/** The dispatcher's stored state. */
 export interface StoredDispatcher {
-  /** Nodes to which nothing gets through. */
+  /** The IDs of unreachable nodes. */
   readonly unreachable: readonly string[];
-  /** By node ID. */
+  /** The open sessions by node ID. */
   readonly sessions: Readonly<Record<string, StoredSession>>;
-  /** By node ID: when the tasks of a node that is DOWN are given up. */
+  /** For each DOWN node's ID, the time at which its tasks become ORPHANED. */
   readonly down: Readonly<Record<string, Micros>>;
-  /** Nodes that have not registered since the leader changed, and until when they may. */
+  /** The nodes that haven't registered since the leader changed, and their deadline. */
   readonly unknown?: { readonly nodes: readonly string[]; readonly until: Micros };
 }
 
 export interface StoredSession {
   readonly heartbeat: readonly [start: Micros, period: Micros];
-  /** When the node is given up, if its heartbeats still don't get through then. */
+  /** The time at which the node is marked DOWN unless its heartbeats resume. */
   readonly expiresAt?: Micros;
-  /** The agent has still to hear of something. */
+  /** True if the agent may not have received all assignments. */
   readonly behind?: boolean;
-  /** The agent ended it. */
+  /** True if the agent closed the session. */
   readonly closed?: boolean;
 }
 
-/** The agent of a session that was closed. */
+/** A no-op agent for restored sessions that were already closed. */
 const nobody: Agent = { assign: () => {}, nodeChanged: () => {}, sessionEnded: () => {} };
 
-/** What is to be written about a node. */
+/** A pending update of a node object. */
 interface NodeUpdate {
   readonly description: NodeDescription;
-  /** Given at registration: the node turns READY at this address (ORCH-105). */
+  /** The address from the node's registration. If set, the node becomes READY (ORCH-105). */
   readonly addr?: string;
 }
 
 /**
- * The dispatcher of the leader: sessions of the nodes' agents, their assignments, their statuses, their heartbeats
- * (ORCH-101 to 108, 124). It costs nothing while nothing changes: heartbeats that get through are not events.
+ * The leader's dispatcher, which handles agents' sessions, assignments, statuses and heartbeats (ORCH-101 to 108, 124).
+ * It costs nothing when idle, because successful heartbeats aren't events.
  */
 export class Dispatcher implements DispatcherPort, ControlLoop {
   readonly #context: ControlContext;
   readonly #sessions = new Map<string, NodeSession>();
-  /** Nodes to which nothing gets through; the network's state, so it outlives a leader. */
+  /** The IDs of unreachable nodes. This is network state, so it survives a change of leader. */
   readonly #unreachable = new Set<string>();
-  /** By node: agents that wait until they can have a session. */
+  /** The callbacks of agents that wait until they can register, by node ID. */
   readonly #awaited = new Map<string, () => void>();
   readonly #rateLimit = new RateLimit();
-  /** By node: gives its tasks up after 24 h DOWN (ORCH-103). */
+  /** The timers that orphan a node's tasks after 24 h DOWN, by node ID (ORCH-103). */
   readonly #down = new Map<string, Timer>();
   /** Nodes that have not registered since the leader changed (ORCH-104). */
   #unknown = new Set<string>();
@@ -118,7 +118,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     };
   }
 
-  /** Goes on where a stored leader was: no node has to register again. Their agents ask for their sessions. */
+  /** Restores a stored dispatcher without making nodes register again. Their agents then call `resume`. */
   restore({ unreachable, sessions, down, unknown }: StoredDispatcher, leads: boolean): void {
     for (const nodeID of unreachable) this.#unreachable.add(nodeID);
     if (!leads) return;
@@ -130,14 +130,14 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     }
   }
 
-  /** The session that a node's agent had when it was stored. */
+  /** Recreates the session that a node's agent had when the state was stored. */
   resume(nodeID: string, stored: StoredSession, agent: Agent): Session {
     const session = this.#resume(nodeID, stored, agent);
     session.stream.resume(stored.behind ?? false);
     return session;
   }
 
-  /** An agent that had still to hear of something when it was stored hears of it all. */
+  /** Schedules a complete set of assignments for an agent that was behind when the state was stored. */
   catchUp(nodeID: string, description: NodeDescription, addr: string): void {
     if (this.#unreachable.has(nodeID)) return;
     this.#nodeUpdates.set(nodeID, { description, addr });
@@ -151,8 +151,6 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     return session;
   }
 
-  // Leadership
-
   #begin(): void {
     this.#watch = this.#context.store.watch(['task', 'node'], (changes) => this.#react(changes));
   }
@@ -164,7 +162,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     for (const nodeID of [...this.#awaited.keys()]) this.#callAwaited(nodeID);
   }
 
-  /** Ends all sessions; the nodes turn DISCONNECTED if that can still be written (ORCH-105). */
+  /** Ends all sessions, and marks the nodes DISCONNECTED if the store still accepts writes (ORCH-105). */
   stop(): void {
     if (!this.#watch) return;
     this.#watch.stop();
@@ -186,7 +184,10 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     for (const session of sessions) this.#end(session, newManager);
   }
 
-  /** ORCH-104; nodes that are DOWN stay so, and their 24 hours begin anew (ORCH-103). */
+  /**
+   * Marks nodes UNKNOWN after a change of leader (ORCH-104). DOWN nodes stay DOWN, and their 24 hours restart
+   * (ORCH-103).
+   */
   #markNodesUnknown(): void {
     const { store, sim } = this.#context;
     for (const node of store.all('node')) {
@@ -198,7 +199,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     this.#missAt(sim.now + unknownGrace(this.#period()), this.#unknown);
   }
 
-  /** These nodes are given up if they have not registered by then. */
+  /** Marks these nodes DOWN at `time`, unless they have registered by then. */
   #missAt(time: Micros, nodes: Iterable<string>): void {
     this.#unknown = new Set(nodes);
     this.#unknownTimer = this.#context.sim.at(time, () => {
@@ -207,8 +208,6 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
       this.#nodesDown(missing, unknownFailure);
     });
   }
-
-  // Sessions
 
   register(nodeID: string, description: NodeDescription, addr: string, agent: Agent): Session {
     const { sim, store, random } = this.#context;
@@ -220,7 +219,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     }
     const before = this.#sessions.get(nodeID);
     if (before) {
-      // An agent that registers anew knows that its session ended.
+      // An agent that registers again already knows that its old session ended.
       if (before.agent === agent) before.closed = true;
       this.#end(before, 'a newer session of the node began');
     }
@@ -252,7 +251,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     return session;
   }
 
-  /** Writes what agents have told at once, and not with the next batch. */
+  /** Commits the agents' pending reports now, without waiting for the batch interval. */
   writeDown(): void {
     if (this.#taskUpdates.size + this.#nodeUpdates.size > 0) this.#processUpdates();
   }
@@ -283,7 +282,10 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     this.#armBatch();
   }
 
-  /** Whether a node's messages get through. A node that has left sends none, though it still counts as ready. */
+  /**
+   * Returns true if the leader receives a node's messages. A node that has left sends none, though it still counts as
+   * READY.
+   */
   hears(nodeID: string): boolean {
     return !this.#unreachable.has(nodeID) && !this.#sessions.get(nodeID)?.closed;
   }
@@ -302,7 +304,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     }
     const { heartbeat } = session;
     const { now } = this.#context.sim;
-    // The next beat may come too late, and the session ends although the node could be reached again.
+    // If the next heartbeat comes too late, the session expires although the node is reachable again.
     if (heartbeat.next(now) >= session.expiresAt) return;
     session.expiry?.cancel();
     session.expiry = undefined;
@@ -321,7 +323,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     session.expiry = this.#context.sim.at(time, () => this.#nodesDown([session.nodeID], heartbeatFailure));
   }
 
-  /** The agent is gone in an orderly way; its node is missed when the next beats stay away (CTRL-24, ORCH-101). */
+  /** Handles an agent's graceful exit. Its node is marked DOWN after the missed heartbeats (CTRL-24, ORCH-101). */
   #close(session: NodeSession): void {
     if (session.ended || session.closed) return;
     session.closed = true;
@@ -329,7 +331,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     this.#expireLater(session);
   }
 
-  /** A removed node is still told what to stop; then its next beat is refused (CTRL-23). */
+  /** Ends a removed node's session at its next heartbeat. Until then it still learns which tasks to stop (CTRL-23). */
   #endAtNextBeat(session: NodeSession): void {
     const { sim } = this.#context;
     sim.at(session.heartbeat.next(sim.now), () => this.#end(session, 'node removed'));
@@ -345,14 +347,12 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     if (!session.closed) session.agent.sessionEnded(reason);
   }
 
-  // Nodes that are gone
-
   #nodesDown(nodeIDs: readonly string[], message: string): void {
     if (!this.#writeStates(nodeIDs, 'down', message)) {
       const term = this.#watch;
       this.#context.sim.after(retryInterval, () => {
-        if (!term || this.#watch !== term) return; // another leader decides anew
-        // Who came back in the meantime is not down.
+        if (!term || this.#watch !== term) return; // a new leader decides for itself
+        // Skip the nodes that have reconnected in the meantime.
         this.#nodesDown(
           nodeIDs.filter((id) => this.#sessions.get(id)?.expiresAt !== Number.POSITIVE_INFINITY),
           message,
@@ -380,7 +380,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     this.#down.set(nodeID, timer);
   }
 
-  /** ORCH-103: only the state changes. */
+  /** Marks a node's unfinished tasks ORPHANED, changing only their state (ORCH-103). */
   #orphanTasks(nodeID: string): void {
     const { store } = this.#context;
     const tasks = [...store.tasksOnNode(nodeID).values()].filter(
@@ -393,7 +393,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     if (!written) this.#orphanLater(nodeID);
   }
 
-  /** Sets the state of nodes; false when the managers could not write it. */
+  /** Sets the state of nodes. Returns false if the write failed. */
   #writeStates(nodeIDs: readonly string[], State: NodeState, Message: string): boolean {
     const { store } = this.#context;
     const nodes = nodeIDs.flatMap((id) => store.get('node', id) ?? []);
@@ -401,8 +401,6 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
       tx.update('node', { ...node, Status: { ...node.Status, State, Message } });
     });
   }
-
-  // Statuses
 
   #report(session: NodeSession, reports: readonly TaskStatusReport[]): void {
     if (session.ended || session.closed) throw new StatusError('InvalidArgument', 'session invalid');
@@ -450,7 +448,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
         if (next) tx.update('node', next);
       });
     if (!written) {
-      // What came in since counts more than what could not be written.
+      // Requeue the failed updates; newer updates take precedence.
       this.#taskUpdates = new Map([...taskUpdates, ...this.#taskUpdates]);
       this.#nodeUpdates = new Map([...nodeUpdates, ...this.#nodeUpdates]);
       this.#armBatch(retryInterval);
@@ -458,8 +456,6 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     }
     for (const nodeID of nodeUpdates.keys()) this.#sessions.get(nodeID)?.stream.begin();
   }
-
-  // The store
 
   #react(changes: readonly Change[]): void {
     for (const change of changes) {
@@ -493,7 +489,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
     }
   }
 
-  /** Writes in transactions of at most 200 changes; false when the managers refused one (no quorum). */
+  /** Writes in transactions of at most 200 changes. Returns false if one was refused (no quorum). */
   #inBatches<T>(
     items: readonly T[],
     write: (tx: Parameters<Parameters<ControlContext['store']['update']>[0]>[0], item: T) => void,
@@ -518,7 +514,7 @@ export class Dispatcher implements DispatcherPort, ControlLoop {
   }
 }
 
-/** ORCH-12: a state never goes back; the same status again is no news. */
+/** Returns true if a status advances or changes the stored one. A state never goes back (ORCH-12). */
 function isNews(task: StoredTask, status: TaskStatus): boolean {
   const known = task.Status;
   const order = compareTaskStates(status.State, known.State);
@@ -528,7 +524,7 @@ function isNews(task: StoredTask, status: TaskStatus): boolean {
   return JSON.stringify(rest) !== JSON.stringify(status);
 }
 
-/** The node as its agent describes it; undefined when that changes nothing. */
+/** Applies an agent's description to its node. Returns undefined if nothing changes. */
 function describedNode(node: StoredNode, update: NodeUpdate): StoredNode | undefined {
   const sameDescription =
     node.Description === update.description || JSON.stringify(node.Description) === JSON.stringify(update.description);

@@ -1,21 +1,21 @@
 import type { Micros, Random } from '../../sim';
 import { millisecond, second } from '../../sim';
 
-/** The period that agents are told if the cluster does not say otherwise (ORCH-101). */
+/** The default heartbeat period of agents (ORCH-101). */
 export const defaultPeriod = 5 * second;
-/** The told period differs by up to this, so that nodes do not beat all at once. */
+/** The maximum jitter of the period, so that nodes don't all send heartbeats at once. */
 const epsilon = 500 * millisecond;
-/** A node is given up after so many periods without a beat. */
+/** A node is marked DOWN after this many periods without a heartbeat. */
 const grace = 3;
 
-/** How long a node may stay away after a change of leader: twice the grace of the plain period (ORCH-104). */
+/** Returns the time that a node has to register after a change of leader: twice the usual grace period (ORCH-104). */
 export function unknownGrace(period: Micros): Micros {
   return 2 * grace * period;
 }
 
 /**
- * The regular beat of one node. While it gets through nothing has to happen, so there are no events for it:
- * the times of the beats follow from its phase (ORCH-101).
+ * One node's heartbeat schedule. Successful heartbeats cause no events; their times are computed from the start and
+ * period (ORCH-101).
  */
 export class Heartbeat {
   readonly #start: Micros;
@@ -26,7 +26,7 @@ export class Heartbeat {
     this.#period = period;
   }
 
-  /** A beat of about this period, from now on. */
+  /** Starts a heartbeat now, with a random jitter on its period. */
   static begin(now: Micros, period: Micros, random: Random): Heartbeat {
     return new Heartbeat(now, Math.max(1, period + random.integer(-epsilon, epsilon)));
   }
@@ -35,13 +35,13 @@ export class Heartbeat {
     return [this.#start, this.#period];
   }
 
-  /** When the node is given up if no beat after `now` gets through. */
+  /** Returns the time at which the node is marked DOWN if all heartbeats after `now` are lost. */
   expiry(now: Micros): Micros {
     const beats = Math.floor((now - this.#start) / this.#period);
     return this.#start + (beats + grace) * this.#period;
   }
 
-  /** The first beat at or after `now`. */
+  /** Returns the time of the first heartbeat at or after `now`. */
   next(now: Micros): Micros {
     return this.#start + Math.ceil((now - this.#start) / this.#period) * this.#period;
   }

@@ -1,3 +1,3 @@
-/** The dispatcher: what the managers and the nodes' agents say to each other (ORCH-101 to 108, 124). */
+/** The dispatcher, which carries the messages between managers and the nodes' agents (ORCH-101 to 108, 124). */
 export { Dispatcher, type StoredDispatcher, type StoredSession } from './dispatcher';
 export * from './ports';

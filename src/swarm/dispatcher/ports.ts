@@ -1,23 +1,28 @@
 import type { Config, NodeDescription, Secret, TaskStatus } from '../../api';
 import type { StoredNode, StoredTask } from '../objects';
 
-/** What the dispatcher sends to a node's agent: at first the complete set, then changes (ORCH-106, ORCH-124). */
+/**
+ * A message from the dispatcher to a node's agent: first the complete set of tasks, then changes (ORCH-106, ORCH-124).
+ */
 export interface Assignments {
   readonly type: 'complete' | 'incremental';
   readonly update: readonly StoredTask[];
-  /** IDs of tasks that are gone from the store: the agent removes their containers (ORCH-122). */
+  /** IDs of tasks that were deleted from the store. The agent removes their containers (ORCH-122). */
   readonly remove: readonly string[];
   /** The secrets and configs that the tasks of `update` refer to. */
   readonly secrets: readonly Secret[];
   readonly configs: readonly Config[];
 }
 
-/** The side of a node that the dispatcher calls. Implemented by the daemon. */
+/** The dispatcher's interface to a node, implemented by the daemon. */
 export interface Agent {
   assign(assignments: Assignments): void;
-  /** The node object changed: role, load balancer addresses (ALLOC-44), labels. */
+  /** Called when the node's role, load balancer addresses (ALLOC-44) or labels change. */
   nodeChanged(node: StoredNode): void;
-  /** The session is over, by the manager's doing (node down, removed, leader changed): register again after a back-off. */
+  /**
+   * Called when the manager ends the session (node down or removed, leader changed). The agent registers again after a
+   * back-off.
+   */
   sessionEnded(reason: string): void;
 }
 
@@ -26,30 +31,38 @@ export interface TaskStatusReport {
   readonly status: TaskStatus;
 }
 
-/** An agent's open line to the dispatcher. */
+/** An agent's connection to the dispatcher. */
 export interface Session {
   readonly nodeID: string;
-  /** Hands in statuses; they are committed in batches of 100 ms (ORCH-124). Lower states than stored are dropped (ORCH-12). */
+  /**
+   * Reports task statuses, which are committed in batches every 100 ms (ORCH-124). States lower than the stored one are
+   * dropped (ORCH-12).
+   */
   report(reports: readonly TaskStatusReport[]): void;
-  /** The engine stops in an orderly way: the node turns DISCONNECTED or, leaving the swarm, DOWN (ORCH-105). */
+  /**
+   * Closes the session when the engine stops gracefully. The node becomes DISCONNECTED, or DOWN if it leaves the swarm
+   * (ORCH-105).
+   */
   close(): void;
 }
 
-/** The side of the managers that agents call. Implemented by the dispatcher. */
+/** The agents' interface to the managers, implemented by the dispatcher. */
 export interface DispatcherPort {
   /**
-   * A node begins a session: it turns READY, its description and address are refreshed (ORCH-105).
-   * Throws StatusError (`node not registered`, rate limit ORCH-108, no leader).
+   * Starts a node's session: the node becomes READY, with a refreshed description and address (ORCH-105). Throws
+   * StatusError for an unknown node, a missing leader or the rate limit (ORCH-108).
    */
   register(nodeID: string, description: NodeDescription, addr: string, agent: Agent): Session;
   /**
-   * Calls `run` once the node can have a session again: there is a leader in its reach, who knows the node. Undefined,
-   * and no call, when that is so already. Agents wait in this way rather than to knock at a door that is known to be shut.
-   * The result takes the wish back.
+   * Calls `run` once the node can reach a leader that knows it, so that agents needn't poll. Returns a function that
+   * cancels the wait. If the node can already register, returns undefined and never calls `run`.
    */
   awaitManager(nodeID: string, run: () => void): (() => void) | undefined;
-  /** Refreshes the description of a node with a session, as every 20 s when it changed. */
+  /** Updates the description of a node with a session. A real agent does so every 20 s if it changed. */
   describe(nodeID: string, description: NodeDescription): void;
-  /** Heartbeats of this node stop or go on getting through: cut cable, partition, power cut (ORCH-101). No timer runs while all is well. */
+  /**
+   * Sets whether a node's heartbeats arrive, for cuts, partitions and power loss (ORCH-101). No timer runs while they
+   * do.
+   */
   setReachable(nodeID: string, reachable: boolean): void;
 }

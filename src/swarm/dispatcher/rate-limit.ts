@@ -4,11 +4,11 @@ import { second } from '../../sim';
 const period = 8 * second;
 const most = 3;
 
-/** Registrations of nodes that come too often are refused: more than 3 in 8 s (ORCH-108). */
+/** Refuses a node's registrations beyond 3 in 8 s (ORCH-108). */
 export class RateLimit {
   readonly #recent = new Map<string, Micros[]>();
 
-  /** False when the node registered too often; such an attempt does not count for later ones. */
+  /** Returns false if the node registered too often. A refused attempt doesn't count towards the limit. */
   admit(nodeID: string, now: Micros): boolean {
     const recent = (this.#recent.get(nodeID) ?? []).filter((at) => now - at < period);
     if (recent.length >= most) return false;

@@ -5,8 +5,8 @@ import type { Store, Transaction } from '../store';
 import { copyOfTask } from '../store';
 
 /**
- * Moves a task's desired state forward to `desired`; what is already there or further stays (ORCH-13).
- * Returns the task as it is now, undefined when it is gone.
+ * Advances a task's desired state, and never moves it back (ORCH-13). Returns the current task, or undefined if it is
+ * gone.
  */
 export function setDesired(store: Store, tx: Transaction, taskID: string, desired: TaskState): StoredTask | undefined {
   const task = store.get('task', taskID);
@@ -16,7 +16,7 @@ export function setDesired(store: Store, tx: Transaction, taskID: string, desire
   return tx.replace('task', next);
 }
 
-/** After a service is gone: all its tasks are to be removed (ORCH-27). */
+/** Sets the desired state REMOVE on all tasks of a deleted service (ORCH-27). */
 export function removeTasksOfService(store: Store, serviceID: string): void {
   const tasks = [...store.tasksOfService(serviceID).keys()];
   if (tasks.length === 0) return;

@@ -7,15 +7,15 @@ import { sameSpec } from './spec-equality';
 
 interface Comparison {
   readonly same: boolean;
-  /** The task specs differ in `Placement` and in nothing else. */
+  /** True if the task specs differ only in `Placement`. */
   readonly onlyPlacement: boolean;
-  /** They differ in `PullOptions` and in nothing else. */
+  /** True if the task specs differ only in `PullOptions`. */
   readonly onlyLogin: boolean;
 }
 
 /**
- * Tells which tasks are out of date with one version of a service (ORCH-80). Most tasks of a service share one spec
- * object, so what two specs come to is remembered.
+ * Decides which tasks are out of date with one version of a service (ORCH-80). Comparisons are cached, since most tasks
+ * share one spec object.
  */
 export class DirtyCheck {
   readonly #service: StoredService;
@@ -26,7 +26,7 @@ export class DirtyCheck {
     this.#service = service;
   }
 
-  /** `node` is the one that the task is on, if it is on any. */
+  /** Returns true if a task needs an update. `node` is the task's node, if it has one. */
   isTaskDirty(task: StoredTask, node: StoredNode | undefined): boolean {
     const service = this.#service;
     if (task.SpecVersion && task.SpecVersion.Index === service.SpecVersion.Index) return false;
@@ -36,7 +36,7 @@ export class DirtyCheck {
     return !(same || hasPulled) || (task.Endpoint !== undefined && !this.#sameEndpoint(task.Endpoint.Spec));
   }
 
-  /** A slot with more than one live task is dirty, or whose only one is (ORCH-81). */
+  /** Returns true if a slot has several live tasks, or its only live task is dirty (ORCH-81). */
   isSlotDirty(slot: Slot, nodeOf: (task: StoredTask) => StoredNode | undefined): boolean {
     if (slot.length !== 1) return slot.length > 1;
     const task = slot[0]!;
@@ -66,7 +66,7 @@ export class DirtyCheck {
   }
 }
 
-/** Whether a task is out of date with its service (ORCH-80). */
+/** Returns true if a task is out of date with its service (ORCH-80). */
 export function isTaskDirty(service: StoredService, task: StoredTask, node: StoredNode | undefined): boolean {
   return new DirtyCheck(service).isTaskDirty(task, node);
 }

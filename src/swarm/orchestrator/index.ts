@@ -6,14 +6,13 @@ import { ReplicatedOrchestrator } from './replicated/orchestrator';
 import { TaskReaper } from './taskreaper/task-reaper';
 
 /**
- * The orchestrators: they make and end tasks so that there is what services ask for. They react to the store and write
- * to it; none of them calls another. Not here: where tasks run (scheduler), what they get (allocator), running them.
+ * The orchestrators, which create and stop tasks to match the services' specs. They communicate only through the store.
+ * Placing, allocating and running tasks happen elsewhere.
  */
 
 /**
- * All loops of this folder, in the order in which a new leader starts them. Each has a stream of chance of its own,
- * another one for each state of the store: loops of a later leader must not hand out the IDs of an earlier one's again,
- * also when they are given the same stream.
+ * Creates this folder's loops in the order in which a new leader starts them. Each gets its own random stream, which
+ * also depends on the store's index, so that a later leader never repeats an earlier leader's IDs.
  */
 export function createOrchestrators(context: ControlContext): ControlLoop[] {
   const life = context.store.index;

@@ -73,7 +73,7 @@ describe('new tasks', () => {
       for (const { action, object } of changes) if (action === 'create') drawn.push(object.ID);
     });
     for (let leader = 0; leader < 4; leader++) {
-      // As a swarm does that makes the context anew for each leader, the stream begins at its beginning.
+      // Restart the random stream for each leader, as a swarm does when it recreates the context.
       swarm.stopLoops();
       swarm.startLoops((context) => createOrchestrators({ ...context, random: new Random(1).stream('orchestrators') }));
       swarm.createService({ Name: `s${leader}`, Mode: { Replicated: { Replicas: 5 } } });

@@ -11,9 +11,8 @@ const noEndpoint: Endpoint = {};
 const noLabels = {};
 
 /**
- * A new task of a service with copies of what the service says now (ORCH-16): observed NEW, desired RUNNING.
- * Slots count from 1; 0 (or a node of its own) stands for tasks that are told apart by their node. A job's task gets
- * the present iteration.
+ * Builds a task from a service's current spec, with the state NEW and the desired state RUNNING (ORCH-16). Slots count
+ * from 1; slot 0 is for tasks identified by their node. A job's task gets the current iteration.
  */
 export function newTask(
   { store, sim, random }: ControlContext,
@@ -36,7 +35,7 @@ export function newTask(
     DesiredState: 'running',
     Endpoint: Spec.EndpointSpec ? endpointOf(Spec.EndpointSpec) : noEndpoint,
   };
-  // Set, not spread: so tasks of the same form have one hidden class, not one each.
+  // Assign instead of spreading, so that tasks of the same shape share one hidden class.
   if (slot > 0) task.Slot = slot;
   if (nodeID) task.NodeID = nodeID;
   if (logDriver) task.LogDriver = logDriver;

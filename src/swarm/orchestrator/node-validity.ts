@@ -3,12 +3,15 @@ import type { Constraint } from '../constraint';
 import { nodeMatches, parseConstraints } from '../constraint';
 import type { StoredNode } from '../objects';
 
-/** Missing, DOWN or drained: tasks on such a node are replaced. UNKNOWN and DISCONNECTED nodes are valid (ORCH-28). */
+/**
+ * Returns true if a node is missing, DOWN or drained, so that its tasks must be replaced. UNKNOWN and DISCONNECTED
+ * nodes are valid (ORCH-28).
+ */
 export function isInvalidNode(node: StoredNode | undefined): boolean {
   return node === undefined || node.Status.State === 'down' || node.Spec.Availability === 'drain';
 }
 
-/** Parsed placement constraints; none when there are none or they do not parse, which then match every node (ORCH-80). */
+/** Parses placement constraints. Malformed ones yield an empty list, which matches every node (ORCH-80). */
 export function constraintsOf(expressions: readonly string[] | undefined): Constraint[] {
   if (!expressions || expressions.length === 0) return [];
   try {
@@ -18,7 +21,7 @@ export function constraintsOf(expressions: readonly string[] | undefined): Const
   }
 }
 
-/** Whether a node meets a service's present placement constraints. */
+/** Returns true if a node meets a service's current placement constraints. */
 export function meetsConstraints(spec: ServiceSpec, node: StoredNode): boolean {
   const constraints = constraintsOf(spec.TaskTemplate.Placement?.Constraints);
   return constraints.length === 0 || nodeMatches(constraints, node);

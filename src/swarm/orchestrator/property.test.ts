@@ -7,7 +7,7 @@ import { minute, second } from '../../sim';
 import { isInvalidNode } from './node-validity';
 import { FakeSwarm, images } from './testing/fake-swarm';
 
-/** One thing that somebody does, or that happens. Numbers pick among what is there. */
+/** One user action or failure. Its numbers select among the existing objects. */
 type Step =
   | { readonly do: 'create'; readonly global: boolean; readonly replicas: number }
   | { readonly do: 'scale'; readonly which: number; readonly replicas: number }
@@ -50,7 +50,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ do: fc.constant('wait' as const), time }),
 );
 
-/** Two services, and then up to as many steps. */
+/** Generates a history that creates two services and then has up to `maxLength` steps. */
 function history(maxLength: number): fc.Arbitrary<Step[]> {
   const begin: Step[] = [
     { do: 'create', global: false, replicas: 5 },
@@ -126,7 +126,7 @@ function apply(swarm: FakeSwarm, step: Step): void {
   }
 }
 
-/** Plays a history and watches that no state ever goes back. */
+/** Runs a history and checks that no task's state ever goes back. */
 function play(seed: number, steps: readonly Step[]): FakeSwarm {
   const swarm = new FakeSwarm({ seed });
   for (const name of nodes) swarm.addNode(name);
@@ -145,7 +145,7 @@ function play(seed: number, steps: readonly Step[]): FakeSwarm {
   return swarm;
 }
 
-/** Ends all trouble: every node is up and active, every image works, and there is time enough. */
+/** Makes all nodes active and all images work, then lets the swarm converge. */
 function settle(swarm: FakeSwarm): void {
   for (const [index, name] of nodes.entries()) {
     apply(swarm, { do: 'power', node: index, on: true });
@@ -212,7 +212,8 @@ describe('orchestrators over random histories', () => {
         for (const task of swarm.store.all('task')) {
           if (!task.ServiceID || task.Spec.ForceUpdate !== 1) continue;
           const slot = swarm.store.tasksInSlot(task.ServiceID, task.Slot, task.NodeID);
-          // The task before the last is still stopping when the reaper looks: one more may stay until the next time.
+          // The previous task may still be stopping when the reaper runs, so one extra task may stay until its next
+          // run.
           expect(slot.size).toBeLessThanOrEqual(limit + 1);
         }
       }),
@@ -227,7 +228,7 @@ describe('orchestrators over random histories', () => {
         swarm.run(1);
         for (const task of swarm.store.all('task')) {
           if (!task.NodeID || compareTaskStates(task.DesiredState, 'running') > 0) continue;
-          // A start-first update that began before makes its task all the same, as the engine's does (ORCH-88).
+          // A start-first update in progress still creates its task, as in the engine (ORCH-88).
           const service = task.ServiceID ? swarm.store.get('service', task.ServiceID) : undefined;
           const { UpdateStatus, Spec } = service ?? {};
           // A second change of the service clears the status while that update goes on.

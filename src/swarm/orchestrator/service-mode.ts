@@ -2,7 +2,7 @@ import type { Service, ServiceSpec } from '../../api';
 
 export type ModeName = 'replicated' | 'global' | 'replicated-job' | 'global-job';
 
-/** The one mode of a service; an empty mode is replicated (ORCH-4). */
+/** Returns a service's mode. An empty mode is replicated (ORCH-4). */
 export function modeOf(spec: ServiceSpec): ModeName {
   const mode = spec.Mode;
   if (mode?.Global) return 'global';
@@ -25,7 +25,7 @@ export function isJob(service: Service | undefined): boolean {
   return mode === 'replicated-job' || mode === 'global-job';
 }
 
-/** The number of slots that a replicated service should have; 1 when it is left out (ORCH-4). */
+/** Returns a replicated service's replica count; the default is 1 (ORCH-4). */
 export function replicasOf(spec: ServiceSpec): number {
   return spec.Mode?.Replicated?.Replicas ?? 1;
 }

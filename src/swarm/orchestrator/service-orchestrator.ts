@@ -7,8 +7,8 @@ import { isLive } from './slot';
 import { UpdateSupervisor } from './update/supervisor';
 
 /**
- * The loop that replicated and global services share: it collects what a batch of changes asks for, restarts tasks, lets
- * the updater judge, and then reconciles services.
+ * The base loop of the replicated and global orchestrators. For each batch of changes, it restarts tasks, notifies the
+ * updater, and then reconciles services.
  */
 export abstract class ServiceOrchestrator implements ControlLoop {
   protected readonly context: ControlContext;
@@ -25,9 +25,9 @@ export abstract class ServiceOrchestrator implements ControlLoop {
     this.updates = new UpdateSupervisor(context, this.restarts);
   }
 
-  /** Whether a service has this orchestrator's mode. */
+  /** Returns true if a service has this orchestrator's mode. */
   protected abstract isOwn(service: StoredService | undefined): service is StoredService;
-  /** Looks at the tasks that a new leader finds (ORCH-59). */
+  /** Checks the existing tasks when a new leader starts (ORCH-59). */
   protected abstract checkTasks(): void;
   protected abstract taskChanged(change: Change & { readonly kind: 'task' }): void;
   protected abstract nodeChanged(node: StoredNode, removed: boolean): void;
@@ -52,7 +52,7 @@ export abstract class ServiceOrchestrator implements ControlLoop {
     this.toRestart.clear();
   }
 
-  /** A service of this mode came or changed. */
+  /** Queues a created or changed service of this mode for reconciliation. */
   protected serviceChanged({ ID }: StoredService): void {
     this.toReconcile.add(ID);
   }
@@ -73,8 +73,8 @@ export abstract class ServiceOrchestrator implements ControlLoop {
         else this.serviceChanged(change.object);
       }
     }
-    // Restarts come before the updater's judgement: a task that fails an update is replaced with the spec that made it
-    // fail, and a rollback then replaces it once more, as is seen on real engines.
+    // Restart before notifying the updater: as in real engines, a task that fails an update is first replaced with the
+    // failing spec, and a rollback then replaces it again.
     this.#restartTasks();
     for (const change of changes) this.updates.observe(change);
     this.#reconcileServices();

@@ -1,7 +1,7 @@
-/** Members that tell an unset value from a zero one: they are pointers in the engine. */
+/** Fields for which unset differs from zero, because they are pointers in the engine. */
 const distinguishesUnset: ReadonlySet<string> = new Set(['Init', 'Delay']);
 
-/** Words that an unset member stands for, by the member's name. */
+/** The default values of unset string fields, by field name. */
 const defaultWords: ReadonlyMap<string, string> = new Map([
   ['Mode', 'vip'],
   ['Protocol', 'tcp'],
@@ -9,7 +9,7 @@ const defaultWords: ReadonlyMap<string, string> = new Map([
   ['Condition', 'any'],
 ]);
 
-/** Whether a value is what an unset member stands for: zero, empty text, false, an empty list or an empty object. */
+/** Returns true for a zero value: 0, an empty string, false, an empty list or an empty object. */
 function isZero(value: unknown): boolean {
   if (value === undefined || value === null || value === 0 || value === '' || value === false) return true;
   if (Array.isArray(value)) return value.length === 0;
@@ -22,8 +22,8 @@ function isUnset(key: string, value: unknown): boolean {
 }
 
 /**
- * Whether two specs say the same, member by member. Specs are compared after they went through the engine's
- * conversion, so an unset member equals a zero one (ORCH-80, ORCH-83).
+ * Compares two specs field by field. An unset field equals a zero one, as after the engine's conversion (ORCH-80,
+ * ORCH-83).
  */
 export function sameSpec(a: unknown, b: unknown): boolean {
   if (a === b) return true;

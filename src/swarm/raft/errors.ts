@@ -1,12 +1,12 @@
 import { StatusError } from '../status-error';
 
-/** While no leader can be reached: at first requests run into their time limit, later they are refused (CTRL-4, CTRL-5). */
+/** The errors while no leader is reachable: requests first time out, and are later refused (CTRL-4, CTRL-5). */
 export const deadlineExceeded = 'context deadline exceeded';
 export const lostQuorum =
   "The swarm does not have a leader. It's possible that too few managers are online. " +
   'Make sure more than half of the managers are online.';
 
-/** Raft's own refusals that clients may see (CTRL-6). */
+/** Raft's own error messages that clients may see (CTRL-6). */
 export const raftErrors = {
   lostLeadership: 'raft: failed to process the request: node lost leader status',
   memberUnknown: 'raft: member unknown',
@@ -19,7 +19,7 @@ export function raftError(text: (typeof raftErrors)[keyof typeof raftErrors]): S
   return new StatusError('Unknown', text);
 }
 
-/** A leader without a quorum cannot commit now; who asked it may wait for what comes of that (CTRL-5). */
+/** Thrown when a leader without a quorum can't commit. The caller may wait for the outcome (CTRL-5). */
 export class UncommittedError extends StatusError {
   constructor() {
     super('DeadlineExceeded', deadlineExceeded);

@@ -4,12 +4,12 @@ const reinitialize =
   'The only way to restore a swarm that has lost consensus is to reinitialize it with `--force-new-cluster`. ' +
   'Use `--force` to suppress this message.';
 
-/** The refusal for a manager that wants to leave without force (CTRL-24). */
+/** Returns the error message for a manager that tries to leave without `--force` (CTRL-24). */
 export function leaveRefusal(raft: Raft, nodeID: string): string {
   const total = raft.members.length;
   const reachable = raft.reachableCount;
   let text = 'You are attempting to leave the swarm on a node that is participating as a manager. ';
-  // Without a quorum nothing more is known, and nothing more is said.
+  // Without a quorum, the engine can't count the managers and omits the details.
   if (!raft.isMember(nodeID) || raft.errorFor(nodeID)) return `${text}${reinitialize}`;
   if (total === 1) {
     return `${text}Removing the last manager erases all current state of the swarm. Use \`--force\` to ignore this message. `;

@@ -17,7 +17,7 @@ let raft: Raft;
 let roles: RoleManager;
 let log: string[];
 
-/** A store and its raft, as before a swarm begins. */
+/** Creates an empty store and its raft. */
 function begin(seed: number): void {
   sim = new Simulation({ seed, start: 0 });
   store = new Store(sim, { freeze: true });
@@ -59,7 +59,7 @@ function wish(id: string, Role: NodeRole): void {
   store.update((tx) => tx.update('node', { ...node(id), Spec: { ...node(id).Spec, Role } }));
 }
 
-/** A swarm of so many managers, m1 leading. */
+/** Creates a swarm of `count` managers, with m1 as the leader. */
 function managers(count: number): string[] {
   const ids = Array.from({ length: count }, (_, index) => `m${index + 1}`);
   raft.bootstrap('m1', '10.0.0.1:2377');
@@ -181,7 +181,7 @@ describe('quorum and leader', () => {
     expect(() => raft.addMember('m3', '')).toThrow(lost);
   });
 
-  /** When the request came and went, in seconds since now, and what it heard. */
+  /** Sends a request after `at` seconds, and records its result and its end time in seconds from now. */
   function request(at: number, nodeID?: string): { end?: number; text?: string } {
     const heard: { end?: number; text?: string } = {};
     const begin = sim.now;

@@ -5,59 +5,60 @@ import type { ControlContext } from '../control-loop';
 import { StatusError } from '../status-error';
 import { deadlineExceeded, lostQuorum, raftError, raftErrors, UncommittedError } from './errors';
 
-/** One heartbeat a tick; an election comes after 10 to 19 ticks without one (CTRL-1). */
+/** The leader sends one heartbeat per tick. An election starts after 10 to 19 ticks without one (CTRL-1). */
 const tick = second;
 const electionTicks = 10;
-/** A leader that is gone is believed in for an election timeout; ticks without one count from then on (CTRL-4). */
+/**
+ * The time for which managers still assume that a lost leader is alive. Leaderless ticks count from its end (CTRL-4).
+ */
 const believe = electionTicks * tick;
-/** A request waits for a leader no longer than this (CTRL-4). */
+/** The longest time that a request waits for a leader (CTRL-4). */
 const requestTimeout = 20 * second;
 
 interface Member {
   readonly nodeID: string;
   readonly addr: string;
   reachable: boolean;
-  /** Since when it is away from the majority. */
+  /** The time at which the member lost contact with the majority. */
   awaySince?: Micros;
 }
 
-/** The managers as they are stored. */
+/** The stored state of the raft cluster. */
 export interface StoredRaft {
   readonly members: readonly Readonly<Member>[];
-  /** Managers that a forced new cluster left behind. */
+  /** The managers that `--force-new-cluster` left behind. */
   readonly lost: readonly string[];
   readonly leader?: string;
-  /** From when on the managers know that they have no leader. */
+  /** The time from which the managers know that they have no leader. */
   readonly leaderlessFrom?: Micros;
-  /** When the next leader is elected, and when a leader without a majority steps down. */
+  /** The times of the next election, and at which a leader without a majority steps down. */
   readonly electionAt?: Micros;
   readonly stepDownAt?: Micros;
 }
 
-/** Told when a manager begins and ceases to lead: its control loops run in between (CTRL-8). */
+/** Callbacks for when a manager gains and loses leadership. Its control loops run in between (CTRL-8). */
 export interface Leadership {
   becomeLeader(nodeID: string): void;
   loseLeadership(nodeID: string): void;
 }
 
 /**
- * Who the managers are, which of them leads, and whether they can write (CTRL-1 to 9, 20 to 22, 31).
- * No messages are exchanged: an election is one event, and a cluster with a leader and a quorum has none at all.
- * Members are seen from the side of the network that has the majority; who is not there is not reachable.
+ * Models raft membership, leadership and quorum (CTRL-1 to 9, 20 to 22, 31). No messages are exchanged: an election is
+ * one event, and a healthy cluster has none. Reachability is seen from the majority's side of a partition.
  */
 export class Raft {
   readonly #context: ControlContext;
   readonly #members = new Map<string, Member>();
-  /** Managers that a forced new cluster left behind. */
+  /** The managers that `--force-new-cluster` left behind. */
   readonly #lost = new Set<string>();
   #leader: string | undefined;
-  /** From when on the managers know that they have no leader; undefined while there is one. */
+  /** The time from which the managers know that they have no leader; undefined while they have one. */
   #leaderlessFrom: Micros | undefined;
   #election: Timer | undefined;
   #stepDown: Timer | undefined;
   leadership: Leadership = { becomeLeader: () => {}, loseLeadership: () => {} };
 
-  /** Guards the store from now on: without a leader and a quorum it refuses writes (CTRL-5). */
+  /** Installs a guard that makes the store refuse writes without a leader and a quorum (CTRL-5). */
   constructor(context: ControlContext) {
     this.#context = context;
     context.store.guard = () => this.check();
@@ -74,7 +75,7 @@ export class Raft {
     };
   }
 
-  /** Takes over what was stored. The leader goes on to lead: nobody is told. */
+  /** Restores stored state. The stored leader keeps leading, and no callback is called. */
   restore({ members, lost, leader, leaderlessFrom, electionAt, stepDownAt }: StoredRaft): void {
     for (const member of members) this.#members.set(member.nodeID, { ...member });
     for (const nodeID of lost) this.#lost.add(nodeID);
@@ -93,7 +94,7 @@ export class Raft {
     return [...this.#members.keys()];
   }
 
-  /** Whether more than half of the members are there (CTRL-2). */
+  /** True if more than half of the members are reachable (CTRL-2). */
   get hasQuorum(): boolean {
     return this.reachableCount >= quorum(this.#members.size);
   }
@@ -108,7 +109,7 @@ export class Raft {
     return this.#members.has(nodeID);
   }
 
-  /** As the API shows it; undefined for nodes that are no members (CTRL-31). */
+  /** Returns a node's `ManagerStatus` for the API, or undefined if it isn't a member (CTRL-31). */
   status(nodeID: string): ManagerStatus | undefined {
     const member = this.#members.get(nodeID);
     if (!member) return undefined;
@@ -116,21 +117,21 @@ export class Raft {
     return { ...(nodeID === this.#leader ? { Leader: true } : {}), Reachability, Addr: member.addr };
   }
 
-  /** Throws when the managers cannot write now, with the text that a client gets (CTRL-5). */
+  /** Throws the client's error if the managers can't write now (CTRL-5). */
   check(): void {
     const error = this.error;
     if (error) throw error;
   }
 
-  /** Why the managers cannot write now; undefined when they can. */
+  /** The error that a write would get now, or undefined if writes are possible. */
   get error(): StatusError | undefined {
     if (this.#leader === undefined) return leaderless(this.#context.sim.now, this.#leaderlessFrom);
     return this.hasQuorum ? undefined : new UncommittedError();
   }
 
   /**
-   * Why a manager cannot answer requests now: they all go through the leader (CTRL-3). A leader without a quorum answers
-   * what only reads, until it steps down. A member that is away from the majority has no leader.
+   * Returns the error if a manager can't serve requests, which all go through the leader (CTRL-3). A leader without a
+   * quorum serves reads until it steps down. A member cut off from the majority has no leader.
    */
   errorFor(nodeID: string): StatusError | undefined {
     if (nodeID === this.#leader) return undefined;
@@ -139,9 +140,9 @@ export class Raft {
   }
 
   /**
-   * Calls `done` once the managers can write, or the one asked can serve: at once, or when it looked again after a
-   * second (CTRL-4). With an error when the quorum was lost for good before the request came, or after the 20 s that a
-   * request may take; and when a leader that was to write steps down (CTRL-6).
+   * Calls `done` once the managers can write, or the manager `nodeID` can serve, polling every second (CTRL-4). Passes
+   * an error if the quorum was already lost for good, after the 20 s timeout, or if the proposing leader steps down
+   * (CTRL-6).
    */
   whenWritable(done: (error?: StatusError) => void, nodeID?: string): void {
     const { sim } = this.#context;
@@ -160,30 +161,28 @@ export class Raft {
     else ask();
   }
 
-  // Members
-
-  /** The first member of a new swarm: it leads at once. */
+  /** Starts a new raft cluster, whose only member leads at once. */
   bootstrap(nodeID: string, addr: string): void {
     this.#members.clear();
     this.#members.set(nodeID, { nodeID, addr, reachable: true });
     this.#lead(nodeID);
   }
 
-  /** A manager joins. Throws as `check` does. */
+  /** Adds a manager. Throws if the managers can't write. */
   addMember(nodeID: string, addr: string): void {
     if (this.#members.has(nodeID)) return;
     this.check();
     this.#members.set(nodeID, { nodeID, addr, reachable: true });
   }
 
-  /** Whether enough managers stay reachable without this one (CTRL-21). */
+  /** Returns true if a quorum stays reachable without this member (CTRL-21). */
   canRemoveMember(nodeID: string): boolean {
     let reachable = 0;
     for (const member of this.#members.values()) if (member.reachable && member.nodeID !== nodeID) reachable++;
     return reachable >= quorum(this.#members.size - 1);
   }
 
-  /** A manager is no longer one. Throws when it is none, or when too few would stay (CTRL-6). */
+  /** Removes a manager. Throws if it isn't a member, or if the quorum would be lost (CTRL-6). */
   removeMember(nodeID: string): void {
     this.check();
     if (!this.#members.has(nodeID)) throw raftError(raftErrors.memberUnknown);
@@ -192,7 +191,7 @@ export class Raft {
     this.#settle();
   }
 
-  /** A manager's process or network stops or works again. */
+  /** Records that a manager's process or network failed or recovered. */
   setReachable(nodeID: string, reachable: boolean): void {
     const member = this.#members.get(nodeID);
     if (!member || member.reachable === reachable) return;
@@ -202,7 +201,7 @@ export class Raft {
     this.#settle();
   }
 
-  /** `swarm init --force-new-cluster`: this manager goes on alone with all objects (CTRL-9). */
+  /** Implements `swarm init --force-new-cluster`: this manager continues alone with all objects (CTRL-9). */
   forceNewCluster(nodeID: string): void {
     const member = this.#members.get(nodeID);
     if (!member) throw raftError(raftErrors.notMember);
@@ -211,16 +210,14 @@ export class Raft {
     this.bootstrap(nodeID, member.addr);
   }
 
-  /** Whether a forced new cluster left this manager behind: it does not find back by itself (CTRL-9). */
+  /** Returns true if `--force-new-cluster` left this manager behind. It never rejoins by itself (CTRL-9). */
   isLost(nodeID: string): boolean {
     return this.#lost.has(nodeID);
   }
 
-  // Leadership
-
   /**
-   * The leader hands over to another reachable manager, as when it is demoted (CTRL-22). False when there is none,
-   * or no leader.
+   * Transfers leadership to another reachable manager, as on demotion (CTRL-22). Returns false if there is no leader or
+   * no successor.
    */
   transferLeadership(): boolean {
     const leader = this.#leader;
@@ -233,10 +230,10 @@ export class Raft {
     return true;
   }
 
-  /** Brings the leadership in line with who is there. */
+  /** Updates the leadership after a change of membership or reachability. */
   #settle(): void {
     const leader = this.#leader === undefined ? undefined : this.#members.get(this.#leader);
-    // A leader that is cut off may believe in itself a while longer, but nobody hears it.
+    // A leader that is cut off may still consider itself the leader, but no member hears from it.
     if (this.#leader !== undefined && !leader?.reachable) this.#lose();
     const quorate = this.hasQuorum && this.#members.size > 0;
     if (this.#leader !== undefined) {
@@ -250,8 +247,8 @@ export class Raft {
   }
 
   /**
-   * A leader looks once in each election timeout whether it heard a majority since it last looked: so it steps down after
-   * one to two of them (CTRL-1).
+   * Schedules the leader's step-down after one to two election timeouts, since it checks for a majority once per
+   * timeout (CTRL-1).
    */
   #stepDownLater(): void {
     if (this.#stepDown) return;
@@ -272,7 +269,7 @@ export class Raft {
   #electLater(): void {
     if (this.#election) return;
     const { sim, random } = this.#context;
-    // Each member waits for a time of its own; the first to get impatient is elected. Who is alone does not wait.
+    // Each member has a random timeout, and the shortest triggers the election. A sole member waits only one tick.
     const alone = this.#members.size === 1;
     const waits = alone
       ? [tick]
@@ -322,7 +319,9 @@ export class Raft {
   }
 }
 
-/** What a manager without a leader says, by since when it knows that it has none (CTRL-4, CTRL-5). */
+/**
+ * Returns a leaderless manager's error, which depends on how long it has known that it has no leader (CTRL-4, CTRL-5).
+ */
 function leaderless(now: Micros, from: Micros | undefined): StatusError | undefined {
   if (from === undefined) return undefined;
   return now - from > electionTicks * tick
@@ -330,7 +329,7 @@ function leaderless(now: Micros, from: Micros | undefined): StatusError | undefi
     : new StatusError('DeadlineExceeded', deadlineExceeded);
 }
 
-/** How many of so many members must be there (CTRL-2). */
+/** Returns the number of members that form a majority (CTRL-2). */
 export function quorum(members: number): number {
   return Math.floor(members / 2) + 1;
 }

@@ -8,26 +8,25 @@ import type { Watch } from '../store';
 import { StoreError } from '../store';
 import type { Raft } from './raft';
 
-/** A role that cannot be changed now is tried again after this long (CTRL-20). */
+/** The delay before retrying a role change that failed (CTRL-20). */
 const retryInterval = 5 * second;
 const promotionTakes: readonly [Micros, Micros] = [second, 3 * second];
 const demotionTakes: readonly [Micros, Micros] = [second / 200, second / 30];
-/** From its new certificate to its place among the members; its requests are refused meanwhile (CTRL-62). */
+/** The time from a node's new certificate to its raft membership. Its requests are refused meanwhile (CTRL-62). */
 const managerStarts: Micros = second / 5;
 /**
- * How often a node is written again after its role changed, each time a moment later: it asks for another certificate, gets
- * it, and registers with it (recorded).
+ * The number of extra writes to a node just after its role changed, as it requests a certificate, receives it and
+ * registers with it (recorded).
  */
 const laterWrites = { manager: 4, worker: 1 } as const;
 const writeGap: Micros = second / 50;
-/** Where managers are reached (CTRL-43). */
+/** The port on which managers listen (CTRL-43). */
 const managerPort = 2377;
 
 /**
- * Makes nodes what they are wished to be: a node whose desired role changed gets a certificate for it and starts or
- * stops to be a manager (CTRL-20 to 22): a promoted one must first fetch its certificate and start, 1 to 3 s; a demoted
- * one is taken off the list before the next command comes. It alone changes the actual role. A manager that is not a member yet has
- * still to start and join.
+ * Reconciles each node's actual role with its desired role; no other loop changes the actual role (CTRL-20 to 22). A
+ * promotion takes 1 to 3 s, for the certificate and the manager's start. A demotion finishes before the next command. A
+ * manager that isn't a raft member yet has still to start and join.
  */
 export class RoleManager implements ControlLoop {
   readonly #context: ControlContext;
@@ -89,7 +88,7 @@ export class RoleManager implements ControlLoop {
     this.#pending.set(nodeID, timer);
   }
 
-  /** After how long it must go on; undefined when it is done. */
+  /** Takes the next step of a role change. Returns the delay until the following step, or undefined if done. */
   #reconcile(node: StoredNode): Micros | undefined {
     try {
       return node.Spec.Role === 'manager' ? this.#promote(node) : this.#demote(node);
@@ -99,7 +98,7 @@ export class RoleManager implements ControlLoop {
     }
   }
 
-  /** A node that is away can neither renew its certificate nor join. */
+  /** Promotes a node. An unreachable node can neither renew its certificate nor join, so it is retried. */
   #promote(node: StoredNode): Micros | undefined {
     if (node.Status.State !== 'ready') return retryInterval;
     if (node.Role === 'worker') {

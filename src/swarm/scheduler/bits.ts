@@ -1,4 +1,4 @@
-/** Sets of node indexes as bits: small, ordered by index, and quick to intersect. */
+/** A bit set of node indexes: compact, ordered by index, and fast to intersect. */
 export type Bits = Uint32Array;
 
 export function hasBit(bits: Bits, index: number): boolean {
@@ -13,12 +13,12 @@ export function clearBit(bits: Bits, index: number): void {
   bits[index >>> 5]! &= ~(1 << (index & 31));
 }
 
-/** The position of the lowest bit of a word that is not 0. */
+/** Returns the position of the lowest set bit of a non-zero word. */
 export function lowestBit(word: number): number {
   return 31 - Math.clz32(word & -word);
 }
 
-/** The same bits in at least `words` words. */
+/** Returns the bit set, grown to at least `words` words. */
 export function withWords(bits: Bits, words: number): Bits {
   if (bits.length >= words) return bits;
   const larger = new Uint32Array(words);
@@ -26,7 +26,7 @@ export function withWords(bits: Bits, words: number): Bits {
   return larger;
 }
 
-/** The first index from `start` on, going round, that is in both sets and not in `skip`; -1 when there is none. */
+/** Returns the first index from `start`, wrapping around, that is in both sets and not in `skip`, or -1. */
 export function firstFrom(start: number, a: Bits, b: Bits, skip?: Bits): number {
   const words = Math.min(a.length, b.length);
   const from = start < words * 32 ? start : 0;
@@ -36,7 +36,7 @@ export function firstFrom(start: number, a: Bits, b: Bits, skip?: Bits): number 
     const word = (first + step) % words;
     let found = a[word]! & b[word]!;
     if (skip) found &= ~(skip[word] ?? 0);
-    // The first word comes twice: its part from `start` on, and at last the part before.
+    // The first word is visited twice: first its bits from `start` on, and last the bits before.
     if (step === 0) found &= ~before;
     else if (step === words) found &= before;
     if (found !== 0) return word * 32 + lowestBit(found);
@@ -44,7 +44,7 @@ export function firstFrom(start: number, a: Bits, b: Bits, skip?: Bits): number 
   return -1;
 }
 
-/** How many indexes are in the set. */
+/** Returns the number of indexes in the set. */
 export function sizeOf(bits: Bits): number {
   let size = 0;
   for (const word of bits) for (let rest = word; rest !== 0; rest &= rest - 1) size++;

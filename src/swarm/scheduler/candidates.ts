@@ -9,27 +9,27 @@ import { compareRank } from './ranking';
 import type { Requirements } from './requirements';
 
 /**
- * The nodes that a group may use, best first (SCHED-40; equals in the order in which nodes joined, from `start` on and round), found one by one:
- * first the nodes without tasks of the service, which the order by total tasks gives for nothing, then those with some,
- * then those with many recent failures. Each node is given once, ranked as it was when it was not yet used.
+ * Yields a group's usable nodes lazily, best first (SCHED-40): nodes without tasks of the service, then nodes with
+ * some, then nodes with many recent failures. Ties go by join order, wrapping around from `start`. Each node is yielded
+ * once, ranked as before its use.
  */
 export class Candidates {
   readonly #set: NodeSet;
   readonly #task: Requirements;
   readonly #ranking: Ranking;
-  /** Nodes that pass the filters on the node object. */
+  /** The nodes that pass the filters that depend only on the node object. */
   readonly #suitable: Bits;
   readonly #asksHeld: boolean;
-  /** Nodes that are not to be found in the order by total tasks: others' turn, or given already. */
+  /** The nodes to skip in the order by total tasks, because they come later or were already yielded. */
   #skip: Bits | undefined;
   #given: Set<number> | undefined;
   readonly #once: boolean;
-  /** The level in the order by total tasks that is looked through; none when all were. */
+  /** The total task count of the level being searched, or undefined after the last level. */
   #count: number | undefined = 0;
   readonly #start: number;
   #rest: Heap<NodeInfo> | undefined;
 
-  /** `once`: no node changes between two calls, as when a single task is placed. */
+  /** `once` promises that no node changes between calls, as when a single task is placed. */
   constructor(set: NodeSet, task: Requirements, ranking: Ranking, suitable: Bits, start: number, once: boolean) {
     this.#set = set;
     this.#task = task;
@@ -69,7 +69,7 @@ export class Candidates {
     return this.#rest.pop();
   }
 
-  /** The next node, by total tasks, that has no task of the service; -1 when there is none. */
+  /** Returns the index of the least loaded remaining node without a task of the service, or -1. */
   #nextFresh(): number {
     while (this.#count !== undefined) {
       const level = this.#set.order.from(this.#count);
@@ -85,7 +85,7 @@ export class Candidates {
     return -1;
   }
 
-  /** The nodes with tasks of the service, or with many failures: they come last. */
+  /** Collects the nodes that rank last: those with tasks of the service, or with many failures. */
   #collectRest(): Heap<NodeInfo> {
     const { poor, load } = this.#ranking;
     const usable = (node: number): boolean => hasBit(this.#suitable, node) && !this.#given?.has(node);
@@ -99,7 +99,6 @@ export class Candidates {
   }
 }
 
-/** Nodes in both sets. */
 export function intersection(a: Bits, b: Bits): Bits {
   const result = withWords(a.slice(), b.length);
   for (let word = 0; word < result.length; word++) result[word] = result[word]! & (b[word] ?? 0);

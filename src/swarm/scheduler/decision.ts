@@ -2,25 +2,25 @@ import type { Micros } from '../../sim';
 import type { NodeSet } from './node-set';
 import type { Requirements } from './requirements';
 
-/** One run of the scheduler: what all its decisions have in common. */
+/** The data shared by all decisions of one scheduler run. */
 export interface Run {
   readonly at: Micros;
-  /** The bookkeeping in which it decided; another one after each change of leader. */
+  /** The node set that the run used. Each new leader has its own. */
   readonly set: NodeSet;
 }
 
-/** What was ruled about one task or several in a run. */
+/** A scheduler run's outcome for one or more tasks. */
 export interface Ruling {
   readonly run: Run;
   readonly outcome: 'assigned' | 'confirmed' | 'pending';
   readonly message: string;
 }
 
-/** What was decided about a task, and the moment in the bookkeeping from which the reasons can be told again. */
+/** The scheduler's decision for a task, with the position in the node set's history from which it can be explained. */
 export interface Decision {
   readonly ruling: Ruling;
   readonly requirements: Requirements;
   readonly position: number;
-  /** Index of the chosen node, or of the one that a preassigned task must run on; -1 when there is none. */
+  /** The index of the chosen node or of a preassigned task's node, or -1 if there is none. */
   readonly node: number;
 }

@@ -14,7 +14,7 @@ import { groupKeyOf } from './task-queue';
 type NodeExplanation = TaskExplanation['nodes'][number];
 type Chosen = NonNullable<TaskExplanation['chosen']>;
 
-/** Tells a decision again. The nodes are left out when so much happened since that they are not known any more. */
+/** Reconstructs the reasons for a decision. Omits the nodes if the history no longer reaches back to it. */
 export function explainDecision(task: StoredTask, decision: Decision): TaskExplanation {
   const { requirements } = decision;
   const { run, outcome, message } = decision.ruling;
@@ -22,7 +22,7 @@ export function explainDecision(task: StoredTask, decision: Decision): TaskExpla
   const serviceID = task.ServiceID ?? '';
   const past = nodesAt(set, { position: decision.position, at, serviceID, groupKey: groupKeyOf(task) });
   const preassigned = outcome === 'confirmed' || (outcome === 'pending' && decision.node >= 0);
-  // A preassigned task is looked at on its own node only.
+  // A preassigned task is checked only against its own node.
   const seen = (past ?? []).filter((node) => !preassigned || node.index === decision.node);
   const readers = preassigned ? [] : branchReaders(requirements.preferences);
   const branchOf = (node: PastNode): string[] => readers.map((reader) => reader(node.node));
@@ -43,7 +43,7 @@ export function explainDecision(task: StoredTask, decision: Decision): TaskExpla
   };
 }
 
-/** What there is to say of a task that the scheduler has not decided about. */
+/** Explains a task for which the scheduler has made no decision. */
 export function explainUndecided(task: StoredTask, at: Timestamp): TaskExplanation {
   const { State, Message, Err } = task.Status;
   const reasons: Partial<Record<typeof State, string>> = {
@@ -86,7 +86,7 @@ export function explainNode(
   };
 }
 
-/** Which key of the ranking told the chosen node from the best of the others (SCHED-40). */
+/** Returns the ranking criterion that separated the chosen node from the best of the others (SCHED-40). */
 function reason(
   chosenIndex: number,
   eligible: readonly PastNode[],
@@ -97,7 +97,7 @@ function reason(
   if (!chosen || others.length === 0) return 'only node';
   const branch = branchOf(chosen);
   const sameBranch = others.filter((node) => branchOf(node).every((value, level) => value === branch[level]));
-  // The branch comes first: where several had room, it decided; within it the ranking did.
+  // The spread preference decides if several branches had room. Within a branch, the ranking decides.
   if (sameBranch.length < others.length) return 'spread preference';
   others = sameBranch;
   const best = others.reduce((a, b) => (compare(b, a) < 0 ? b : a));
@@ -108,7 +108,7 @@ function reason(
   return chosen.totalTasks < best.totalTasks ? 'total tasks' : 'tie';
 }
 
-/** Recent failures as far as they count in the ranking. */
+/** Returns a node's recent failures, or 0 if they are too few to affect the ranking. */
 function weight(node: PastNode): number {
   return node.recentFailures >= maxFailures ? node.recentFailures : 0;
 }

@@ -1,9 +1,9 @@
 import type { Micros } from '../../sim';
 import { minute } from '../../sim';
 
-/** From this many recent failures on, a node is ranked behind others (SCHED-40). */
+/** A node with at least this many recent failures ranks behind the others (SCHED-40). */
 export const maxFailures = 5;
-/** How long a failure counts. */
+/** The period for which a failure counts as recent. */
 export const monitorFailures = 5 * minute;
 
 /** Recent failures by group (service and spec version) and node; in memory only (SCHED-41). */
@@ -15,7 +15,7 @@ export class Failures {
     return this.#groups.size === 0;
   }
 
-  /** Failures that are remembered. */
+  /** The number of recorded failures. */
   get size(): number {
     let size = 0;
     for (const nodes of this.#groups.values()) for (const times of nodes.values()) size += times.length;
@@ -34,7 +34,7 @@ export class Failures {
     nodes.set(node, recent);
   }
 
-  /** The nodes that are ranked behind others for this group, with their number of recent failures. */
+  /** Returns the nodes that rank last for this group, with their numbers of recent failures. */
   poorNodes(groupKey: string, now: Micros): ReadonlyMap<number, number> {
     const nodes = this.#groups.size > 0 ? this.#groups.get(groupKey) : undefined;
     if (!nodes) return none;

@@ -130,11 +130,11 @@ describe('filters', () => {
     expect(at(cluster.tasks('n2', 1, {}, network('overlay')))).toBe(missing);
     expect(at(cluster.tasks('v1', 1, volume('rexray')))).toBe('a');
     expect(at(cluster.tasks('v2', 1, volume('nfs')))).toBe(missing);
-    // A plugin of another type does not do, whatever its name.
+    // A plugin of another type doesn't match, even with the right name.
     expect(at(cluster.tasks('v4', 1, volume('weave')))).toBe(missing);
     expect(at(cluster.tasks('n4', 1, {}, network('rexray')))).toBe(missing);
     expect(at(cluster.tasks('v3', 1, volume('local')))).toBe('a');
-    // No log plugins are listed at all, so log drivers are not asked for.
+    // The node lists no log plugins, so log drivers aren't checked.
     expect(at(cluster.tasks('l1', 1, { LogDriver: { Name: 'splunk' } }))).toBe('a');
     cluster.changeNode('a', ({ Description }) => ({
       Description: { ...Description, Engine: { Plugins: [...Plugins, { Type: 'Log', Name: 'json-file' }] } },

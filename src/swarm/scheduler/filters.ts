@@ -6,18 +6,21 @@ import type { NodeView } from './node-info';
 import { freeCPUs, freeGeneric, freeMemory } from './node-info';
 import type { PluginNeed, Requirements } from './requirements';
 
-/** One question asked of a node (SCHED-10 to SCHED-17). */
+/** A scheduler filter, which decides whether a node suits a task (SCHED-10 to SCHED-17). */
 export interface Filter {
   readonly name: FilterName;
-  /** Looks at the node object only, not at what tasks hold there: the answer is the same until the node changes. */
+  /** True if the filter reads only the node object, so its result holds until the node changes. */
   readonly fixed: boolean;
-  /** Whether the task asks this question at all. */
+  /** Returns true if the filter applies to the task. */
   enabled(task: Requirements): boolean;
-  /** `serviceTasks`: active tasks of the task's service on the node. Not to be called when the filter is not enabled. */
+  /**
+   * Returns true if the node passes. `serviceTasks` counts the service's active tasks on the node. Call it only if the
+   * filter is enabled.
+   */
   check(task: Requirements, view: NodeView, serviceTasks: number): boolean;
-  /** What was looked at, in words. */
+  /** Describes the property that the filter checked, for users. */
   value(task: Requirements, view: NodeView, serviceTasks: number): string;
-  /** The engine's text for `count` nodes that failed (SCHED-26). */
+  /** Returns the engine's message for `count` nodes that failed the filter (SCHED-26). */
   explain(count: number): string;
 }
 
@@ -42,7 +45,7 @@ const resource: Filter = {
   check: ({ footprint }, view) =>
     footprint.nanoCPUs <= freeCPUs(view) &&
     footprint.memoryBytes <= freeMemory(view) &&
-    // Reserving none of a kind still asks for the kind.
+    // A reservation of zero still requires the node to have that kind of resource.
     footprint.generic.every((need) => Math.max(1, need.value) <= freeGeneric(view, need.kind)),
   value: ({ footprint }, view) => {
     const described = view.node.Description?.Resources;
@@ -69,13 +72,13 @@ const resource: Filter = {
   explain: (count) => `insufficient resources on ${nodes(count)}`,
 };
 
-/** The plugin that a node lacks; undefined when it has all. */
+/** Returns the first required plugin that a node lacks, if any. */
 export function missingPlugin(task: Requirements, node: StoredNode): PluginNeed | undefined {
   const engine = node.Description?.Engine;
   if (!engine) return undefined;
   const installed = engine.Plugins ?? [];
   return task.plugins.find(({ type, name }) => {
-    // An engine that lists no log drivers at all is one that does not report them.
+    // An engine that lists no log drivers doesn't report them, so assume that it has the driver.
     if (type === 'Log' && !installed.some((plugin) => plugin.Type === 'Log')) return false;
     return !installed.some(
       (plugin) => plugin.Type === type && (plugin.Name === name || plugin.Name === `${name}:latest`),
@@ -171,7 +174,7 @@ const volumes: Filter = {
   explain: (count) => `cannot fulfill requested CSI volume mounts on ${nodes(count)}`,
 };
 
-/** All filters in the order in which they are asked (SCHED-10). */
+/** All filters, in the order in which they are applied (SCHED-10). */
 export const filters: readonly Filter[] = [
   ready,
   resource,
@@ -183,7 +186,7 @@ export const filters: readonly Filter[] = [
   volumes,
 ];
 
-/** The filters that the node object alone decides. */
+/** The filters that depend only on the node object. */
 export const fixedFilters = filters.filter((filter) => filter.fixed);
-/** The filters that depend on what tasks hold. */
+/** The filters that depend on the tasks already on a node. */
 export const heldFilters = filters.filter((filter) => !filter.fixed);

@@ -14,7 +14,7 @@ import type { Requirements } from './requirements';
 import type { ServiceLoad } from './service-load';
 import { branchReaders, placeOnBranches, spreadTree } from './spread-tree';
 
-/** Tasks of one service and spec version that are to be placed together (SCHED-3). */
+/** Tasks of one service and spec version that are scheduled together (SCHED-3). */
 export interface Group {
   readonly key: string;
   readonly load: ServiceLoad;
@@ -22,13 +22,13 @@ export interface Group {
 }
 
 /**
- * The node for the only task of a group without spread preferences; undefined when none suits. `start` is the place of
- * the node that comes first among equals.
+ * Returns the best node for a single task without spread preferences, or undefined if none suits. Ties go to the first
+ * node from index `start`.
  */
 export function scheduleOne(set: NodeSet, group: Group, now: Micros, start: number): NodeInfo | undefined {
   const { load, requirements } = group;
   const suitable = set.suitability.of(requirements);
-  // Most tasks are the first of their service, and nothing tells nodes apart but their number of tasks.
+  // Fast path: most tasks are the first of their service, so only the nodes' total task counts matter.
   if (!dependsOnHeld(requirements) && load.size === 0 && set.failures.isEmpty) {
     return set.nodes[set.order.lowest(suitable, start)];
   }
@@ -37,8 +37,8 @@ export function scheduleOne(set: NodeSet, group: Group, now: Micros, start: numb
 }
 
 /**
- * Puts the tasks of a group on nodes, as far as they fit. `assign` is told each task by its place in the group, with
- * its node, and must make the node set count the task there before it returns. Returns the number placed.
+ * Places as many of a group's tasks as fit, and returns that number. `assign` gets each task's index and node, and must
+ * add the task to the node set before it returns.
  */
 export function scheduleGroup(
   set: NodeSet,
@@ -55,7 +55,8 @@ export function scheduleGroup(
   const asksHeld = dependsOnHeld(requirements);
   let placed = 0;
   const place = (within: Bits, n: number): number => {
-    // The engine's heap puts the first of equals behind the others: it is the last to get a second task (SCHED-40).
+    // The engine's heap moves the first of equal nodes to the end, so that node is the last to get a second task
+    // (SCHED-40).
     const first = tasks <= sizeOf(within) ? start : firstFrom(start, within, within) + 1;
     const candidates = new Candidates(set, requirements, ranking, within, first, false);
     return placeOnNodes(n, tasks, {
@@ -74,7 +75,10 @@ export function scheduleGroup(
   return placeOnBranches(tree, tasks, (leaf, n) => place(intersection(suitable, leaf.nodes), n));
 }
 
-/** Why no node suits, in the engine's parts: each node is counted at the first filter it fails (SCHED-26, SCHED-27). */
+/**
+ * Returns the engine's explanation of why no node suits. Each node counts for the first filter that it fails (SCHED-26,
+ * SCHED-27).
+ */
 export function explainNoNode(set: NodeSet, task: Requirements, load: ServiceLoad): string {
   const counts: FailureCounts = filters.map(() => 0);
   for (const info of set.nodes) {

@@ -1,9 +1,9 @@
-/** A binary heap: items come out in the order of `before`, and only as many are sorted as are taken. */
+/** A binary heap that yields items in the order of `before`, sorting only as many as are taken. */
 export class Heap<T> {
   readonly #items: T[];
   readonly #before: (a: T, b: T) => boolean;
 
-  /** Takes over the list. */
+  /** Takes ownership of `items` and reorders it in place. */
   constructor(items: T[], before: (a: T, b: T) => boolean) {
     this.#items = items;
     this.#before = before;

@@ -8,23 +8,23 @@ export interface FailureRecord {
   readonly at: Micros;
 }
 
-/** One step of the bookkeeping, in the form that undoes it. */
+/** One change of the node set, with the data needed to undo it. */
 export type Step =
   | { readonly kind: 'held' | 'released'; readonly footprint: Footprint }
   | { readonly kind: 'activated' | 'deactivated'; readonly serviceID: string }
-  /** The node object before; undefined when the node joined. */
+  /** `previous` is the node object before the change, or undefined if the node joined. */
   | { readonly kind: 'node'; readonly previous: StoredNode | undefined }
   | { readonly kind: 'failed'; readonly failure: FailureRecord };
 
 const kinds = ['held', 'released', 'activated', 'deactivated', 'node', 'failed'] as const;
 
-/** Steps that are kept for each task that is on a node. */
+/** The number of steps kept per placed task. */
 const perTask = 16;
 
 /**
- * The latest steps of the bookkeeping, so that the nodes can be seen as they were at a decision without keeping a copy of
- * them for each. A step takes 13 bytes. How many are kept follows from how many tasks there are, at least `least`: a
- * service in a crash loop takes steps for ever.
+ * An undo log of the node set, which reconstructs the nodes at an earlier decision without a copy per decision. A step
+ * takes 13 bytes. A crash loop adds steps forever, so the log is bounded by the number of tasks, with `least` as the
+ * minimum.
  */
 export class History {
   readonly #least: number;
@@ -32,19 +32,19 @@ export class History {
   #nodes = new Int32Array(1024);
   #references: unknown[] = [];
   #dropped = 0;
-  /** Tasks that hold resources now. */
+  /** The number of tasks that currently hold resources. */
   #holding = 0;
 
   constructor(least = 2 ** 16) {
     this.#least = least;
   }
 
-  /** The number of steps ever recorded: names the present moment. */
+  /** The number of steps ever recorded, which identifies the current moment. */
   get position(): number {
     return this.#dropped + this.#references.length;
   }
 
-  /** Whether the nodes can still be taken back to that moment. */
+  /** Returns true if the log still reaches back to `position`. */
   reaches(position: number): boolean {
     return position >= this.#dropped;
   }
@@ -75,7 +75,7 @@ export class History {
     this.#record(5, node, failure);
   }
 
-  /** Visits the steps from the newest back to `position`; `visit` may end it by returning false. */
+  /** Visits the steps from the newest back to `position`, until `visit` returns false. */
   backTo(position: number, visit: (node: number, step: Step) => boolean | undefined): void {
     this.before(this.position, position, visit);
   }

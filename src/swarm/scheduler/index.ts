@@ -1,2 +1,2 @@
-/** The scheduler: which node a task runs on, and why (SCHED-1 to SCHED-54). Not here: creating tasks, running them. */
+/** The scheduler, which chooses each task's node and explains its choice (SCHED-1 to SCHED-54). */
 export { Scheduler } from './scheduler';

@@ -9,13 +9,13 @@ export interface Level {
 }
 
 /**
- * All nodes ordered by their number of active tasks.
- * Moving a node and finding the next one cost nothing that grows with the number of tasks.
+ * Orders all nodes by their number of active tasks. The cost of moving a node or finding the next doesn't grow with the
+ * number of tasks.
  */
 export class LoadOrder {
-  /** The levels that hold a node, ascending by count. */
+  /** The non-empty levels, in ascending order of task count. */
   readonly #levels: Level[] = [];
-  /** Levels that hold none, for the next one that is needed. */
+  /** Empty levels, kept for reuse. */
   readonly #spare: Level[] = [];
   #words = 4;
 
@@ -44,7 +44,7 @@ export class LoadOrder {
     this.#spare.push(level);
   }
 
-  /** As `remove` and `add`, for a node that gets or loses one task: the levels are neighbours. */
+  /** Moves a node that gained or lost one task to the adjacent level. */
   move(index: number, from: number, to: number): void {
     const position = this.#position(from);
     const level = this.#levels[position]!;
@@ -63,7 +63,7 @@ export class LoadOrder {
     other.size++;
   }
 
-  /** A node with the fewest active tasks among those in `within`, the first from `start` on; -1 when there is none. */
+  /** Returns the least loaded node in `within`, searching from index `start`, or -1 if there is none. */
   lowest(within: Bits, start: number): number {
     for (const { bits } of this.#levels) {
       const found = firstFrom(start, bits, within);
@@ -72,12 +72,12 @@ export class LoadOrder {
     return -1;
   }
 
-  /** The first level with at least `count` active tasks that holds a node. */
+  /** Returns the first non-empty level with at least `count` active tasks. */
   from(count: number): Level | undefined {
     return this.#levels[this.#position(count)];
   }
 
-  /** Where the level of `count` is, or would be. */
+  /** Returns the index at which the level for `count` is, or would be inserted. */
   #position(count: number): number {
     const levels = this.#levels;
     let low = 0;

@@ -3,26 +3,26 @@ import type { StoredNode } from '../objects';
 import type { Footprint, GenericNeed } from './requirements';
 import type { VolumeSet } from './volumes';
 
-/** What the filters see of a node: the object, and what tasks hold there (SCHED-18, SCHED-19). */
+/** The filters' view of a node: its object and the resources that tasks hold on it (SCHED-18, SCHED-19). */
 export interface NodeView {
   readonly node: StoredNode;
   readonly usedCPUs: number;
   readonly usedMemory: number;
-  /** Discrete amounts in use by kind. */
+  /** The amounts of generic resources in use, by kind. */
   readonly usedGeneric: ReadonlyMap<string, number>;
-  /** How many tasks hold each host port; more than one when they were placed before this leader's time. */
+  /** The number of tasks that hold each host port. It can exceed one for tasks placed by an earlier leader. */
   readonly hostPorts: ReadonlyMap<string, number>;
-  /** The cluster volumes of the swarm, as they are now. */
+  /** The swarm's cluster volumes in their current state. */
   readonly volumes: VolumeSet;
 }
 
-/** The bookkeeping of one node. `index` counts nodes in the order in which they joined. */
+/** The scheduler's state of one node. `index` numbers nodes in the order in which they joined. */
 export class NodeInfo implements NodeView {
   usedCPUs = 0;
   usedMemory = 0;
   readonly usedGeneric = new Map<string, number>();
   readonly hostPorts = new Map<string, number>();
-  /** Tasks with desired state up to COMPLETE (SCHED-18). */
+  /** The number of tasks whose desired state is at most COMPLETE (SCHED-18). */
   activeTasks = 0;
   removed = false;
 
@@ -32,7 +32,7 @@ export class NodeInfo implements NodeView {
     readonly volumes: VolumeSet,
   ) {}
 
-  /** Adds (`by` 1) or takes away (`by` -1) what a task holds. */
+  /** Adds (`by` 1) or subtracts (`by` -1) a task's footprint. */
   apply(footprint: Footprint, by: 1 | -1): void {
     this.usedCPUs += by * footprint.nanoCPUs;
     this.usedMemory += by * footprint.memoryBytes;
@@ -41,14 +41,14 @@ export class NodeInfo implements NodeView {
   }
 }
 
-/** Adds to a count; one that comes to nothing is forgotten. */
+/** Adds to a count in a map, and deletes the entry when it reaches zero. */
 export function count(counts: Map<string, number>, key: string, by: number): void {
   const now = (counts.get(key) ?? 0) + by;
   if (now === 0) counts.delete(key);
   else counts.set(key, now);
 }
 
-/** CPUs that are not reserved, in billionths; may be negative (SCHED-19). */
+/** Returns a node's unreserved nano-CPUs, which may be negative (SCHED-19). */
 export function freeCPUs(view: NodeView): number {
   return (view.node.Description?.Resources?.NanoCPUs ?? 0) - view.usedCPUs;
 }
@@ -57,7 +57,7 @@ export function freeMemory(view: NodeView): number {
   return (view.node.Description?.Resources?.MemoryBytes ?? 0) - view.usedMemory;
 }
 
-/** How many of a kind of generic resource the node has, named ones counted singly. */
+/** Returns a node's total of one kind of generic resource. Each named resource counts as one. */
 export function describedGeneric(node: StoredNode, kind: string): number {
   let total = 0;
   for (const resource of node.Description?.Resources?.GenericResources ?? []) {
@@ -75,8 +75,8 @@ export function freeGeneric(view: NodeView, kind: string): number {
 }
 
 /**
- * The generic resources that a task gets on a node: named ones by name, others as a number (SCHED-12).
- * `taken` are the names in use there, by kind.
+ * Chooses a task's generic resources on a node: named ones by name, others as an amount (SCHED-12). `taken` returns
+ * true for names in use.
  */
 export function claimGeneric(
   node: StoredNode,

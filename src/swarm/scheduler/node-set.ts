@@ -11,9 +11,9 @@ import { ServiceLoad } from './service-load';
 import { Suitability } from './suitability';
 import { VolumeSet } from './volumes';
 
-/** What one task holds on its node; nothing while there is no node. */
+/** The resources that one task holds on its node. Empty while the task has no node. */
 export interface Holding {
-  /** Its service, once the task has been on a node. */
+  /** The load of the task's service, set once the task has had a node. */
   load: ServiceLoad | undefined;
   info: NodeInfo | undefined;
   footprint: Footprint;
@@ -32,9 +32,9 @@ function namedResources(resources: readonly GenericResource[] | undefined): read
   );
 }
 
-/** All nodes with what tasks hold on them (SCHED-18 to SCHED-20), kept up to date change by change. */
+/** All nodes with the resources that tasks hold on them, updated incrementally (SCHED-18 to SCHED-20). */
 export class NodeSet {
-  /** Every node that ever joined, by index; removed ones stay, marked. */
+  /** Every node that ever joined, by index. Removed nodes stay, marked as removed. */
   readonly nodes: NodeInfo[] = [];
   readonly order = new LoadOrder();
   readonly suitability = new Suitability(this.nodes);
@@ -52,12 +52,12 @@ export class NodeSet {
     this.history = new History(historyLimit);
   }
 
-  /** Changes whenever anything changed that a filter may look at. */
+  /** A counter that increases with every change that could affect a filter. */
   get generation(): number {
     return this.history.position + this.#volumeChanges;
   }
 
-  /** Number of words that bits of all nodes take. */
+  /** The number of words in a bit set of all nodes. */
   get words(): number {
     return (this.nodes.length >>> 5) + 1;
   }
@@ -70,7 +70,7 @@ export class NodeSet {
     return this.#services.get(serviceID);
   }
 
-  /** The service with this ID, known from now on. */
+  /** Returns a service's load, creating it if necessary. */
   serviceFor(serviceID: string): ServiceLoad {
     let load = this.#services.get(serviceID);
     if (!load) {
@@ -80,7 +80,7 @@ export class NodeSet {
     return load;
   }
 
-  /** Forgets a service that has no active task and none that waits. */
+  /** Drops the load of a service that has no active or waiting tasks. */
   forgetIdle(load: ServiceLoad): void {
     if (load.size > 0 || load.groups > 0 || !load.listed) return;
     load.listed = false;
@@ -91,7 +91,7 @@ export class NodeSet {
     return this.#services.get(serviceID)?.get(info.index) ?? 0;
   }
 
-  /** A node joined or changed; false when it did not. */
+  /** Adds or updates a node. Returns false if it is unchanged. */
   put(node: StoredNode): boolean {
     const known = this.#byID.get(node.ID);
     if (known) {
@@ -110,12 +110,12 @@ export class NodeSet {
     return true;
   }
 
-  /** Cluster volumes came, went, or are in use otherwise. */
+  /** Records that cluster volumes or their use changed. */
   volumesChanged(): void {
     this.#volumeChanges++;
   }
 
-  /** A node is gone. What its tasks held is forgotten when they end. */
+  /** Removes a node. Its tasks' resources are released when the tasks end. */
   remove(nodeID: string): void {
     const info = this.#byID.get(nodeID);
     if (!info) return;
@@ -126,7 +126,7 @@ export class NodeSet {
     this.suitability.nodeChanged(info.index);
   }
 
-  /** A task is on its node from now on, or its desired state changed. */
+  /** Accounts for a task that was assigned to a node, or whose desired state changed. */
   hold(held: Holding, task: StoredTask): void {
     if (!held.info) {
       const info = this.#byID.get(task.NodeID ?? '');
@@ -140,7 +140,7 @@ export class NodeSet {
     this.#activate(held, held.info, active);
   }
 
-  /** A task that holds nothing yet takes its place on a node. */
+  /** Reserves a node's resources for a task that holds none yet. */
   place(
     held: Holding,
     task: StoredTask,
@@ -163,7 +163,7 @@ export class NodeSet {
     else this.forgetIdle(load);
   }
 
-  /** The task holds nothing any more; false when it held nothing. */
+  /** Releases a task's resources. Returns false if it held none. */
   release(held: Holding): boolean {
     const { info, footprint } = held;
     if (!info) return false;
@@ -177,7 +177,7 @@ export class NodeSet {
     return true;
   }
 
-  /** The generic resources that a task of this footprint gets on a node now. */
+  /** Returns the generic resources that a task with this footprint would get on a node now. */
   claim(info: NodeInfo, footprint: Footprint): GenericResource[] {
     const inUse = this.#named.get(info.index);
     return claimGeneric(info.node, footprint.generic, (kind, name) => inUse?.has(`${kind}=${name}`) ?? false);
@@ -187,7 +187,7 @@ export class NodeSet {
     const before = info.activeTasks;
     info.activeTasks = active ? before + 1 : before - 1;
     if (!info.removed) this.order.move(info.index, before, info.activeTasks);
-    // It may have been forgotten while none of its tasks was active.
+    // The service's load may have been dropped while none of its tasks was active.
     if (!held.load!.listed) held.load = this.serviceFor(held.load!.id);
     const load = held.load!;
     load.add(info.index, active ? 1 : -1);

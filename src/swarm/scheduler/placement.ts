@@ -1,26 +1,25 @@
 import type { NodeInfo } from './node-info';
 
-/** What the walk over the nodes of one leaf needs to know. */
+/** The callbacks needed to place tasks on the nodes of one spread-tree leaf. */
 export interface Walk {
-  /** The next best candidate, each once; undefined when there are no more. */
+  /** Returns the next best node, each only once, or undefined at the end. */
   next(): NodeInfo | undefined;
-  /** Whether the node still passes the filters. */
+  /** Returns true if the node still passes the filters. */
   passes(info: NodeInfo): boolean;
-  /** Whether the first node is strictly better than the second now. */
+  /** Returns true if the first node currently ranks strictly better than the second. */
   better(a: NodeInfo, b: NodeInfo): boolean;
-  /** Puts the next task of the group on the node; false when the group has no more. */
+  /** Assigns the group's next task to the node. Returns false if no task is left. */
   assign(info: NodeInfo): boolean;
 }
 
 /**
- * Puts up to `n` tasks on the candidates, and at most `limit` candidates come into play (SCHED-43, SCHED-45):
- * it stays on a node until the next one is strictly better, and after the last goes round, one task a node.
- * Returns how many were placed.
+ * Places up to `n` tasks on at most `limit` candidates, and returns the number placed (SCHED-43, SCHED-45). Fills a
+ * node until the next is strictly better; after the last node, continues round-robin.
  */
 export function placeOnNodes(n: number, limit: number, walk: Walk): number {
   const list: NodeInfo[] = [];
   let complete = false;
-  /** Whether there is an `index`-th candidate; looks for it when it is not known yet. */
+  /** Returns true if the candidate at `index` exists, fetching candidates as needed. */
   const exists = (index: number): boolean => {
     while (!complete && list.length <= index) {
       const info = list.length < limit ? walk.next() : undefined;

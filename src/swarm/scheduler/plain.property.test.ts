@@ -4,18 +4,18 @@ import type { GenericResource, TaskSpec } from '../../api';
 import { minute } from '../../sim';
 import { Cluster } from './testing/testbed';
 
-/** A service at one spec version: its tasks wait and are placed together. Two of them in a row are of one service. */
+/** A service at one spec version, whose tasks are placed together. Consecutive pairs of groups share a service. */
 interface Group {
   readonly index: number;
   readonly service: string;
   readonly version: number;
-  /** Its tasks come with their node. */
+  /** True if the group's tasks are preassigned to nodes. */
   readonly global: boolean;
   readonly cpus: number;
   readonly gpus: number;
-  /** Of a kind that nodes have by name. */
+  /** The reserved amount of a named generic resource. */
   readonly chips: number;
-  /** Labels, outermost first. */
+  /** The labels to spread over, outermost first. */
   readonly spread: readonly ('zone' | 'rack')[];
 }
 
@@ -28,9 +28,9 @@ interface Machine {
 }
 
 interface Step {
-  /** New tasks: of which groups, and how many. */
+  /** The tasks to create, as a count per group. */
   readonly add: readonly { readonly group: number; readonly count: number }[];
-  /** All tasks of a group on a node fail. */
+  /** The groups whose tasks on a node all fail. */
   readonly fail: readonly { readonly group: number; readonly node: number }[];
   readonly end: readonly number[];
   readonly minutes: number;
@@ -44,7 +44,7 @@ interface Task {
 const labelOf = (value: string): Record<string, string> => (value ? { zone: value } : {});
 const stored = (node: number): string => `node${node}`;
 
-/** The rules in their plainest form: everything is counted anew at each question, all nodes are looked at and sorted. */
+/** A naive reference scheduler, which recounts everything and sorts all nodes for each decision. */
 class Plain {
   readonly nodeOf = new Map<string, number>();
   readonly tasks = new Map<string, Task>();
@@ -57,7 +57,7 @@ class Plain {
     return [...this.tasks.values()].filter(({ id }) => this.nodeOf.get(id) === node);
   }
 
-  /** Whether a node has room for another task (SCHED-12, SCHED-18). */
+  /** Returns true if a node has room for another task (SCHED-12, SCHED-18). */
   passes({ cpus, gpus, chips }: Group, node: number): boolean {
     const machine = this.machines[node]!;
     const used = (pick: (group: Group) => number) => this.on(node).reduce((sum, { group }) => sum + pick(group), 0);
@@ -77,7 +77,7 @@ class Plain {
     return this.on(node).filter(({ group }) => group.service === service).length;
   }
 
-  /** Whether one node is wanted more than another (SCHED-40). */
+  /** Returns true if node `a` ranks better than node `b` (SCHED-40). */
   better(group: Group, a: number, b: number): boolean {
     const failures = [this.recentFailures(group, a), this.recentFailures(group, b)] as const;
     if (Math.max(...failures) >= 5 && failures[0] !== failures[1]) return failures[0] < failures[1];
@@ -85,7 +85,7 @@ class Plain {
     return own !== 0 ? own < 0 : this.on(a).length < this.on(b).length;
   }
 
-  /** SCHED-29: its own node or none. */
+  /** Places a preassigned task on its own node, or not at all (SCHED-29). */
   confirm(task: Task, node: number): void {
     if (this.passes(task.group, node)) this.put(task, node);
   }
@@ -142,7 +142,7 @@ class Plain {
 
   /** Spreads tasks over nodes (SCHED-43, SCHED-45). */
   #onNodes(group: Group, nodes: readonly number[], queue: Task[], n: number, limit: number): number {
-    // The first one is the last to get a second task.
+    // The first node is the last to get a second task.
     const order = limit > nodes.length ? [...nodes.slice(1), ...nodes.slice(0, 1)] : nodes;
     const list = order
       .filter((node) => this.passes(group, node))
@@ -170,7 +170,7 @@ class Plain {
   }
 }
 
-/** The real scheduler and the plain one, fed with the same. */
+/** Runs the real scheduler and the reference scheduler on the same input. */
 class Pair {
   readonly cluster: Cluster;
   readonly plain: Plain;
@@ -178,7 +178,7 @@ class Pair {
 
   constructor(readonly machines: readonly Machine[]) {
     this.plain = new Plain(machines);
-    // It makes no difference to how many events a run is spread.
+    // Splitting a run over several events must not change its result.
     this.cluster = new Cluster(machines.length % 2 === 0 ? { tasksAtOnce: 2 } : {});
     machines.forEach(({ cpus, gpus, chips, zone, rack }, index) => {
       const named = chips.map((Value): GenericResource => ({ NamedResourceSpec: { Kind: 'chip', Value } }));
@@ -194,7 +194,7 @@ class Pair {
     this.cluster.start();
   }
 
-  /** The task is over, in both. */
+  /** Ends a task in both schedulers. */
   end(id: string, state: 'complete' | 'failed'): void {
     const { plain, cluster } = this;
     const task = plain.tasks.get(id)!;
@@ -206,13 +206,16 @@ class Pair {
     cluster.state(id, state);
   }
 
-  /** What did not find room is given up, so that all that waits is what comes next. */
+  /** Orphans the tasks that found no node, so that the next step starts with none pending. */
   giveUp(): void {
     for (const id of this.#pending) this.cluster.state(id, 'orphaned');
     this.#pending = [];
   }
 
-  /** New tasks, a commit for each group, decided in one run. Global ones come one on each of the first nodes. */
+  /**
+   * Creates tasks with one commit per group, and schedules them in one run. Global tasks go to the first nodes, one
+   * each.
+   */
   add(wanted: readonly { readonly group: Group; readonly count: number }[]): void {
     const { plain, cluster } = this;
     const waiting = new Map<Group, Task[]>();
@@ -252,7 +255,7 @@ class Pair {
     else expect(eligible).toContain(stored(node!));
   }
 
-  /** Every task has as many named resources as it reserved, of those of its node, and none has another's. */
+  /** Checks that each task has its reserved number of its node's named resources, and shares none. */
   #checkNames(): void {
     this.machines.forEach(({ chips }, node) => {
       const names = this.plain.on(node).flatMap(({ id, group }) => {

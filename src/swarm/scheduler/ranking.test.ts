@@ -13,7 +13,7 @@ describe('ranking', () => {
     expect(cluster.nodeOf(t[0]!)).toBe('c');
     const more = cluster.tasks('s', 1);
     cluster.settle();
-    // c has a task too, but none of the service.
+    // Node c has a task too, but none of this service.
     expect(cluster.nodeOf(more[0]!)).toBe('c');
   });
 
@@ -35,7 +35,7 @@ describe('ranking', () => {
       singles[cluster.nodeOf(one[0]!) as 'a']++;
       for (const id of one) cluster.state(id, 'complete');
     }
-    // Six of eight, and one of eight for each of the others.
+    // One node wins six times in eight, and each of the others once.
     expect(seconds.b).toBeGreaterThan(50);
     expect(singles.a).toBeGreaterThan(50);
     for (const few of [seconds.a, seconds.c, singles.b, singles.c]) {

@@ -6,12 +6,12 @@ import { describedGeneric, freeCPUs, freeGeneric, freeMemory } from './node-info
 import type { Requirements } from './requirements';
 import type { PastNode } from './rewind';
 
-/** Most remedies of one kind, so that a large cluster does not give a large answer. */
+/** The limit on remedies of one kind, which keeps the response small in a large cluster. */
 const most = 3;
 
 /**
- * What would let a pending task run, nearest first: first on nodes that fail one filter only.
- * One sentence each, naming the node and the amount, label or port.
+ * Suggests changes that would let a pending task run, for the nodes that fail the fewest filters. Each is one sentence
+ * that names the node and the amount, label or port.
  */
 export function remediesFor(task: Requirements, nodes: readonly PastNode[]): string[] {
   if (nodes.length === 0) return ['add a node to the swarm'];
@@ -102,7 +102,7 @@ function satisfyConstraint(task: Requirements, node: NodeView): string | undefin
   return `change the constraint ${key}${operator}${value}, or add a node that satisfies it`;
 }
 
-/** Whether the node would have enough if nothing ran there. */
+/** Returns true if the node would have enough resources if it were empty. */
 function isLargeEnough({ footprint }: Requirements, { node }: PastNode): boolean {
   const { NanoCPUs = 0, MemoryBytes = 0 } = node.Description?.Resources ?? {};
   return (
@@ -112,7 +112,9 @@ function isLargeEnough({ footprint }: Requirements, { node }: PastNode): boolean
   );
 }
 
-/** The nodes that lack least, with what they lack; those that are too small even when empty cannot help. */
+/**
+ * Suggests resources to free on the nodes with the smallest shortfall. Skips nodes that are too small even when empty.
+ */
 function freeResources(task: Requirements, nodes: readonly PastNode[]): string[] {
   const { footprint } = task;
   const lacking = nodes

@@ -14,11 +14,11 @@ export interface PluginNeed {
 /** A kind of generic resource and how many of it a task reserves. */
 export interface GenericNeed {
   readonly kind: string;
-  /** Infinite for one reserved by name, which no node gives. */
+  /** The reserved amount. Infinite for a reservation by name, which no node can satisfy. */
   readonly value: number;
 }
 
-/** What a task takes from its node while it is held there (SCHED-18). */
+/** The resources and ports that a task occupies on its node (SCHED-18). */
 export interface Footprint {
   readonly nanoCPUs: number;
   readonly memoryBytes: number;
@@ -27,16 +27,16 @@ export interface Footprint {
   readonly hostPorts: readonly string[];
 }
 
-/** Of a task that takes noFootprint. */
+/** The shared footprint of tasks that occupy nothing. */
 export const noFootprint: Footprint = { nanoCPUs: 0, memoryBytes: 0, generic: [], hostPorts: [] };
 
-/** All that the filters and the ranking want to know of a task. Tasks with the same wishes share one object. */
+/** The properties of a task that the filters and the ranking use. Tasks with equal requirements share one object. */
 export interface Requirements {
   readonly footprint: Footprint;
   readonly plugins: readonly PluginNeed[];
-  /** The plugin filter is on: networks, a log driver or volume plugins are there (SCHED-13). */
+  /** True if the plugin filter applies: the task has networks, a log driver or volume plugins (SCHED-13). */
   readonly usesPlugins: boolean;
-  /** Empty when there are none, or when they cannot be read (SCHED-14). */
+  /** The parsed constraints. Empty if they are malformed (SCHED-14). */
   readonly constraints: readonly Constraint[];
   readonly platforms: readonly Platform[];
   readonly maxReplicas: number;
@@ -44,13 +44,16 @@ export interface Requirements {
   readonly volumes: readonly ClusterMount[];
   /** Descriptors of the spread preferences, outermost first. */
   readonly preferences: readonly string[];
-  /** The same for all tasks whom the same nodes suit, leaving aside what other tasks hold there. */
+  /** A key shared by all tasks that suit the same nodes, ignoring the resources that other tasks hold. */
   readonly fixedKey: string;
-  /** The same for all tasks that meet the same fate; undefined when that depends on the service's other tasks. */
+  /**
+   * A key shared by all tasks with the same scheduling outcome. Undefined if the outcome depends on the service's other
+   * tasks.
+   */
   readonly fateKey: string | undefined;
 }
 
-/** The footprint of a task; the shared empty one when it takes noFootprint. */
+/** Returns a task's footprint, or the shared `noFootprint` if it is empty. */
 export function footprintOf(task: StoredTask): Footprint {
   const reservations = task.Spec.Resources?.Reservations;
   const ports = task.Endpoint?.Ports ?? task.Endpoint?.Spec?.Ports;
@@ -77,13 +80,16 @@ function genericNeeds(resources: readonly GenericResource[]): GenericNeed[] {
 }
 
 const known = new Map<string, Requirements>();
-/** More different wishes than this are not shared. */
+/** The size limit of the cache of shared requirements. */
 const knownAtMost = 10_000;
 
-/** The last task of each spec that was read, with its requirements. */
+/** A cache of the last task read for each spec, with its requirements. */
 const lastRead = new WeakMap<StoredTask['Spec'], { readonly task: StoredTask; readonly requirements: Requirements }>();
 
-/** Whether two tasks of one spec have the same ports and networks. Unchanged parts are the same objects. */
+/**
+ * Returns true if two tasks of one spec have the same ports and networks. Relies on unchanged parts being identical
+ * objects.
+ */
 function isAlike(one: StoredTask, other: StoredTask): boolean {
   const [a = noAttachments, b = noAttachments] = [one.NetworksAttachments, other.NetworksAttachments];
   return (
@@ -91,7 +97,7 @@ function isAlike(one: StoredTask, other: StoredTask): boolean {
   );
 }
 
-/** Reads off a task what it requires of a node. */
+/** Returns a task's requirements on its node. */
 export function requirementsOf(task: StoredTask): Requirements {
   if (!task.Spec.Placement && !task.NetworksAttachments) return readRequirements(task);
   const last = lastRead.get(task.Spec);
@@ -137,7 +143,7 @@ function readConstraints(expressions: readonly string[]): readonly Constraint[] 
   try {
     return parseConstraints(expressions);
   } catch {
-    return []; // SCHED-14: what cannot be read does not constrain.
+    return []; // Malformed constraints are ignored (SCHED-14).
   }
 }
 
@@ -150,7 +156,7 @@ const noAttachments: readonly NetworkAttachment[] = [];
 const noVolumes: readonly ClusterMount[] = [];
 const noPlugins: PluginNeeds = { needs: [], enabled: false };
 
-/** Of a task that any node suits. */
+/** The requirements of a task that suits any node. */
 export const noRequirements: Requirements = {
   footprint: noFootprint,
   plugins: noPlugins.needs,
@@ -172,7 +178,7 @@ function pluginNeeds(task: StoredTask): PluginNeeds {
   const needs: PluginNeed[] = [];
   for (const mount of mounts ?? []) {
     const name = mount.Type === 'volume' ? mount.VolumeOptions?.DriverConfig?.Name : undefined;
-    // Every engine has the local driver, whether it says so or not.
+    // Every engine has the local driver, even if it doesn't list it.
     if (name && name !== 'local') needs.push({ type: 'Volume', name });
   }
   const enabled = needs.length > 0 || (networks ?? []).length > 0 || log !== undefined;

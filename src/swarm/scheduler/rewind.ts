@@ -5,7 +5,7 @@ import { count } from './node-info';
 import type { NodeSet } from './node-set';
 import type { VolumeSet } from './volumes';
 
-/** A node as it was at an earlier moment, seen for one group. */
+/** A node's state at an earlier moment, with the counts for one group. */
 export interface PastNode extends NodeView {
   readonly index: number;
   readonly totalTasks: number;
@@ -25,7 +25,7 @@ interface Unwinding {
   recentFailures: number;
 }
 
-/** Of what the past is to be told. */
+/** The moment, service and group for which node states are reconstructed. */
 export interface Moment {
   readonly position: number;
   readonly at: number;
@@ -33,7 +33,7 @@ export interface Moment {
   readonly groupKey: string;
 }
 
-/** The nodes at a moment, by undoing what happened since; undefined when that is not kept any more. */
+/** Reconstructs the nodes at a moment by undoing later steps. Returns undefined if the history no longer reaches it. */
 export function nodesAt(set: NodeSet, moment: Moment): PastNode[] | undefined {
   if (!set.history.reaches(moment.position)) return undefined;
   const past = set.nodes.map(
@@ -77,7 +77,7 @@ export function nodesAt(set: NodeSet, moment: Moment): PastNode[] | undefined {
   return past.flatMap((node, index) => (node.node ? [{ ...node, node: node.node, index }] : []));
 }
 
-/** Failures of the group in the five minutes before the moment. */
+/** Counts each node's failures of the group in the five minutes before the moment. */
 function countFailures(set: NodeSet, moment: Moment, past: Unwinding[]): void {
   set.history.before(moment.position, 0, (index, step) => {
     if (step.kind !== 'failed') return undefined;

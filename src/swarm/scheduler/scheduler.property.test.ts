@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { StoredNode } from '../objects';
 import { Cluster } from './testing/testbed';
 
-/** What one group of tasks of the property asks for. */
+/** The requirements of one generated group of tasks. */
 interface Wish {
   readonly service: number;
   readonly count: number;
@@ -16,7 +16,7 @@ interface Wish {
 
 interface Step {
   readonly wish: Wish;
-  /** Tasks to end before the wish, and nodes to switch between active and drained, by position. */
+  /** The indexes of tasks to end and of nodes to toggle between active and drained, before the group is added. */
   readonly end: readonly number[];
   readonly flip: readonly number[];
 }
@@ -48,7 +48,7 @@ interface Placed {
   readonly wish: Wish;
 }
 
-/** The rules of SCHED-10 to 18 and 40 to 45 in the plainest form: everything is counted anew each time. */
+/** A naive implementation of SCHED-10 to 18 and 40 to 45, which recounts everything each time. */
 class Naive {
   readonly placed = new Map<string, Placed>();
 
@@ -92,7 +92,7 @@ class Naive {
   place(wished: Wish, service: string, ids: readonly string[]): void {
     const all = this.nodes.map((_, index) => index);
     const suitable = all.filter((index) => this.active[index] && ['', this.nodes[index]!.zone].includes(wished.zone));
-    // The first one is the last to get a second task.
+    // The first node is the last to get a second task.
     const order = ids.length > suitable.length ? all.sort((a, b) => turnOf(a, suitable) - turnOf(b, suitable)) : all;
     const list = order
       .filter((index) => this.passes(wished, service, index))
@@ -119,7 +119,7 @@ class Naive {
   }
 }
 
-/** Where a node comes when the first of the suitable ones goes behind the others. */
+/** Returns a node's sort key when the first suitable node moves to the end. */
 function turnOf(node: number, [first = 0]: readonly number[]): number {
   return node > first ? node : node + 100;
 }
@@ -153,7 +153,7 @@ describe('random small clusters', () => {
             active[position] = !active[position];
             cluster.availability(stored(position), active[position] ? 'active' : 'drain');
           }
-          // What did not find room is given up, so that each step is about one group.
+          // Orphan the tasks that found no node, so that each step tests one group.
           for (const id of order) if (!cluster.nodeOf(id)) cluster.state(id, 'orphaned');
           cluster.settle();
 
@@ -203,7 +203,9 @@ function checkLimits(cluster: Cluster, placed: readonly Placed[]): void {
   }
 }
 
-/** An explanation must agree with what happened: the chosen node passed, and a pending task had none that passes. */
+/**
+ * Checks that explanations match outcomes: the chosen node passed the filters, and no node passed for a pending task.
+ */
 function checkExplanations(cluster: Cluster, ids: readonly string[]): void {
   for (const id of ids) {
     const explanation = cluster.scheduler.explain(id)!;

@@ -78,7 +78,7 @@ describe('what is scheduled and when', () => {
 
   it('SCHED-5: a node that changed in the same instant is looked at anew', () => {
     const cluster = started('a', 'b');
-    // The node changes at the very moment of the run, just before it: the change is not reported to anyone yet.
+    // Drain the node just before the run, in the same instant, so that no watcher has seen the change yet.
     cluster.sim.at(cluster.sim.now + 50 * millisecond, () => cluster.availability('a', 'drain'));
     const [id] = cluster.tasks('s', 1);
     cluster.sim.runFor(50 * millisecond);

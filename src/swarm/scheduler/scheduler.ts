@@ -20,14 +20,17 @@ import { TaskEntry } from './task-entry';
 import type { WaitingGroup } from './task-queue';
 import { groupKeyOf, TaskQueue } from './task-queue';
 
-/** A run comes this long after the last commit, SCHED-2. */
+/** The scheduler runs this long after the last commit (SCHED-2). */
 const commitDebounceGap = 50 * millisecond;
-/** But not later than this after the first. */
+/** The longest delay between the first pending commit and a run. */
 const maxLatency = second;
-/** Most changes of one transaction (CTRL-10). */
+/** The maximum number of changes per transaction (CTRL-10). */
 const maxChanges = 200;
 
-/** A run goes on in another event of the same moment after this many tasks, so that no event keeps the host waiting. */
+/**
+ * After this many tasks, a run continues in another event at the same virtual time, so that no event blocks the host
+ * for long.
+ */
 const tasksAtOnce = 10_000;
 
 const assignedMessage = 'scheduler assigned task to node';
@@ -42,35 +45,37 @@ interface Preassigned {
 }
 
 /**
- * The scheduler of the leader: finds a node for every task that has none, and checks the node of those that have
- * (SCHED-1 to SCHED-54). Decisions can be explained as long as the task exists, also after a change of leader.
+ * The leader's scheduler, which assigns nodes to tasks and validates preassigned nodes (SCHED-1 to SCHED-54). A
+ * decision can be explained as long as its task exists, even after a change of leader.
  */
 export class Scheduler implements ControlLoop {
   readonly #context: ControlContext;
   readonly #historyLimit: number | undefined;
   readonly #tasksAtOnce: number;
-  /** By the task's place in the store. */
+  /** The scheduler's entries, indexed by each task's place in the store. */
   #entries: (TaskEntry | undefined)[] = [];
   #set: NodeSet;
   #queue: TaskQueue;
   #preassigned = new Map<string, Preassigned>();
-  /** Why no node suits tasks of the same wishes, as long as nothing changed on any node. */
+  /** Cached explanations of why no node suits, by `fateKey`. Valid until the node set changes. */
   #noNode = new Map<string, string>();
   #noNodeAt = -1;
   #watch: Watch | undefined;
   #nodeWatch: Watch | undefined;
-  /** The time of this run, as it is written. */
+  /** The current run's time as an API timestamp. */
   #timestamp = '';
   /** Nodes that changed since the last run. */
   readonly #changedNodes = new Set<string>();
-  /** Tasks as they are to be written. */
+  /** The changed tasks that wait to be written. */
   #writes: StoredTask[] = [];
-  /** Their places in the store. */
+  /** The store places of the tasks in `#writes`. */
   #places: number[] = [];
-  /** Tasks that were given a node, in order, until the change comes back: there is nothing to learn from it. */
+  /**
+   * The tasks that the scheduler assigned, in order, so that it can skip its own changes when the watch reports them.
+   */
   #written: StoredTask[] = [];
   #returned = 0;
-  /** Nothing has changed but by this run: what is known of the tasks is the newest. */
+  /** True if only this run has changed the store, so the entries' tasks are current. */
   #upToDate = false;
   #thisRun: Run;
   #assigned: Ruling;
@@ -79,12 +84,12 @@ export class Scheduler implements ControlLoop {
   #firstCommit: Micros = 0;
   #lastCommit: Micros = 0;
   #tickRequired = false;
-  /** The group with which the next event goes on. */
+  /** The group at which an interrupted run continues. */
   #next: WaitingGroup | undefined;
 
   /**
-   * `historyLimit`: how many steps of bookkeeping are kept for explanations. `tasksAtOnce`: after how many tasks another
-   * event takes over; it makes no difference to what is decided.
+   * `historyLimit` is the number of steps kept for explanations. `tasksAtOnce` is the number of tasks per event, and
+   * doesn't affect decisions.
    */
   constructor(
     context: ControlContext,
@@ -116,7 +121,7 @@ export class Scheduler implements ControlLoop {
       const abandoned = task.Status.State === 'pending' && compareTaskStates(task.DesiredState, 'complete') > 0;
       if (!abandoned) this.#consider(task, store.placeOf('task', task.ID));
     }
-    // Every commit counts for the debouncing (SCHED-2), also of objects that do not matter here.
+    // Watch all kinds, since every commit extends the debounce, even of objects that the scheduler ignores (SCHED-2).
     this.#watch = store.watch(
       ['task', 'node', 'service', 'network', 'secret', 'config', 'cluster', 'volume'],
       (changes) => this.#react(changes),
@@ -148,8 +153,8 @@ export class Scheduler implements ControlLoop {
   }
 
   /**
-   * Why the task is where it is, or why it is nowhere: every node against every filter as it was when the decision
-   * was made, the ranking, and what would help. Undefined when there is no such task.
+   * Explains a task's placement, or why it has none: each filter's result for each node at the time of the decision,
+   * the ranking, and remedies. Returns undefined for an unknown task.
    */
   explain(taskID: string): TaskExplanation | undefined {
     const { store } = this.#context;
@@ -160,8 +165,6 @@ export class Scheduler implements ControlLoop {
     const decision = entry?.id === taskID ? entry.decision : undefined;
     return decision ? explainDecision(task, decision) : explainUndecided(task, this.#context.sim.timestamp);
   }
-
-  // Reading the store
 
   #react(changes: readonly Committed[]): void {
     for (const change of changes) {
@@ -212,7 +215,7 @@ export class Scheduler implements ControlLoop {
     const { object, place } = change;
     const entry = this.#entries[place];
     if (change.action === 'update' && entry) this.#noteFailure(entry, object, change.previous);
-    // The newest state counts: what we wrote ourselves may come back after others have written again.
+    // Use the task's newest state, since our own write may be reported after later writes by other loops.
     const task = this.#context.store.at('task', place);
     if (task?.ID === object.ID) {
       if (entry?.seen !== task || !entry.info) this.#consider(task, place, entry);
@@ -222,7 +225,7 @@ export class Scheduler implements ControlLoop {
     }
   }
 
-  /** A node on which a task failed is less wanted for a while (SCHED-41). */
+  /** Records a task's failure, which lowers its node's rank for a while (SCHED-41). */
   #noteFailure(entry: TaskEntry, task: StoredTask, previous: StoredTask): void {
     const state = task.Status.State;
     if ((state !== 'failed' && state !== 'rejected') || previous.Status.State === state) return;
@@ -235,7 +238,7 @@ export class Scheduler implements ControlLoop {
     this.#set.history.failed(info.index, { groupKey, at });
   }
 
-  /** Puts a task where it belongs: the queue, the preassigned ones, or on its node (SCHED-1). */
+  /** Adds a task to the queue, the preassigned tasks or its node, depending on its state (SCHED-1). */
   #consider(task: StoredTask, place: number, known = this.#entries[place]): void {
     const { State } = task.Status;
     if (State !== 'pending') {
@@ -249,7 +252,7 @@ export class Scheduler implements ControlLoop {
     let entry = known;
     if (!entry) {
       entry = new TaskEntry(place, task);
-      // Without holes: a list with large ones is a slow table.
+      // Fill the gap, because an array with large holes becomes a slow dictionary.
       while (this.#entries.length < place) this.#entries.push(undefined);
       this.#entries[place] = entry;
     }
@@ -280,12 +283,10 @@ export class Scheduler implements ControlLoop {
     if (held || queued || preassigned) this.#tickRequired = true;
   }
 
-  // Deciding
-
   #run(): void {
     this.#timer = undefined;
     this.#upToDate = !this.#watch?.behind;
-    // Nodes whose change is not reported yet are looked at anew, so that no decision is made on an old one (SCHED-5).
+    // Refresh the nodes whose changes the watch hasn't delivered yet, so that no decision uses a stale node (SCHED-5).
     for (const nodeID of this.#changedNodes) this.#nodeChanged(nodeID);
     if (this.#changedNodes.size > 0) this.#changedNodes.clear();
     this.#timestamp = this.#context.sim.timestamp;
@@ -293,7 +294,7 @@ export class Scheduler implements ControlLoop {
     this.#assigned = { run: this.#thisRun, outcome: 'assigned', message: assignedMessage };
     this.#confirmed = { run: this.#thisRun, outcome: 'confirmed', message: confirmedMessage };
     if (this.#preassigned.size > 0) this.#confirmPreassigned();
-    // What changed since the last event may concern groups that had their turn.
+    // Restart from the first group after a change, which may affect groups that were already processed.
     const first = this.#tickRequired || !this.#next?.isWaiting ? this.#queue.first : this.#next;
     if (this.#tickRequired || this.#next) {
       this.#tickRequired = false;
@@ -305,7 +306,7 @@ export class Scheduler implements ControlLoop {
   #confirmPreassigned(): void {
     for (const waiting of this.#preassigned.values()) {
       const task = this.#context.store.get('task', waiting.task.ID);
-      if (task !== waiting.task) continue; // its change is about to be reported
+      if (task !== waiting.task) continue; // the watch is about to report the task's change
       const { requirements } = waiting;
       const info = this.#set.find(task.NodeID ?? '');
       if (!info || waiting.failedAt === this.#set.generation) continue;
@@ -343,7 +344,7 @@ export class Scheduler implements ControlLoop {
     if (next) this.#goOn();
   }
 
-  /** Goes on with the run once its changes so far came back, for then all that is known is the newest. */
+  /** Continues the run once the watch has delivered all changes, so that the entries are current. */
   #goOn(): void {
     this.#timer = this.#context.store.after(0, () => {
       if (this.#watch?.behind) this.#goOn();
@@ -351,18 +352,18 @@ export class Scheduler implements ControlLoop {
     });
   }
 
-  /** The newest state of a task that waits; undefined when it does not wait any more. */
+  /** Returns a waiting task's newest state, or undefined if it no longer waits. */
   #waiting(entry: TaskEntry): StoredTask | undefined {
     const task = this.#upToDate ? entry.seen : this.#context.store.at('task', entry.place);
     return task && !task.NodeID && task.Status.State === 'pending' && task.ID === entry.id ? task : undefined;
   }
 
-  /** The place of the node that comes first among equals (SCHED-40). */
+  /** Draws the index of the node that wins ties (SCHED-40). */
   #firstNode(): number {
     return this.#context.random.startOfRange(this.#set.nodes.length);
   }
 
-  /** The node that the task had, where its creation is played again, if that node still takes it. */
+  /** In a replay, returns the task's recorded node if it still passes the filters. */
   #nodeBefore(task: StoredTask, { requirements }: WaitingGroup): NodeInfo | undefined {
     const { given } = this.#context.random;
     const info = given.replays ? this.#set.find(given.recorded(`node ${task.ID}`) ?? '') : undefined;
@@ -370,7 +371,7 @@ export class Scheduler implements ControlLoop {
     return fits ? info : undefined;
   }
 
-  /** As `#assignGroup`, for what most groups are: a single task. */
+  /** Schedules a group with a single task, the most common case. */
   #assignOne(group: WaitingGroup, entry: TaskEntry): void {
     const task = this.#waiting(entry);
     const info =
@@ -380,7 +381,7 @@ export class Scheduler implements ControlLoop {
     else this.#noSuitableNode(group, [entry], [task]);
   }
 
-  /** Returns how many tasks it looked at. */
+  /** Schedules a group's waiting tasks, and returns how many it processed. */
   #assignGroup(group: WaitingGroup): number {
     const entries: TaskEntry[] = [];
     const tasks: StoredTask[] = [];
@@ -428,7 +429,7 @@ export class Scheduler implements ControlLoop {
     this.#write(entry, placed);
   }
 
-  /** Says why tasks wait, and ends those of an older spec (SCHED-25, SCHED-28). */
+  /** Records why tasks stay pending, and shuts down those of an older spec (SCHED-25, SCHED-28). */
   #noSuitableNode(group: WaitingGroup, entries: readonly TaskEntry[], tasks: readonly StoredTask[]): void {
     const { store } = this.#context;
     const position = this.#set.history.position;
@@ -449,7 +450,7 @@ export class Scheduler implements ControlLoop {
         if (compareTaskStates(task.DesiredState, 'shutdown') < 0) return;
         this.#write(entry, withoutNode(task, 'shutdown', '', this.#timestamp));
       } else if (task.Status.Err !== text) {
-        // A status that says the same is not written again (SCHED-5).
+        // An unchanged status isn't written again (SCHED-5).
         this.#write(entry, withoutNode(task, 'pending', text, this.#timestamp));
       }
     });
@@ -470,9 +471,7 @@ export class Scheduler implements ControlLoop {
     return text;
   }
 
-  // Writing
-
-  /** Writes now and then rather than all at the end, in transactions of the size that raft takes (CTRL-10). */
+  /** Queues a task's write, and flushes whenever a transaction reaches raft's size limit (CTRL-10). */
   #write({ place }: TaskEntry, task: StoredTask): void {
     this.#writes.push(task);
     this.#places.push(place);
@@ -492,7 +491,7 @@ export class Scheduler implements ControlLoop {
   }
 }
 
-/** The task with its node (SCHED-4). */
+/** Returns a copy of the task, assigned to a node (SCHED-4). */
 function assigned(
   task: StoredTask,
   NodeID: string,
@@ -507,7 +506,7 @@ function assigned(
   return placed;
 }
 
-/** The task that no node takes (SCHED-25, SCHED-28). */
+/** Returns a copy of a task that no node accepts, with its new state and error (SCHED-25, SCHED-28). */
 function withoutNode(task: StoredTask, State: 'pending' | 'shutdown', Err: string, Timestamp: string): StoredTask {
   return copyOfTask({ ...task, Status: { ...task.Status, Timestamp, State, Err } });
 }

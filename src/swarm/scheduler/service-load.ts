@@ -2,23 +2,23 @@ import type { Bits } from './bits';
 import { clearBit, setBit, withWords } from './bits';
 import type { WaitingGroup } from './task-queue';
 
-/** From this many nodes on, a service's nodes are also kept as bits. */
+/** Above this many nodes, a service's nodes are also kept as a bit set. */
 const many = 16;
 
 /**
- * What is known of one service: where its active tasks are, and which tasks wait. Most services are on one node only:
- * that costs no table.
+ * Tracks one service's active tasks per node, and its waiting groups. A service on a single node, the common case,
+ * needs no map.
  */
 export class ServiceLoad {
   readonly id: string;
-  /** How many groups of its tasks wait for nodes, and the first of those that have a spec version. */
+  /** The number of the service's waiting groups, and the first of them that has a spec version. */
   groups = 0;
   waiting: WaitingGroup | undefined = undefined;
-  /** Whether the node set finds it by its ID: only while there is something to know. */
+  /** True while the node set lists this service, which it does only if it has active or waiting tasks. */
   listed = true;
   #node = -1;
   #tasks = 0;
-  /** Number of active tasks by node index, once there was a second node. */
+  /** The number of active tasks by node index. Created when the service reaches a second node. */
   #counts: Map<number, number> | undefined;
   #bits: Bits | undefined;
 
@@ -60,13 +60,13 @@ export class ServiceLoad {
     }
   }
 
-  /** The indexes of the nodes that have tasks. */
+  /** Returns the indexes of the nodes that have the service's tasks. */
   indexes(): Iterable<number> {
     if (this.#counts) return this.#counts.keys();
     return this.#tasks > 0 ? [this.#node] : [];
   }
 
-  /** The nodes that have tasks, as bits of at least `words` words, for the caller to change. */
+  /** Returns a mutable bit set, at least `words` words long, of the nodes that have the service's tasks. */
   bits(words: number): Bits {
     return this.#bits ? withWords(this.#bits.slice(), words) : this.#collect(words);
   }

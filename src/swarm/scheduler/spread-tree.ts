@@ -4,19 +4,22 @@ import { setBit } from './bits';
 import type { NodeSet } from './node-set';
 import type { ServiceLoad } from './service-load';
 
-/** The nodes that agree on the first levels of the spread preferences (SCHED-51). */
+/** A branch of the spread tree: the nodes that share their values for the first spread preferences (SCHED-51). */
 export interface Branch {
-  /** Active tasks of the service on all nodes of the branch, usable or not, when the group's turn began. */
+  /** The service's active tasks on all the branch's nodes, usable or not, before the group was scheduled. */
   readonly tasks: number;
   readonly nodes: Bits;
-  /** Empty for a leaf; branches in the order in which their first node joined. */
+  /** The child branches, in the order in which their first node joined. Empty for a leaf. */
   readonly branches: readonly Branch[];
 }
 
 const nodeLabels = 'node.labels.';
 const engineLabels = 'engine.labels.';
 
-/** Reads a node's branch at one level; undefined for a descriptor that is ignored (SCHED-50). */
+/**
+ * Returns a function that reads a node's label for a spread descriptor, or undefined if the descriptor is ignored
+ * (SCHED-50).
+ */
 function branchReader(descriptor: string): ((node: StoredNode) => string) | undefined {
   const lower = descriptor.toLowerCase();
   if (lower.startsWith(nodeLabels) && lower.length > nodeLabels.length) {
@@ -30,7 +33,7 @@ function branchReader(descriptor: string): ((node: StoredNode) => string) | unde
   return undefined;
 }
 
-/** The values by which nodes are told apart, outermost first; empty when no preference counts (SCHED-50). */
+/** Returns the label readers of all valid spread preferences, outermost first (SCHED-50). */
 export function branchReaders(preferences: readonly string[]): ((node: StoredNode) => string)[] {
   return preferences.flatMap((descriptor) => branchReader(descriptor) ?? []);
 }
@@ -41,7 +44,7 @@ interface Growing {
   readonly children: Map<string, Growing>;
 }
 
-/** Sorts all nodes into the tree of the preferences. */
+/** Builds the spread tree of all nodes. */
 export function spreadTree(set: NodeSet, load: ServiceLoad, readers: ((node: StoredNode) => string)[]): Branch {
   const grow = (): Growing => ({ tasks: 0, nodes: new Uint32Array(set.words), children: new Map() });
   const root = grow();
@@ -71,8 +74,8 @@ function finish(branch: Growing): Branch {
 }
 
 /**
- * Splits `n` tasks among the branches so that the service's totals become even (SCHED-52, SCHED-53).
- * `place` puts up to that many on the nodes of a leaf and says how many found room. Returns the number placed.
+ * Splits `n` tasks among the branches to even out the service's totals, and returns the number placed (SCHED-52,
+ * SCHED-53). `place` puts up to its `n` tasks on a leaf's nodes, and returns how many fit.
  */
 export function placeOnBranches(branch: Branch, n: number, place: (leaf: Branch, n: number) => number): number {
   if (branch.branches.length === 0) return place(branch, n);

@@ -4,23 +4,23 @@ import { fixedFilters } from './filters';
 import type { NodeInfo } from './node-info';
 import type { Requirements } from './requirements';
 
-/** More different wishes than this are not remembered at once. */
+/** The maximum number of distinct requirements in the cache. */
 const remembered = 512;
 
 interface Remembered {
   bits: Bits;
-  /** How many of the node changes are taken into account. */
+  /** The number of node changes that `bits` reflects. */
   seen: number;
 }
 
 /**
- * Which nodes pass the filters that look at the node object only, remembered for tasks with the same wishes.
- * A node that changed is looked at again when it is next asked for.
+ * Caches, per distinct requirements, which nodes pass the filters that depend only on the node object. Changed nodes
+ * are rechecked on the next query.
  */
 export class Suitability {
   readonly #nodes: readonly NodeInfo[];
   readonly #known = new Map<string, Remembered>();
-  /** What was asked for last, which is often asked for again. */
+  /** The requirements of the last query, which the next query often repeats. */
   #last: Requirements | undefined;
   #lastKnown: Remembered | undefined;
   /** Indexes of the nodes that changed, in order. */
@@ -38,7 +38,7 @@ export class Suitability {
     this.#last = undefined;
   }
 
-  /** The nodes that suit, as bits; to be read only, and only until the next node change. */
+  /** Returns the suitable nodes as a read-only bit set, valid until the next node change. */
   of(task: Requirements): Bits {
     if (task === this.#last && this.#lastKnown!.seen === this.#changed.length) return this.#lastKnown!.bits;
     let known = this.#known.get(task.fixedKey);

@@ -8,15 +8,15 @@ import type { ServiceLoad } from './service-load';
 import type { WaitingGroup } from './task-queue';
 
 /**
- * All that the scheduler knows of one task: where it waits, what it holds, and what was decided about it last.
- * One object rather than a table for each: there are as many of them as tasks.
+ * The scheduler's state of one task: its queue group, its held resources and its last decision. One object per task is
+ * cheaper than a map for each.
  */
 export class TaskEntry implements Holding {
-  /** Where the store has the task. */
+  /** The task's place in the store. */
   readonly place: number;
-  /** The stored task as it was last taken into account. */
+  /** The version of the task that the scheduler last processed. */
   seen: StoredTask;
-  /** The group in which it waits for a node. */
+  /** The group in which the task waits for a node. */
   group: WaitingGroup | undefined = undefined;
 
   load: ServiceLoad | undefined = undefined;
@@ -46,7 +46,7 @@ export class TaskEntry implements Holding {
     this.#node = node;
   }
 
-  /** What was decided last; undefined when nothing was yet. */
+  /** The scheduler's last decision for the task, if any. */
   get decision(): Decision | undefined {
     if (!this.#ruling) return undefined;
     return {
@@ -57,7 +57,7 @@ export class TaskEntry implements Holding {
     };
   }
 
-  /** Forgets all but the decision: the bookkeeping begins anew. */
+  /** Clears everything except the decision, when a new leader rebuilds the node set. */
   reset(): void {
     this.group = undefined;
     this.load = undefined;

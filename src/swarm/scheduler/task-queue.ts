@@ -7,7 +7,7 @@ import { requirementsOf } from './requirements';
 import type { ServiceLoad } from './service-load';
 import type { TaskEntry } from './task-entry';
 
-/** The key of a task's group; a task without spec version is a group of its own. */
+/** Returns the key of a task's group. A task without a spec version forms its own group. */
 export function groupKeyOf(task: StoredTask): string {
   return task.SpecVersion ? `${task.ServiceID}@${task.SpecVersion.Index}` : task.ID;
 }
@@ -15,16 +15,16 @@ export function groupKeyOf(task: StoredTask): string {
 /** Tasks of one service and spec version that wait for a node (SCHED-3). */
 export class WaitingGroup implements Group {
   readonly load: ServiceLoad;
-  /** Undefined for a task without one, which is alone. */
+  /** The group's spec version. Undefined for the single-task group of a task that has none. */
   readonly specIndex: number | undefined;
   readonly requirements: Requirements;
-  /** The state of the bookkeeping in which no node was found, when that happened. */
+  /** The node set's generation at which no node suited the group, or -1. */
   failedAt = -1;
-  /** Neighbours in the queue, and the next group of the same service. */
+  /** The group's neighbours in the queue, and the next group of the same service. */
   before: WaitingGroup | undefined = undefined;
   after: WaitingGroup | undefined = undefined;
   sibling: WaitingGroup | undefined = undefined;
-  /** Most groups have one task only: the others take no table unless there are any. */
+  /** The first task is stored inline, since most groups have only one and need no set. */
   #first: TaskEntry | undefined;
   #others: Set<TaskEntry> | undefined = undefined;
 
@@ -43,17 +43,17 @@ export class WaitingGroup implements Group {
     return !this.#first && !this.#others;
   }
 
-  /** Whether any of its tasks waits yet. */
+  /** True if any of the group's tasks is still waiting. */
   get isWaiting(): boolean {
     return this.entries().some(({ group }) => group === this);
   }
 
-  /** Its task, when it has just one. */
+  /** The group's task, if it has exactly one. */
   get only(): TaskEntry | undefined {
     return this.#others ? undefined : this.#first;
   }
 
-  /** In the order in which they came. */
+  /** Returns the group's tasks in order of arrival. */
   entries(): TaskEntry[] {
     const first = this.#first ? [this.#first] : [];
     return this.#others ? [...first, ...this.#others] : first;
@@ -70,7 +70,7 @@ export class WaitingGroup implements Group {
   }
 }
 
-/** Unassigned tasks by group, in the order in which the groups came. */
+/** The unassigned tasks by group, with groups in order of arrival. */
 export class TaskQueue {
   readonly #set: NodeSet;
   #first: WaitingGroup | undefined;
@@ -80,15 +80,16 @@ export class TaskQueue {
     this.#set = set;
   }
 
-  /** The first group; `after` leads from one to the next. */
+  /** The first group in the queue. Each group's `after` links to the next. */
   get first(): WaitingGroup | undefined {
     return this.#first;
   }
 
-  /** The task waits, if it did not yet. */
+  /** Queues a task, unless it is already queued. */
   add(entry: TaskEntry, task: StoredTask): void {
     if (entry.group) {
-      // What is not wanted any more is looked at again, though no node changed: it ends there (SCHED-28).
+      // Recheck the group of a task that is no longer wanted, even if no node changed, so that it is shut down
+      // (SCHED-28).
       if (compareTaskStates(task.DesiredState, 'complete') > 0) entry.group.failedAt = -1;
       return;
     }
@@ -105,7 +106,7 @@ export class TaskQueue {
     entry.group = group;
   }
 
-  /** False when the task was not queued. */
+  /** Removes a task from the queue. Returns false if it wasn't queued. */
   remove(entry: TaskEntry): boolean {
     const { group } = entry;
     if (!group) return false;
@@ -115,7 +116,7 @@ export class TaskQueue {
     return true;
   }
 
-  /** A group whose only task needs to wait no longer. */
+  /** Removes a group whose only task no longer waits. */
   end(group: WaitingGroup, only: TaskEntry): void {
     only.group = undefined;
     this.#unlink(group);

@@ -8,7 +8,7 @@ export interface ClusterMount {
   readonly readOnly: boolean;
 }
 
-/** The mounts of a task that name cluster volumes. */
+/** Returns a task's mounts that name cluster volumes. */
 export function clusterMounts(mounts: readonly Mount[] | undefined): readonly ClusterMount[] {
   return (mounts ?? [])
     .filter(({ Type }) => Type === 'cluster')
@@ -21,8 +21,8 @@ interface Use {
 }
 
 /**
- * The cluster volumes that drivers have made, and which tasks have them: what the Volumes filter looks at (SCHED-10,
- * SCHED-26, ORCH-130). Volumes without an ID of their driver do not exist yet.
+ * Tracks cluster volumes and the tasks that use them, for the Volumes filter (SCHED-10, SCHED-26, ORCH-130). A volume
+ * counts only once its driver has given it an ID.
  */
 export class VolumeSet {
   readonly #volumes = new Map<string, StoredVolume>();
@@ -37,7 +37,7 @@ export class VolumeSet {
     this.#volumes.delete(id);
   }
 
-  /** A task has these volumes on its node from now on. */
+  /** Records that a task uses its volumes on its node. */
   reserve(task: StoredTask): void {
     const mounts = clusterMounts(task.Spec.ContainerSpec?.Mounts);
     for (const { ID, Target } of task.Volumes ?? []) {
@@ -55,7 +55,7 @@ export class VolumeSet {
     for (const { ID } of task.Volumes ?? []) this.#uses.get(ID)?.delete(task.ID);
   }
 
-  /** A volume for each mount, on this node; undefined when one has none. */
+  /** Chooses a volume for each mount on this node. Returns undefined if any mount has none. */
   choose(mounts: readonly ClusterMount[], node: StoredNode): readonly VolumeAttachment[] | undefined {
     const chosen: VolumeAttachment[] = [];
     for (const mount of mounts) {
@@ -66,7 +66,7 @@ export class VolumeSet {
     return chosen;
   }
 
-  /** Why no volume fits, for the first mount that has none; undefined when all have one. */
+  /** Returns the reason why the first unsatisfiable mount has no volume, or undefined if all have one. */
   why(mounts: readonly ClusterMount[], node: StoredNode): string | undefined {
     for (const mount of mounts) {
       const candidates = this.#candidates(mount.source);
@@ -77,7 +77,7 @@ export class VolumeSet {
     return undefined;
   }
 
-  /** Whether there is any volume of that name, or in that group. */
+  /** Returns true if a volume with that name, or in that group, exists. */
   has(source: string): boolean {
     return this.#candidates(source).length > 0;
   }
@@ -89,14 +89,16 @@ export class VolumeSet {
     );
   }
 
-  /** What keeps a volume from a node: availability, topology, access mode; undefined when nothing does. */
+  /**
+   * Returns the reason why a node can't use a volume (availability, topology or access mode), or undefined if it can.
+   */
   unfit(volume: StoredVolume, mount: ClusterMount, node: StoredNode): string | undefined {
     const { Name, Availability = 'active', AccessMode, Driver } = volume.Spec;
     if (volume.PendingDelete) return `${Name} is being deleted`;
     if (Availability !== 'active') return `${Name} has availability ${Availability}`;
     const csi = node.Description?.CSIInfo?.find(({ PluginName }) => PluginName === Driver.Name);
     const places = volume.Info?.AccessibleTopology ?? [];
-    // A node that does not say where it is counts as being everywhere.
+    // A node that reports no topology can reach every volume.
     const own = csi?.AccessibleTopology;
     if (own && places.length > 0 && !places.some((place) => isWithin(own, place))) {
       return `${Name} cannot be reached from here`;
@@ -118,7 +120,7 @@ export class VolumeSet {
   }
 }
 
-/** Whether a node's place has all segments of a volume's. */
+/** Returns true if a node's topology has all segments of a volume's topology. */
 function isWithin(own: Topology, place: Topology): boolean {
   return Object.entries(place.Segments ?? {}).every(([key, value]) => own.Segments?.[key] === value);
 }

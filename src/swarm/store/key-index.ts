@@ -8,41 +8,41 @@ export type KeyOf<T> = (object: T) => Key | undefined;
 const nothing: ReadonlyMap<string, never> = new Map<string, never>();
 
 /**
- * The objects of a table by a key, and by a second one among those of the same key. Objects of one key come in the order
- * in which they got it. An index knows places only, so it needs no change when an object changes and its keys do not.
+ * Indexes a table's objects by a key, and optionally by a second key within it. Objects with the same key keep their
+ * insertion order. The index stores only places, so it changes only when a key does.
  */
 export class KeyIndex<T extends Meta> {
   readonly #objects: readonly (T | undefined)[];
   readonly #keyOf: KeyOf<T>;
   readonly #partOf: KeyOf<T> | undefined;
-  /** The first place of each key. */
+  /** The place of each key's first object. */
   readonly #firsts = new Map<Key, number>();
   readonly #rings = new Rings();
-  /** The same by the second key, for those keys that were asked for it. */
+  /** The first places by second key, built lazily for the keys that were queried that way. */
   readonly #parts = new Map<Key, Map<Key, number>>();
   readonly #partRings = new Rings();
 
-  /** `objects` are the table's, by place. */
+  /** `objects` is the table's array, indexed by place. */
   constructor(objects: readonly (T | undefined)[], keyOf: KeyOf<T>, partOf?: KeyOf<T>) {
     this.#objects = objects;
     this.#keyOf = keyOf;
     this.#partOf = partOf;
   }
 
-  /** The objects with this key, by ID. Not to be kept across writes. */
+  /** Returns the objects with this key, by ID. The result is valid only until the next write. */
   find(key: Key): ReadonlyMap<string, T> {
     const first = this.#firsts.get(key);
     return first === undefined ? nothing : new Found(this.#objects, this.#rings, first);
   }
 
-  /** The objects with this key that have this second key, by ID. Not to be kept across writes. */
+  /** Returns the objects with both keys, by ID. The result is valid only until the next write. */
   findPart(key: Key, part: Key): ReadonlyMap<string, T> {
     const first = this.#firsts.get(key);
     const partOf = this.#partOf;
     if (first === undefined || !partOf) return nothing;
     let parts = this.#parts.get(key);
     if (!parts) {
-      // Most keys have one object: that takes no table.
+      // Most keys have a single object, which needs no map.
       if (this.#rings.size(first) === 1) {
         return partOf(this.#objects[first]!) === part ? new Found(this.#objects, this.#rings, first) : nothing;
       }
@@ -56,7 +56,7 @@ export class KeyIndex<T extends Meta> {
     return firstOfPart === undefined ? nothing : new Found(this.#objects, this.#partRings, firstOfPart);
   }
 
-  /** There is an object at a place that had none. */
+  /** Indexes an object that was added at a free place. */
   added(place: number, object: T): void {
     const key = this.#keyOf(object);
     if (key === undefined) return;
@@ -66,7 +66,7 @@ export class KeyIndex<T extends Meta> {
     if (parts) enter(parts, this.#partRings, this.#partOf!(object), place);
   }
 
-  /** There is another object at the place. */
+  /** Updates the index after the object at a place was replaced. */
   changed(place: number, object: T, before: T): void {
     const key = this.#keyOf(object);
     if (key !== this.#keyOf(before)) {
@@ -83,7 +83,7 @@ export class KeyIndex<T extends Meta> {
     }
   }
 
-  /** The object is not at the place any more. */
+  /** Removes a place's object from the index. */
   removed(place: number, object: T): void {
     const key = this.#keyOf(object);
     if (key === undefined) return;
@@ -114,7 +114,7 @@ function leave(firsts: Map<Key, number>, rings: Rings, key: Key | undefined, pla
   else if (left !== first) firsts.set(key, left);
 }
 
-/** The objects of one list by ID. */
+/** A read-only map, by ID, over the objects of one index key. */
 class Found<T extends Meta> implements ReadonlyMap<string, T> {
   readonly #objects: readonly (T | undefined)[];
   readonly #rings: Rings;
@@ -134,7 +134,7 @@ class Found<T extends Meta> implements ReadonlyMap<string, T> {
     return this.#rings.members(this.#first).map((place) => this.#objects[place]!);
   }
 
-  /** Looks through the list: who knows an ID better asks the table. */
+  /** Finds an object by linear search. The table's lookup by ID is faster. */
   get(id: string): T | undefined {
     return this.#list().find(({ ID }) => ID === id);
   }

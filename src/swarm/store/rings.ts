@@ -1,15 +1,15 @@
 /**
- * Lists of small numbers, each number in one list at most. They are made for places in a table: a list is known by its
- * first member and costs nothing beside, and a member costs twelve bytes, at which no collector of garbage looks.
+ * Circular linked lists of table places, each place in at most one list. A list is identified by its first member and
+ * has no overhead. A member takes twelve bytes in typed arrays, which the garbage collector doesn't scan.
  */
 export class Rings {
-  /** The neighbours of each member; the last one's next is the first. */
+  /** Each member's previous and next member. The last member links to the first. */
   #before = new Int32Array(64);
   #after = new Int32Array(64);
-  /** How many members the list has, at its first one. */
+  /** Each list's length, stored at its first member. */
   #sizes = new Int32Array(64);
 
-  /** Begins a list. */
+  /** Starts a list with a single member. */
   begin(member: number): void {
     if (member >= this.#sizes.length) this.#grow(member);
     this.#before[member] = member;
@@ -17,7 +17,7 @@ export class Rings {
     this.#sizes[member] = 1;
   }
 
-  /** Puts a member at the end of the list that begins with `first`. */
+  /** Appends a member to the list that begins with `first`. */
   append(first: number, member: number): void {
     if (member >= this.#sizes.length) this.#grow(member);
     const last = this.#before[first]!;
@@ -28,7 +28,7 @@ export class Rings {
     this.#sizes[first]!++;
   }
 
-  /** Takes a member out of its list. Returns the first one that is left, or -1. */
+  /** Removes a member from its list. Returns the list's new first member, or -1 if it is empty. */
   remove(first: number, member: number): number {
     const left = this.#sizes[first]! - 1;
     if (left === 0) return -1;
@@ -45,7 +45,7 @@ export class Rings {
     return this.#sizes[first]!;
   }
 
-  /** The members in order, as they are now. */
+  /** Returns a snapshot of a list's members, in order. */
   members(first: number): number[] {
     const members: number[] = [];
     for (let left = this.#sizes[first]!, member = first; left > 0; left--) {

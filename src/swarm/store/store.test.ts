@@ -282,7 +282,7 @@ describe('watches', () => {
     };
     const both = (name: string): void => void store.watch(['service', 'task'], note(name));
     both('one');
-    // It writes between the deliveries to the others, who have not had the first list yet.
+    // This watcher writes before later watchers have received the first batch.
     let wrote = false;
     store.watch(['service'], () => {
       if (!wrote) store.update((tx) => tx.create('task', task('t2')));

@@ -9,10 +9,10 @@ import type { Writable } from './task-copy';
 import { copyOfTask } from './task-copy';
 
 const copyOf = <K extends ObjectKind>(kind: K, object: StoredObjects[K]): StoredObjects[K] =>
-  // Not by spreading: an object that is spread and then gets further fields has a hidden class to itself.
+  // Avoid spreading: a spread object that later gets more fields has its own hidden class.
   kind === 'task' ? (copyOfTask(object as StoredTask) as StoredObjects[K]) : Object.assign({}, object);
 
-/** What one committed transaction did to one object. */
+/** A committed transaction's change to one object. */
 export type Change = {
   readonly [K in ObjectKind]:
     | { readonly kind: K; readonly action: 'create'; readonly object: StoredObjects[K]; readonly previous?: undefined }
@@ -25,31 +25,28 @@ export type Change = {
     | { readonly kind: K; readonly action: 'remove'; readonly object: StoredObjects[K]; readonly previous?: undefined };
 }[ObjectKind];
 
-/** A change as the store tells it: with the object's place, a small number that it has as long as it exists. */
+/** A change with its object's place: a small number that stays the same while the object exists. */
 export type Committed = Change & { readonly place: number };
 
-/** A reader of committed changes that can stop. */
+/** A subscription to committed changes. */
 export interface Watch {
-  /** Whether there are changes that it has not heard of yet. */
+  /** True if some changes haven't been delivered yet. */
   readonly behind: boolean;
   stop(): void;
 }
 
-/** An object as a caller gives it for creation: the store fills in version and times. */
+/** An object to create. The store fills in its version and timestamps. */
 export type NewObject<K extends ObjectKind> = Omit<StoredObjects[K], 'Version' | 'CreatedAt' | 'UpdatedAt'>;
 
-/** The writes of one transaction; reads go to the store and see them at once. */
+/** The write operations of one transaction. Reads go to the store, and see the writes at once. */
 export interface Transaction {
-  /** Throws `exists` or `name conflict`. */
+  /** Creates an object. Throws `exists` or `name conflict`. */
   create<K extends ObjectKind>(kind: K, object: NewObject<K>): StoredObjects[K];
-  /** The object must stem from the stored one: its `Version` is compared (CTRL-16), else `sequence conflict`. */
+  /** Stores a copy of the object. Throws `sequence conflict` unless its `Version` matches the stored one (CTRL-16). */
   update<K extends ObjectKind>(kind: K, object: StoredObjects[K]): StoredObjects[K];
-  /**
-   * Like `update`, but takes over an object that was made for this and that nobody else holds: it is not copied.
-   * Who knows its place spares the store to look for it.
-   */
+  /** Like `update`, but takes ownership of the object instead of copying it. Passing its `place` saves a lookup. */
   replace<K extends ObjectKind>(kind: K, object: StoredObjects[K], place?: number): StoredObjects[K];
-  /** Returns the removed object; throws `not found`. */
+  /** Removes and returns an object. Throws `not found`. */
   remove<K extends ObjectKind>(kind: K, id: string): StoredObjects[K];
 }
 
@@ -61,17 +58,17 @@ interface OpenTransaction {
 }
 
 interface Watcher {
-  /** Bits of the kinds. */
+  /** A bit mask of the watched object kinds. */
   readonly kinds: number;
   inbox: readonly Committed[];
-  /** So many of the inbox have been delivered. */
+  /** The number of the inbox's changes that were already delivered. */
   heard: number;
-  /** The inbox is this watcher's own, not the list of a commit that it shares with others. */
+  /** True if the inbox is this watcher's own copy, not a commit's shared list. */
   own: boolean;
-  /** A delivery is on its way, or waits. */
+  /** True if a delivery is scheduled or waiting. */
   due: boolean;
   readonly deliver: () => void;
-  /** The event that delivers, or waits until the managers can write. */
+  /** The event callback that delivers changes, once the managers can write. */
   readonly wake: () => void;
 }
 
@@ -92,7 +89,7 @@ function bitsOf(kinds: readonly ObjectKind[]): number {
   return kinds.reduce((bits, kind) => bits | kindBits[kind], 0);
 }
 
-/** The changes of the kinds; the list itself when that is all of them. */
+/** Filters changes by kind. Returns the same list if all match. */
 function changesOf(changes: readonly Committed[], all: number, kinds: number): readonly Committed[] {
   if ((all & ~kinds) === 0) return changes;
   const wanted: Committed[] = [];
@@ -101,8 +98,8 @@ function changesOf(changes: readonly Committed[], all: number, kinds: number): r
 }
 
 /**
- * Most changes that a watcher hears of in one event. Who creates a hundred thousand tasks at once keeps the host waiting
- * otherwise, for an event cannot be interrupted. The others come at the same moment, after what is due already.
+ * The maximum number of changes delivered to a watcher per event. Events can't be interrupted, so a huge commit would
+ * otherwise block the host. The rest follow at the same virtual time, after the events already due.
  */
 const mostAtOnce = 500;
 
@@ -115,15 +112,14 @@ function hasName(kind: ObjectKind): kind is NamedKind {
 
 const nameOf = ({ Spec }: Named): string => Spec.Name.toLowerCase();
 
-/** The number of a slot, or the node's ID where the number is 0 (ORCH-15, ORCH-20). */
+/** Returns a task's slot number, or its node's ID for slot 0 (ORCH-15, ORCH-20). */
 function slotOf({ Slot, NodeID }: Pick<StoredTask, 'Slot' | 'NodeID'>): string | number {
   return Slot || (NodeID ?? '');
 }
 
 /**
- * The managers' replicated state: tables with indexes, written in transactions that happen wholly or not at all.
- * `Version.Index` is the raft index known at the start of the transaction (CTRL-15). It is the only thing that the
- * control loops share: they `watch` it, and write to it.
+ * The managers' replicated state: indexed tables with atomic transactions. `Version.Index` is the raft index at the
+ * transaction's start (CTRL-15). Control loops share only the store, which they watch and write.
  */
 export class Store {
   readonly #sim: Simulation;
@@ -158,9 +154,12 @@ export class Store {
     replace: (kind, object, place) => this.#replace(kind, object, place),
     remove: (kind, id) => this.#remove(kind, id),
   };
-  /** What waits until writes are possible again. */
+  /** The callbacks that wait until writes are possible again. */
   #held = new Set<() => void>();
-  /** Asked before each write; throws when the managers have no quorum (CTRL-5). Who sets it calls `resume()` afterwards. */
+  /**
+   * Called before each write; throws if the managers have no quorum (CTRL-5). Its owner must call `resume()` when
+   * writes are possible again.
+   */
   guard: () => void = () => {};
 
   constructor(sim: Simulation, options: { readonly freeze?: boolean } = {}) {
@@ -168,12 +167,12 @@ export class Store {
     this.#freeze = options.freeze ?? false;
   }
 
-  /** The raft index: grows with every committed transaction. */
+  /** The raft index, which increases with every committed transaction. */
   get index(): number {
     return this.#index;
   }
 
-  /** For a store that is filled with what was stored. */
+  /** Sets the raft index when the store is restored. */
   set index(index: number) {
     this.#index = index;
   }
@@ -182,22 +181,22 @@ export class Store {
     return this.#tables[kind].get(id) as StoredObjects[K] | undefined;
   }
 
-  /** The place of an object (see `Committed`); -1 when there is none with this ID. */
+  /** Returns an object's place (see `Committed`), or -1 if the ID is unknown. */
   placeOf(kind: ObjectKind, id: string): number {
     return this.#tables[kind].place(id);
   }
 
-  /** The object at a place. After a removal another one may come there: who kept the place looks at the ID. */
+  /** Returns the object at a place. Places are reused after a removal, so callers must check the ID. */
   at<K extends ObjectKind>(kind: K, place: number): StoredObjects[K] | undefined {
     return this.#tables[kind].at(place) as StoredObjects[K] | undefined;
   }
 
-  /** All objects of a kind in order of creation. */
+  /** Iterates over all objects of a kind, in order of creation. */
   all<K extends ObjectKind>(kind: K): IterableIterator<StoredObjects[K]> {
     return this.#tables[kind].values() as IterableIterator<StoredObjects[K]>;
   }
 
-  /** All objects of a kind at this moment, in the order in which they came. */
+  /** Returns a snapshot of all objects of a kind, in order of creation. */
   list<K extends ObjectKind>(kind: K): StoredObjects[K][] {
     return this.#tables[kind].list() as StoredObjects[K][];
   }
@@ -206,7 +205,7 @@ export class Store {
     return this.#tables[kind].size;
   }
 
-  /** By name, ignoring case (CTRL-17). */
+  /** Finds an object by name, ignoring case (CTRL-17). */
   named<K extends NamedKind>(kind: K, name: string): StoredObjects[K] | undefined {
     for (const object of this.#names[kind].find(name.toLowerCase()).values()) return object as StoredObjects[K];
     return undefined;
@@ -220,7 +219,7 @@ export class Store {
     return this.#byNode.find(nodeID);
   }
 
-  /** Tasks of one slot: by number, or for slot 0 by the node. */
+  /** Returns the tasks of one slot, identified by its number or, for slot 0, by its node. */
   tasksInSlot(
     serviceID: string,
     slot: number | undefined,
@@ -234,7 +233,7 @@ export class Store {
     return this.#tables.cluster.first;
   }
 
-  /** Takes over what another store committed, as it is there. Nobody is told: this is for pictures of what was. */
+  /** Applies another store's committed changes without notifying watchers, to build views of the past. */
   adopt(changes: readonly Change[]): void {
     for (const { kind, action, object } of changes) {
       if (action === 'remove') this.#table(kind).delete(object.ID);
@@ -242,12 +241,12 @@ export class Store {
     }
   }
 
-  /** Fills an empty store with an object that was stored, and nobody is told. */
+  /** Puts a stored object into a store that is being restored, without notifying watchers. */
   restore<K extends ObjectKind>(kind: K, object: StoredObjects[K]): void {
     this.#table(kind).put(object);
   }
 
-  /** Runs `write` as one transaction. When it throws, nothing has changed. Transactions do not nest. */
+  /** Runs `write` as one transaction, and rolls it back if it throws. Transactions don't nest. */
   update<T>(write: (tx: Transaction) => T): T {
     this.guard();
     return this.#transact(write);
@@ -278,8 +277,8 @@ export class Store {
   }
 
   /**
-   * Calls `run` after a delay; while the managers cannot write, it waits until they can. A leader's loop whose proposal
-   * is not committed stands still in the same way: until there is a quorum again, or it leads no more and is stopped.
+   * Calls `run` after a delay, and not before the managers can write. A real leader's loop blocks on an uncommitted
+   * proposal in the same way, until the quorum returns or the loop is stopped.
    */
   after(delay: Micros, run: () => void): Timer {
     const timer = this.#sim.after(delay, () => this.#whenWritable(run));
@@ -292,7 +291,7 @@ export class Store {
     };
   }
 
-  /** Writes are possible again: what waited for that goes on, soon and in its order. */
+  /** Schedules, in order, the callbacks that waited until writes were possible. */
   resume(): void {
     if (this.#held.size === 0) return;
     this.#sim.after(0, () => {
@@ -315,9 +314,8 @@ export class Store {
   }
 
   /**
-   * Calls `react` with the changes of the given kinds, soon: at the same virtual time, after what is due already.
-   * Changes of several commits may come in one call, in the order in which they were made. While the managers cannot
-   * write, `react` waits as `after` does.
+   * Subscribes to changes of the given kinds. `react` runs at the same virtual time, after the events already due, and
+   * may get several commits at once, in order. It waits while the managers can't write.
    */
   watch(kinds: readonly ObjectKind[], react: (changes: readonly Committed[]) => void): Watch {
     const watcher: Watcher = {
@@ -350,7 +348,7 @@ export class Store {
     };
   }
 
-  /** Calls `react` inside each commit with its changes. It must only look: for event logs and records of history. */
+  /** Calls `react` synchronously with each commit's changes, for event logs and history. It must not write. */
   observe(kinds: readonly ObjectKind[], react: (changes: readonly Committed[]) => void): Watch {
     const observer = { kinds: bitsOf(kinds), react };
     this.#observers.add(observer);
@@ -412,7 +410,7 @@ export class Store {
     return this.#freeze ? deepFreeze(object) : object;
   }
 
-  /** Gives all changes one shape, with all fields. */
+  /** Records a change with all fields set, so that all changes share one object shape. */
   #record(kind: ObjectKind, action: Change['action'], object: object, place: number, previous?: object): void {
     this.#writing.changes.push({ kind, action, object, previous, place } as Committed);
   }
@@ -447,7 +445,7 @@ export class Store {
   }
 }
 
-/** The key of a slot: its number, or the node's ID where the number is 0 (ORCH-15, ORCH-20). */
+/** Returns a slot's key from its service and its number, or its node's ID for slot 0 (ORCH-15, ORCH-20). */
 export function slotKey(serviceID: string, slot: number | undefined, nodeID: string | undefined): string {
   return slot ? `${serviceID}.${slot}` : `${serviceID}@${nodeID ?? ''}`;
 }

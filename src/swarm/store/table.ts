@@ -3,18 +3,17 @@ import type { KeyOf } from './key-index';
 import { KeyIndex } from './key-index';
 
 /**
- * All objects of one kind by ID; its indexes are kept up to date. Each object has a place, a small number that stays the
- * same as long as the object exists, through all its changes; who has a place need not look for the ID.
- * Iteration is in order of insertion, so it is the same for the same history.
+ * Stores all objects of one kind by ID, and maintains their indexes. Each object keeps one place, a small number that
+ * avoids lookups by ID, for its whole life. Iteration is in insertion order, so it is deterministic.
  */
 export class Table<T extends Meta> {
   readonly #places = new Map<string, number>();
   readonly #objects: (T | undefined)[] = [];
-  /** Places of removed objects, for the next ones. */
+  /** The places of removed objects, free for reuse. */
   readonly #free: number[] = [];
   readonly #indexes: KeyIndex<T>[] = [];
 
-  /** An index of the table, which must be empty yet. */
+  /** Adds an index. The table must still be empty. */
   index(keyOf: KeyOf<T>, partOf?: KeyOf<T>): KeyIndex<T> {
     const index = new KeyIndex(this.#objects, keyOf, partOf);
     this.#indexes.push(index);
@@ -36,7 +35,7 @@ export class Table<T extends Meta> {
     return place === undefined ? undefined : this.#objects[place];
   }
 
-  /** Where the object with this ID is; -1 when there is none. */
+  /** Returns the place of the object with this ID, or -1 if there is none. */
   place(id: string): number {
     return this.#places.get(id) ?? -1;
   }
@@ -49,14 +48,14 @@ export class Table<T extends Meta> {
     for (const place of this.#places.values()) yield this.#objects[place]!;
   }
 
-  /** The same as a list, which is much quicker for very many. */
+  /** Returns all objects as an array, which is much faster than `values` for large tables. */
   list(): T[] {
     const all: T[] = [];
     for (const place of this.#places.values()) all.push(this.#objects[place]!);
     return all;
   }
 
-  /** Puts an object in place of the one with its ID, or beside the others. Returns its place. */
+  /** Inserts an object or replaces the one with its ID, and returns its place. */
   put(object: T): number {
     const known = this.#places.get(object.ID);
     if (known !== undefined) {
@@ -70,14 +69,14 @@ export class Table<T extends Meta> {
     return place;
   }
 
-  /** Puts an object in the place of the one with its ID. */
+  /** Replaces the object at a place with a new version that has the same ID. */
   replace(place: number, object: T): void {
     const before = this.#objects[place]!;
     this.#objects[place] = object;
     for (const index of this.#indexes) index.changed(place, object, before);
   }
 
-  /** Returns the object that was there. */
+  /** Removes and returns the object with this ID. */
   delete(id: string): T | undefined {
     const place = this.#places.get(id);
     if (place === undefined) return undefined;

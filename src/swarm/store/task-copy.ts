@@ -1,6 +1,6 @@
 /**
- * Copies of tasks that name every field. All of them have one hidden class, so the control loops are compiled once. A spread copy has a
- * class for each place that makes it, and for each state that its task went through.
+ * Helpers that copy tasks by naming every field. All copies share one hidden class, so V8 compiles the control loops
+ * once. A spread copy would have a class per call site and per task state.
  */
 import type { TaskState, TaskStatus, Timestamp } from '../../api';
 import type { StoredTask } from '../objects';
@@ -8,7 +8,7 @@ import type { StoredTask } from '../objects';
 export type Writable<T> = { -readonly [K in keyof T]: T[K] };
 type EveryField<T> = Record<keyof T, unknown>;
 
-/** A copy that the caller may change before it stores it. */
+/** Returns a copy of a task that the caller may change before storing it. */
 export function copyOfTask(task: StoredTask): Writable<StoredTask> {
   return {
     ID: task.ID,
@@ -35,7 +35,7 @@ export function copyOfTask(task: StoredTask): Writable<StoredTask> {
 
 type StoredStatus = StoredTask['Status'];
 
-/** A status that a manager gives to a task. */
+/** Creates a task status on behalf of a manager. */
 export function newStatus(Timestamp: Timestamp, State: TaskState, Message: string | undefined): Writable<StoredStatus> {
   return {
     Timestamp,
@@ -48,7 +48,7 @@ export function newStatus(Timestamp: Timestamp, State: TaskState, Message: strin
   } satisfies EveryField<StoredStatus>;
 }
 
-/** A status that an agent reported, with the time at which a manager received it (ORCH-54). */
+/** Copies an agent's reported status and adds the time at which a manager received it (ORCH-54). */
 export function appliedStatus(reported: TaskStatus, AppliedAt: Timestamp): StoredStatus {
   const status = newStatus(reported.Timestamp, reported.State, reported.Message);
   status.Err = reported.Err;

@@ -6,12 +6,12 @@ import type { ControlContext, ControlLoop } from '../control-loop';
 import type { StoredTask, StoredVolume } from '../objects';
 import type { Change, Watch } from '../store';
 
-/** How long a driver takes to make, publish or take back a volume. */
+/** The time that a driver takes to create, publish or unpublish a volume. */
 const driverTakes: Micros = 200 * millisecond;
 
 /**
- * Makes cluster volumes by their drivers, publishes them on the nodes whose tasks have them, takes them back, and
- * deletes them (ORCH-130). A volume whose driver is on no node waits, as in the engine, until there is one.
+ * Creates, publishes, unpublishes and deletes cluster volumes through their drivers (ORCH-130). As in the engine, a
+ * volume waits until some node has its driver.
  */
 export class VolumeManager implements ControlLoop {
   readonly #context: ControlContext;
@@ -56,7 +56,7 @@ export class VolumeManager implements ControlLoop {
     this.#pending.set(id, timer);
   }
 
-  /** One step toward what is wanted of a volume; its change leads to the next. */
+  /** Moves a volume one step towards its desired state. The resulting change triggers the next step. */
   #settle(volume: StoredVolume): void {
     const { store } = this.#context;
     if (!volume.Info) {
@@ -89,7 +89,7 @@ export class VolumeManager implements ControlLoop {
     this.#context.store.update((tx) => tx.update('volume', { ...volume, Info }));
   }
 
-  /** Nodes on which a task has the volume and does not end. */
+  /** Returns the IDs of the nodes on which an unfinished task uses the volume. */
   #usersOf(volumeID: string): ReadonlySet<string> {
     const nodes = new Set<string>();
     for (const task of this.#context.store.all('task')) if (has(task, volumeID)) nodes.add(task.NodeID ?? '');
@@ -101,7 +101,7 @@ function has(task: StoredTask, volumeID: string): boolean {
   return (task.Volumes ?? []).some(({ ID }) => ID === volumeID) && compareTaskStates(task.Status.State, 'running') <= 0;
 }
 
-/** Each node goes one step on; undefined when all are where they should be. */
+/** Advances each node's publish state by one step. Returns undefined if none changes. */
 function nextStatus(before: readonly PublishStatus[], users: ReadonlySet<string>): PublishStatus[] | undefined {
   let changed = false;
   const after: PublishStatus[] = [];

@@ -9,7 +9,7 @@ class Refusal extends Error {
   }
 }
 
-/** A plain IPv4 address space for tests: the lowest free default subnet, serial addresses, written for clarity. */
+/** A simple IPv4 address space for tests, which allocates the lowest free default subnet and serial addresses. */
 class PlainPools implements AddressPools {
   readonly #pools = new Map<string, { first: number; size: number; used: Set<number>; cursor: number }>();
 

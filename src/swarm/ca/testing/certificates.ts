@@ -1,5 +1,5 @@
-/** Certificates and keys for tests, made by openssl for nothing else. */
-/** A root certificate until December 2036, with its key. */
+/** Certificates and keys that were generated with openssl only for these tests. */
+/** A root certificate that is valid until December 2036. `keyOne` is its key. */
 export const certificateOne = `-----BEGIN CERTIFICATE-----
 MIIBfTCCASOgAwIBAgIUVD7pjhfyOXoxBWpbxGb4ZK+ZsQswCgYIKoZIzj0EAwIw
 DDEKMAgGA1UEAwwBYTAeFw0yNjEyMTcxMDAyNDdaFw0zNjEyMTQxMDAyNDdaMAwx
@@ -18,7 +18,7 @@ AwEHoUQDQgAE/PnPDlixCzls5wHUCQC6lJkJw/TszmtR28Asobrs7L7a86/gkpeQ
 axRG3iC0ww+1aXMgOoLBXVI47n8b7ziRuw==
 -----END EC PRIVATE KEY-----
 `;
-/** The same without the public part. */
+/** `keyOne` without its embedded public key. */
 export const silentKeyOne = `-----BEGIN EC PRIVATE KEY-----
 MDECAQEEIL0Slb+sJ2dlfcgdWS33x/Ou27YuOHOOUVicOH1nMUApoAoGCCqGSM49
 AwEH
@@ -41,14 +41,14 @@ AwEHoUQDQgAEP6mAe3oqnv/J8MALJrn5PAEh3fFtIFtYmWM53y2dkuz+2P4Ojl5u
 W64uhZ1NW7bABadDGeCG7hosQaPceMQ2xA==
 -----END EC PRIVATE KEY-----
 `;
-/** The same as PKCS #8. */
+/** `keyTwo` in PKCS #8 format. */
 export const wrappedKeyTwo = `-----BEGIN PRIVATE KEY-----
 MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQg4zLl7Umx1OkmskLF
 YfEjqS+/IatWURa8v+ehYmpkQM2hRANCAAQ/qYB7eiqe/8nwwAsmufk8ASHd8W0g
 W1iZYznfLZ2S7P7Y/g6OXm5bri6FnU1btsAFp0MZ4IbuGixBo9x4xDbE
 -----END PRIVATE KEY-----
 `;
-/** Another certificate for the key of the first. */
+/** A second certificate for `keyOne`. */
 export const certificateAgain = `-----BEGIN CERTIFICATE-----
 MIIBcDCCARWgAwIBAgIUXC+reYz5LkRr5pZw22Y1NqeCiaEwCgYIKoZIzj0EAwIw
 DTELMAkGA1UEAwwCYTIwHhcNMjYxMjE3MTAwMjU2WhcNMzYxMjE0MTAwMjU2WjAN

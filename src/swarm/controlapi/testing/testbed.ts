@@ -16,7 +16,7 @@ export let members: Set<string>;
 let removable: boolean;
 export let manager: string;
 
-/** Makes a control API on a new store: for `beforeEach`. */
+/** Creates a control API on a new store. Meant for `beforeEach`. */
 export function newControlAPI(): void {
   sim = new Simulation({ seed: 1, start: Date.UTC(2026, 0, 1) * 1_000 });
   store = new Store(sim, { freeze: true });
@@ -37,7 +37,7 @@ export function spec({ container, task, ...rest }: Given = {}): ServiceSpec {
   return { Name: 'web', TaskTemplate: { ContainerSpec: { Image: 'nginx:latest', ...container }, ...task }, ...rest };
 }
 
-/** The refusal's text; the store must not have changed. */
+/** Returns the error message of an action, and asserts that the store is unchanged. */
 export function refusal(action: () => unknown): string {
   const { index } = store;
   try {
@@ -79,7 +79,7 @@ export function addNode(Role: 'worker' | 'manager', State: 'ready' | 'down'): st
   return ID;
 }
 
-/** Whether a manager may be taken away, by raft's word. */
+/** Sets whether the fake raft allows a manager's removal. */
 export function setRemovable(value: boolean): void {
   removable = value;
 }

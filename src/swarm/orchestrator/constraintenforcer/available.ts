@@ -4,7 +4,7 @@ function kindOf(resource: GenericResource): string {
   return 'DiscreteResourceSpec' in resource ? resource.DiscreteResourceSpec.Kind : resource.NamedResourceSpec.Kind;
 }
 
-/** What a node has, less what the tasks looked at so far reserved (ORCH-76). */
+/** A node's resources minus the reservations of the tasks checked so far (ORCH-76). */
 export class Available {
   #memory: number;
   #cpus: number;
@@ -16,7 +16,7 @@ export class Available {
     this.#generic = [...(resources?.GenericResources ?? [])];
   }
 
-  /** Takes memory and CPU for a task; false, and nothing taken, when it does not fit. */
+  /** Reserves a task's memory and CPU. Returns false and reserves nothing if they don't fit. */
   reserve(reservations: Resources): boolean {
     const memory = reservations.MemoryBytes ?? 0;
     const cpus = reservations.NanoCPUs ?? 0;
@@ -26,7 +26,7 @@ export class Available {
     return true;
   }
 
-  /** Whether a generic resource that a task holds is (still) there. */
+  /** Returns true if a generic resource that a task holds is still available. */
   has(resource: GenericResource): boolean {
     return this.#generic.some((own) => {
       if (kindOf(own) !== kindOf(resource)) return false;

@@ -19,12 +19,12 @@ function setResources(swarm: FakeSwarm, id: string, Resources: Resources): void 
 const gpu = (Value: number): GenericResource => ({ DiscreteResourceSpec: { Kind: 'gpu', Value } });
 const named = (Value: string): GenericResource => ({ NamedResourceSpec: { Kind: 'fpga', Value } });
 
-/** Without the others, so that rejected tasks stay to be seen. */
+/** Runs only the enforcer, so that rejected tasks aren't replaced or reaped. */
 function enforcerAlone(profile: '20.10' | '28' = '28'): FakeSwarm {
   return new FakeSwarm({ profile, loops: (context) => [new ConstraintEnforcer(context)] });
 }
 
-/** A task of its own on node n1, RUNNING and to be so. */
+/** Creates a standalone task on node n1, with the observed and desired state RUNNING. */
 function place(swarm: FakeSwarm, id: string, Spec: TaskSpec, generic: readonly GenericResource[] = []): void {
   swarm.store.update((tx) =>
     tx.create('task', {

@@ -8,14 +8,16 @@ import { constraintsOf } from '../node-validity';
 import { isPast } from '../slot';
 import { Available } from './available';
 
-/** Rejects tasks whose node no longer has what they need (ORCH-75 to ORCH-77). Replacing them is up to others. */
+/** Rejects tasks whose node no longer meets their requirements (ORCH-75 to ORCH-77). The orchestrators replace them. */
 export class ConstraintEnforcer implements ControlLoop {
   readonly #context: ControlContext;
   #watch: Watch | undefined;
   #observation: Watch | undefined;
-  /** Nodes whose tasks all comply, as long as neither the node changes nor a task or service that asks for something. */
+  /**
+   * Nodes whose tasks all comply. An entry is dropped when the node, or a task or service with requirements, changes.
+   */
   readonly #settled = new Set<string>();
-  /** Services that have placement constraints now. */
+  /** The IDs of services that currently have placement constraints. */
   readonly #choosy = new Set<string>();
 
   constructor(context: ControlContext) {
@@ -27,7 +29,7 @@ export class ConstraintEnforcer implements ControlLoop {
     for (const node of [...this.#context.store.all('node')]) this.#enforce(node);
   }
 
-  /** Starts without the first look that a new leader takes. */
+  /** Starts watching the store, without a new leader's initial check of all nodes. */
   watch(): void {
     const { store } = this.#context;
     for (const service of store.all('service')) this.#note(service);
@@ -40,7 +42,7 @@ export class ConstraintEnforcer implements ControlLoop {
         if (!isAlike(object, previous)) this.#settled.delete(object.ID);
         nodes.add(object.ID);
       }
-      // Nodes change with each network that comes to them or goes: their tasks are not looked at again for that.
+      // Skip settled nodes: a node changes whenever it joins or leaves a network, which doesn't affect its tasks.
       for (const id of nodes) if (!this.#settled.has(id)) this.#enforce(store.get('node', id));
     });
   }
@@ -67,20 +69,20 @@ export class ConstraintEnforcer implements ControlLoop {
       } else if (change.kind === 'service' && change.object.Spec !== change.previous?.Spec) {
         if (change.action === 'remove') this.#choosy.delete(change.object.ID);
         else this.#note(change.object);
-        // A new one has no tasks yet.
+        // A new service has no tasks yet.
         if (change.action !== 'create') this.#settled.clear();
       }
     }
   }
 
-  /** Whether a task could ever be rejected, or take something from others. */
+  /** Returns true if a task has constraints or reservations, so it could be rejected or displace others. */
   #asks({ Spec, GenericResources, ServiceID }: StoredTask): boolean {
     if (Spec.Resources?.Reservations || GenericResources?.length || Spec.Placement?.Constraints?.length) return true;
     return this.#choosy.size > 0 && ServiceID !== undefined && this.#choosy.has(ServiceID);
   }
 
   #enforce(node: StoredNode | undefined): void {
-    // Drained nodes are the orchestrators' business, tasks on paused ones are left alone (ORCH-75).
+    // Orchestrators handle drained nodes, and tasks on paused nodes are left alone (ORCH-75).
     if (node?.Spec.Availability !== 'active') return;
     const rejected = this.#noncompliant(node);
     if (rejected.length === 0) {
@@ -121,14 +123,14 @@ export class ConstraintEnforcer implements ControlLoop {
         continue;
       }
       const held = task.GenericResources ?? [];
-      // The engine of the older profile asks the wrong way round (ORCH-76).
+      // The older engine has this test inverted (ORCH-76).
       if (held.some((resource) => available.has(resource) === profile.enforcerInvertsGenericTest)) {
         rejected.push(task);
         break;
       }
       available.claim(held);
     }
-    // What ended badly already is on its way to be replaced.
+    // Tasks that already failed are being replaced anyway.
     return rejected.filter((task) => !isPast(task, 'complete'));
   }
 
@@ -139,7 +141,7 @@ export class ConstraintEnforcer implements ControlLoop {
     return !(finished && this.#context.profile.enforcerSkipsFinished);
   }
 
-  /** The present service's constraints, since a task may outlive a change of placement (ORCH-75). */
+  /** Returns the service's current constraints, since a task may outlive a change of placement (ORCH-75). */
   #constraintsFor(task: StoredTask, known: Map<string, Constraint[]>): Constraint[] {
     const service = task.ServiceID ? this.#context.store.get('service', task.ServiceID) : undefined;
     if (!service) return constraintsOf(task.Spec.Placement?.Constraints);
@@ -152,7 +154,10 @@ export class ConstraintEnforcer implements ControlLoop {
   }
 }
 
-/** Whether two versions of a node are the same to its tasks. Unchanged parts are the same objects. */
+/**
+ * Returns true if two versions of a node are equivalent for its tasks. Relies on unchanged parts being identical
+ * objects.
+ */
 function isAlike(a: StoredNode, b: StoredNode): boolean {
   return a.Spec === b.Spec && a.Role === b.Role && a.Description === b.Description && a.Status === b.Status;
 }

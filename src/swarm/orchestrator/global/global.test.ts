@@ -118,7 +118,7 @@ describe('global services', () => {
     w.swarm.removeNode('n2');
     w.swarm.run(10 * second);
     expect(w.swarm.running(id).map((task) => task.NodeID)).toEqual(['n1', 'n1']);
-    // Of a replicated task that was lost its history stays; of a global one nothing.
+    // A lost replicated task stays in the history, but a lost global task is deleted.
     expect(w.swarm.tasks(id).some((task) => task.Status.State === 'orphaned')).toBe(true);
     expect(new Set(w.swarm.tasks(w.id).map((task) => task.NodeID))).toEqual(new Set(['n1']));
   });
@@ -141,7 +141,7 @@ describe('global services', () => {
     const w = world({ Constraints: ['node.labels.skip!=yes'] });
     w.swarm.setLabels('n1', { skip: 'yes' });
     w.swarm.run(minute);
-    // The enforcer rejected it.
+    // The enforcer rejected the task on n1.
     expect(w.swarm.states(w.id)).toEqual(['n1 rejected/shutdown', 'n2 running/running', 'n3 running/running']);
     w.swarm.setLabels('n1', {});
     w.swarm.run(2 * second);
@@ -158,7 +158,7 @@ describe('global services', () => {
       Placement: { Constraints: ['node.labels.zone==a'] },
     }));
     w.swarm.run(2 * second);
-    // Those that fit are not even dirty.
+    // The tasks that meet the new constraint aren't dirty.
     expect(w.swarm.live(w.id).map((task) => task.ID)).toEqual(before.slice(0, 2));
     expect(w.swarm.states(w.id)).toContain('n3 shutdown/shutdown');
     w.swarm.updateTemplate(w.id, (template) => ({ ...template, ForceUpdate: 1 }));

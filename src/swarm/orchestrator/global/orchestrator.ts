@@ -8,9 +8,9 @@ import { ServiceOrchestrator } from '../service-orchestrator';
 import { isLive, isPast } from '../slot';
 import { reconcileGlobal, reconcileNode } from './reconcile';
 
-/** Keeps one task of each global service on each node that takes part (ORCH-30 to ORCH-36). */
+/** Keeps one task of each global service on each eligible node (ORCH-30 to ORCH-36). */
 export class GlobalOrchestrator extends ServiceOrchestrator {
-  /** IDs of the global services, so that a node's change costs only these. */
+  /** The IDs of the global services, so that a node's change needn't scan all services. */
   readonly #services = new Set<string>();
 
   protected isOwn(service: StoredService | undefined): service is StoredService {
@@ -40,7 +40,7 @@ export class GlobalOrchestrator extends ServiceOrchestrator {
   protected nodeChanged(changed: StoredNode, removed: boolean): void {
     const { store } = this.context;
     if (removed) {
-      // Unless it is back already.
+      // Delete the node's tasks, unless the node has already rejoined.
       if (!store.get('node', changed.ID)) this.#forEachTaskOn(changed.ID, (tx, task) => tx.remove('task', task.ID));
       return;
     }
@@ -68,7 +68,7 @@ export class GlobalOrchestrator extends ServiceOrchestrator {
     });
   }
 
-  /** At the start: tasks on nodes that are no good are shut down, ended ones are restarted (ORCH-59). */
+  /** At a leader's start, shuts down tasks on invalid nodes and restarts ended tasks (ORCH-59). */
   protected checkTasks(): void {
     const { store } = this.context;
     const misplaced: StoredTask[] = [];
@@ -86,10 +86,10 @@ export class GlobalOrchestrator extends ServiceOrchestrator {
   protected restart(tx: Transaction, service: StoredService, task: StoredTask): void {
     const { store } = this.context;
     const node = task.NodeID ? store.get('node', task.NodeID) : undefined;
-    // On an invalid node the task is shut down by the node's own change.
+    // On an invalid node, the handler of the node's change shuts the task down.
     if (isInvalidNode(node)) return;
     if (node && (node.Spec.Availability === 'pause' || !meetsConstraints(service.Spec, node))) {
-      // It may not run here now, so it is not replaced either (ORCH-33).
+      // The task may not run on this node now, so it isn't replaced (ORCH-33).
       setDesired(store, tx, task.ID, 'shutdown');
     } else {
       this.restarts.restart(tx, service, task);

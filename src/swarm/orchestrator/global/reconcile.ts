@@ -11,7 +11,7 @@ import { constraintsOf, isInvalidNode } from '../node-validity';
 import type { RestartSupervisor } from '../restart/supervisor';
 import type { Slot } from '../slot';
 
-/** What the reconciler decided for a whole service: the slots that the updater gets (ORCH-34). */
+/** The result of reconciling a global service: the slots to pass to the updater (ORCH-34). */
 export interface GlobalPlan {
   readonly slots: readonly Slot[];
 }
@@ -25,8 +25,8 @@ function shutDown(context: ControlContext, tx: Transaction, tasks: Iterable<Stor
 }
 
 /**
- * One task on every node that takes part (ORCH-30, ORCH-31); tasks on nodes that are gone, drained, DOWN or that do
- * not meet the constraints are shut down; paused nodes are left alone (ORCH-33, ORCH-34).
+ * Ensures one task on every eligible node (ORCH-30, ORCH-31). Shuts down tasks on nodes that are gone, drained, DOWN or
+ * fail the constraints. Leaves paused nodes alone (ORCH-33, ORCH-34).
  */
 export function reconcileGlobal(
   context: ControlContext,
@@ -51,15 +51,15 @@ export function reconcileGlobal(
       else if (slot.length > 0) slots.push(slot);
       else tx.create('task', newTask(context, service, 0, node.ID));
     }
-    // What is left belongs to nodes that are gone, drained or DOWN.
+    // The remaining slots belong to nodes that are gone, drained or DOWN.
     for (const slot of byNode.values()) shutDown(context, tx, slot);
   });
   return { slots };
 }
 
 /**
- * One node changed and takes part: every service gets one clean task there at once, and its dirty ones are shut down,
- * without the updater's parallelism and delay (ORCH-35).
+ * Gives a changed, eligible node one clean task of each service and shuts its dirty tasks down, ignoring the updater's
+ * parallelism and delay (ORCH-35).
  */
 export function reconcileNode(
   context: ControlContext,

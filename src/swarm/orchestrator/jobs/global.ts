@@ -9,14 +9,14 @@ import { constraintsOf, isInvalidNode } from '../node-validity';
 import type { RestartSupervisor } from '../restart/supervisor';
 import { isLiveInJob, isPast } from '../slot';
 
-/** Active and READY: only such nodes get tasks of global jobs (ORCH-43). */
+/** Returns true if a node is active and READY. Only such nodes get tasks of global jobs (ORCH-43). */
 function takesJobs(node: StoredNode): boolean {
   return node.Spec.Availability === 'active' && node.Status.State === 'ready';
 }
 
 /**
- * One task of the present iteration on every node that takes jobs and meets the constraints (ORCH-43); tasks of other
- * iterations are removed (ORCH-44).
+ * Ensures one task of the current iteration on every node that takes jobs and meets the constraints (ORCH-43). Removes
+ * tasks of other iterations (ORCH-44).
  */
 export function reconcileGlobalJob(context: ControlContext, restarts: RestartSupervisor, service: StoredService): void {
   const { store } = context;
@@ -54,6 +54,7 @@ function reconcileOnNode(
   }
   for (const task of live) if (isPast(task, 'complete')) restarts.restart(tx, service, task);
   if (!matches || !takesJobs(node) || live.length > 0) return;
-  // A task that failed and is not restarted does not hold the node: the next one that fails anywhere brings it another (recorded).
+  // A failed task that isn't restarted leaves its node free, so the next failure anywhere gives that node a new task
+  // (recorded).
   tx.create('task', { ...newTask(context, service, 0, node.ID), DesiredState: 'complete' });
 }

@@ -30,7 +30,7 @@ function count({ swarm, id }: World, state: string): number {
   return swarm.tasks(id).filter((task) => task.Status.State === state).length;
 }
 
-/** How many tasks of a job were under way at once at most, over a while. */
+/** Runs the swarm and returns the highest number of a job's unfinished tasks at any step. */
 function mostAtOnce(w: World, steps: number): number {
   let most = 0;
   for (let step = 0; step < steps; step++) {
@@ -73,7 +73,7 @@ describe('replicated jobs', () => {
     expect(slots()).toEqual([0, 1, 2, 3]);
     w.swarm.store.update((tx) => tx.update('task', { ...w.swarm.task(third!.ID), DesiredState: 'shutdown' }));
     w.swarm.updateService(w.id, (spec) => spec);
-    // The same iteration again, so that the others stay.
+    // Restore the iteration, so that the other tasks stay.
     const service = w.swarm.service(w.id);
     const JobStatus = { ...service.JobStatus!, JobIteration: { Index: 0 } };
     w.swarm.store.update((tx) => tx.update('service', { ...service, JobStatus }));

@@ -19,8 +19,8 @@ function isGlobalJob(service: StoredService): boolean {
 }
 
 /**
- * Runs jobs of both modes (ORCH-40 to ORCH-45). Jobs are never updated: a change starts a new iteration. Changes of nodes are not
- * looked at: a node that comes later gets its task of a global job with the next thing that happens to the job (recorded).
+ * Runs replicated and global jobs (ORCH-40 to ORCH-45). A change to a job starts a new iteration instead of an update.
+ * Node changes are ignored: a new node gets its global job's task at the job's next event (recorded).
  */
 export class JobsOrchestrator implements ControlLoop {
   readonly #context: ControlContext;
@@ -68,17 +68,17 @@ export class JobsOrchestrator implements ControlLoop {
     this.#toReconcile.delete(serviceID);
   }
 
-  /** A task that ended without being told to makes room for another, or is to be restarted; all nodes are looked at then. */
+  /** Reconciles a job on all nodes when one of its tasks ends by itself, to restart it or start the next. */
   #taskChanged(task: StoredTask): void {
     if (!task.ServiceID || !isPast(task, 'running') || !isLiveInJob(task)) return;
     const service = this.#context.store.get('service', task.ServiceID);
     if (!service || !isJob(service)) return;
-    // Two failures are two looks: the first may give up a task whose node the second then finds free.
+    // Reconcile once per failure: the first pass may abandon a task, whose node the second pass then finds free.
     if (isGlobalJob(service) && isPast(task, 'complete') && this.#toReconcile.has(service.ID)) this.#tick();
     this.#toReconcile.add(service.ID);
   }
 
-  /** Tasks that a new leader finds on nodes that are no good (ORCH-59). */
+  /** Shuts down the tasks that a new leader finds on invalid nodes (ORCH-59). */
   #fixGlobal(tasks: readonly StoredTask[]): void {
     const { store } = this.#context;
     const misplaced = tasks.filter(

@@ -5,7 +5,7 @@ import { newTask } from '../new-task';
 import type { RestartSupervisor } from '../restart/supervisor';
 import { isLiveInJob, isPast } from '../slot';
 
-/** How many tasks a replicated job runs at once and in all, with the defaults (ORCH-40). */
+/** Returns a replicated job's concurrency and total completions, with defaults applied (ORCH-40). */
 function jobSize(service: StoredService): { readonly maxConcurrent: number; readonly total: number } {
   const job = service.Spec.Mode?.ReplicatedJob;
   const maxConcurrent = job?.MaxConcurrent ?? 1;
@@ -13,8 +13,8 @@ function jobSize(service: StoredService): { readonly maxConcurrent: number; read
 }
 
 /**
- * Starts as many tasks of the present iteration as may run and are still missing, restarts failed ones, and removes
- * running ones of other iterations (ORCH-40 to ORCH-42, ORCH-44).
+ * Starts the current iteration's missing tasks up to the concurrency limit, restarts failed tasks, and removes running
+ * tasks of other iterations (ORCH-40 to ORCH-42, ORCH-44).
  */
 export function reconcileReplicatedJob(
   context: ControlContext,
@@ -35,14 +35,14 @@ export function reconcileReplicatedJob(
       complete++;
       used.add(task.Slot ?? 0);
     } else if (isLiveInJob(task)) {
-      // Failed ones count as running until they are restarted.
+      // Failed tasks count as running until they are restarted.
       running++;
       used.add(task.Slot ?? 0);
       if (isPast(task, 'complete')) toRestart.push(task.ID);
     }
   }
   const { maxConcurrent, total } = jobSize(service);
-  // Negative where more runs than the job (now) allows: nothing is created then (ORCH-41).
+  // Negative if more tasks run than the job now allows; no task is created then (ORCH-41).
   const missing = Math.min(maxConcurrent - running, total - complete - running);
   if (missing <= 0 && toRestart.length + toRemove.length === 0) return;
   store.update((tx) => {

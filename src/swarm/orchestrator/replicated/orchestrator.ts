@@ -27,13 +27,13 @@ export class ReplicatedOrchestrator extends ServiceOrchestrator {
     else if (isReplicated(this.context.store.get('service', task.ServiceID))) this.toReconcile.add(task.ServiceID);
   }
 
-  /** Valid nodes need nothing: running tasks stay where they are (ORCH-29). */
+  /** Restarts the tasks of a removed or invalid node. Tasks on valid nodes stay where they are (ORCH-29). */
   protected nodeChanged(node: StoredNode, removed: boolean): void {
     if (!removed && !isInvalidNode(node)) return;
     for (const task of this.context.store.tasksOnNode(node.ID).values()) this.#examine(task, removed);
   }
 
-  /** Puts a task on the restart list if it ended or its node is no good (ORCH-28). */
+  /** Queues a task for restart if it ended or its node is invalid (ORCH-28). */
   #examine(task: StoredTask, nodeGone = false): void {
     const { store } = this.context;
     if (!isLive(task)) return;

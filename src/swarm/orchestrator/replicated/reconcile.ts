@@ -16,8 +16,8 @@ export interface Supervisors {
 }
 
 /**
- * Compares the live slots of a replicated service with its replicas, and creates or removes what differs; the slots
- * that stay go to the updater (ORCH-22 to ORCH-26). Cost: the tasks of this service.
+ * Creates or removes slots until a replicated service has its replica count, and passes the remaining slots to the
+ * updater (ORCH-22 to ORCH-26). The cost depends only on this service's tasks.
  */
 export function reconcileReplicated(
   context: ControlContext,

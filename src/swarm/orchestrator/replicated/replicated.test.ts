@@ -80,7 +80,7 @@ describe('replicated services', () => {
     const end = (Condition: 'any' | 'none'): void => {
       swarm.updateTemplate(id, (template) => ({ ...template, RestartPolicy: { Condition } }));
       swarm.run(10 * second);
-      // As if it had been shut down long ago: the orchestrator has no say.
+      // Shut the task down directly, so that the orchestrator doesn't restart it.
       const [task] = swarm.live(id);
       swarm.store.update((tx) => tx.update('task', { ...task!, DesiredState: 'shutdown' }));
       swarm.run(10 * second);
@@ -137,7 +137,7 @@ describe('replicated services', () => {
 
   it('ORCH-23: a dead slot that is used again keeps its history, the tasks of other dead slots are deleted at once', () => {
     const { swarm, id } = swarmWith(4);
-    // Without the reaper's help: history in slots 3 and 4.
+    // Create history in slots 3 and 4, too little for the reaper to act.
     for (const task of swarm.live(id).filter((t) => (t.Slot ?? 0) >= 3)) swarm.fail(task.ID);
     swarm.run(10 * second);
     swarm.scale(id, 2);
@@ -178,7 +178,7 @@ describe('replicated services', () => {
     swarm.addNode('n2');
     swarm.scale(id, 8);
     swarm.run(2 * second);
-    // n1 has 1..6, n2 has 7 and 8.
+    // Node n1 has slots 1 to 6, and n2 has 7 and 8.
     swarm.scale(id, 4);
     swarm.run(2 * second);
     expect(slotsOf(swarm, id)).toEqual([1, 2, 7, 8]);
@@ -193,7 +193,7 @@ describe('replicated services', () => {
     expect(swarm.states(id)).toContain('3 pending/running');
     swarm.fail(swarm.live(id).find((task) => task.Slot === 1)!.ID);
     swarm.run(6 * second);
-    // Slot 1 waits for a node now, as 3 and 4 do.
+    // Slot 1 now waits for a node, like slots 3 and 4.
     swarm.scale(id, 1);
     swarm.run(second);
     expect(slotsOf(swarm, id)).toEqual([2]);

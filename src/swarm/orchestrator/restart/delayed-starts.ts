@@ -4,14 +4,14 @@ import { minute } from '../../../sim';
 import type { StoredTask } from '../../objects';
 import type { Change, Store } from '../../store';
 
-/** How long a replacement waits at most for the task before it to stop (ORCH-56). */
+/** The longest time that a replacement waits for the old task to stop (ORCH-56). */
 const oldTaskTimeout: Micros = minute;
 
 interface DelayedStart {
   readonly taskID: string;
   readonly timers: Timer[];
   delayPassed: boolean;
-  /** Nothing to wait for any more but the delay. */
+  /** True once the start waits only for its delay. */
   oldTaskGone: boolean;
   readonly oldTaskID: string | undefined;
   readonly oldNodeID: string | undefined;
@@ -19,8 +19,8 @@ interface DelayedStart {
 }
 
 /**
- * Tasks parked at desired READY that are to be released later: after a delay, and once the task before them has
- * stopped (ORCH-56). In memory only.
+ * Holds tasks at the desired state READY until a delay has passed and their old task has stopped (ORCH-56). Kept in
+ * memory only.
  */
 export class DelayedStarts {
   readonly #store: Store;
@@ -29,7 +29,7 @@ export class DelayedStarts {
   readonly #byOldTask = new Map<string, Set<DelayedStart>>();
   readonly #byOldNode = new Map<string, Set<DelayedStart>>();
 
-  /** `release` moves a parked task on; it is called outside of transactions. */
+  /** `release` starts a waiting task. It is called outside transactions. */
   constructor(store: Store, release: (taskID: string) => void) {
     this.#store = store;
     this.#release = release;
@@ -40,9 +40,9 @@ export class DelayedStarts {
   }
 
   /**
-   * Releases `taskID` after `delay` and, with `oldTask`, when that task went past RUNNING, its node went DOWN or was
-   * deleted, or a minute from now passed. An earlier start of the same task is taken back. `whenOver` is called when
-   * the start happened or was cancelled.
+   * Releases `taskID` after `delay`. With `oldTask`, also waits up to a minute until that task is past RUNNING or its
+   * node is DOWN or deleted. Replaces any pending start of the task. Calls `whenOver` after the start or its
+   * cancellation.
    */
   add(taskID: string, delay: Micros, oldTask?: StoredTask, whenOver?: () => void): void {
     this.cancel(taskID);
@@ -68,18 +68,18 @@ export class DelayedStarts {
     );
   }
 
-  /** Whether a start of this task is pending. */
+  /** Returns true if a start of this task is pending. */
   has(taskID: string): boolean {
     return this.#starts.has(taskID);
   }
 
-  /** Takes a pending start back: the task stays as it is. */
+  /** Cancels a pending start, leaving the task unchanged. */
   cancel(taskID: string): void {
     const start = this.#starts.get(taskID);
     if (start) this.#end(start);
   }
 
-  /** Forgets all of them without a word: the leader is gone. */
+  /** Drops all pending starts without calling their callbacks, when leadership is lost. */
   clear(): void {
     for (const start of this.#starts.values()) for (const timer of start.timers) timer.cancel();
     this.#starts.clear();
@@ -87,7 +87,7 @@ export class DelayedStarts {
     this.#byOldNode.clear();
   }
 
-  /** Looks at a committed change of a task or node. */
+  /** Cancels a delayed start whose task was removed, and releases one whose old task or node is gone. */
   observe(change: Change): void {
     if (change.kind === 'task') {
       if (change.action === 'remove') this.cancel(change.object.ID);
@@ -119,7 +119,7 @@ export class DelayedStarts {
     this.#starts.delete(start.taskID);
     if (start.oldTaskID) unlink(this.#byOldTask, start.oldTaskID, start);
     if (start.oldNodeID) unlink(this.#byOldNode, start.oldNodeID, start);
-    // Later, since a start may be taken back from inside a transaction.
+    // Defer the callback, since a start may be cancelled inside a transaction.
     if (start.whenOver) this.#store.after(0, start.whenOver);
   }
 }

@@ -8,18 +8,18 @@ import { restartPolicyOf } from './policy';
 interface InstanceHistory {
   readonly specVersion: number | undefined;
   restarts: number;
-  /** When replacements were created, oldest first; kept only for policies with a window. */
+  /** The creation times of replacements, oldest first. Kept only for policies with a window. */
   readonly created: Micros[];
 }
 
 /**
- * How often each instance of a service was restarted under its present spec version. Kept only for tasks with
- * `MaxAttempts`, in memory: a new leader rebuilds it from the tasks that are still there (ORCH-53, ORCH-59).
+ * Counts the restarts of each service instance under its current spec version, for tasks with `MaxAttempts`. Kept in
+ * memory: a new leader rebuilds it from the remaining tasks (ORCH-53, ORCH-59).
  */
 export class RestartHistory {
   readonly #services = new Map<string, Map<string, InstanceHistory>>();
 
-  /** Notes that `replacement` was created in place of another task; a new spec version begins at zero (ORCH-53). */
+  /** Records a restart that created `replacement`. A new spec version resets the count (ORCH-53). */
   record(replacement: StoredTask): void {
     const { maxAttempts, window } = restartPolicyOf(replacement.Spec);
     if (maxAttempts === 0 || !replacement.ServiceID) return;
@@ -40,8 +40,8 @@ export class RestartHistory {
   }
 
   /**
-   * Whether the policy's attempts for this task are not used up (ORCH-53, ORCH-54). `nodeID` tells instances of slot 0
-   * apart; jobs are looked up without it, which is why attempts do not limit global jobs (ORCH-43).
+   * Returns true if a task has restart attempts left (ORCH-53, ORCH-54). `nodeID` distinguishes instances of slot 0.
+   * Jobs are looked up without it, so attempts don't limit global jobs (ORCH-43).
    */
   allows(task: StoredTask, nodeID: string | undefined): boolean {
     const { maxAttempts, window } = restartPolicyOf(task.Spec);
@@ -51,7 +51,7 @@ export class RestartHistory {
     if (window === 0) return instance.restarts < maxAttempts;
     const until = parseTimestamp(statusTime(task));
     const since = until - window;
-    // Time only goes on, so what is too old now stays too old.
+    // Drop the restarts before the window, since time only moves forward.
     while (instance.created.length > 0 && instance.created[0]! <= since) instance.created.shift();
     let counted = instance.created.length;
     while (counted > 0 && instance.created[counted - 1]! >= until) counted--;

@@ -2,16 +2,16 @@ import type { RestartCondition, TaskSpec } from '../../../api';
 import type { Micros } from '../../../sim';
 import { fromNanoseconds, second } from '../../../sim';
 
-/** How long a replacement waits when the policy does not say (ORCH-50). */
+/** The default delay before a replacement starts (ORCH-50). */
 const defaultRestartDelay: Micros = 5 * second;
 
 /** A task's restart policy with its defaults filled in (ORCH-50). */
 export interface EffectivePolicy {
   readonly condition: Exclude<RestartCondition, ''>;
   readonly delay: Micros;
-  /** 0: no limit. */
+  /** The limit on restarts; 0 means unlimited. */
   readonly maxAttempts: number;
-  /** 0: all restarts count. */
+  /** The period in which restarts are counted; 0 counts all restarts. */
   readonly window: Micros;
 }
 

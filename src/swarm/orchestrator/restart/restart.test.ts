@@ -25,14 +25,14 @@ function world(RestartPolicy?: RestartPolicy, image: string = images.good, optio
   return { swarm, id };
 }
 
-/** The only task that is meant to run. */
+/** Returns the only task that is meant to run. */
 function theTask({ swarm, id }: World): StoredTask {
   const live = swarm.live(id);
   expect(live).toHaveLength(1);
   return live[0]!;
 }
 
-/** How long after now the replacement is released. */
+/** Runs the swarm until the replacement is released, and returns the elapsed time. */
 function released({ swarm, id }: World, atMost: Micros): Micros {
   const from = swarm.sim.now;
   while (swarm.live(id)[0]?.DesiredState !== 'running' && swarm.sim.now - from <= atMost) swarm.run(millisecond);
@@ -121,7 +121,7 @@ describe('restart supervisor', () => {
     const task = theTask(w);
     w.swarm.updateService(w.id, (spec) => ({ ...spec, UpdateConfig: { Parallelism: 1, Order: 'start-first' } }));
     const service = w.swarm.service(w.id);
-    // Stored, but the updater sleeps: it was told that the update is paused.
+    // Store the spec with a paused update status, so that the updater does nothing.
     w.swarm.store.update((tx) =>
       tx.update('service', {
         ...service,
@@ -138,7 +138,7 @@ describe('restart supervisor', () => {
     const w = world({ MaxAttempts: 2, Delay: seconds(1) }, images.crashing);
     w.swarm.run(minute);
     expect(w.swarm.states(w.id)).toEqual(Array(3).fill('1 failed/shutdown'));
-    // Counted as they come: history keeps no more than three of them, however many there were.
+    // Count tasks as they are created, because the history keeps at most three.
     let created = 0;
     w.swarm.store.observe(['task'], (changes) => {
       created += changes.filter((change) => change.action === 'create').length;
@@ -220,7 +220,7 @@ describe('restart supervisor', () => {
     const drained = world({ Delay: seconds(7) });
     drained.swarm.setAvailability(theTask(drained).NodeID!, 'drain');
     drained.swarm.run(millisecond);
-    // Only the old task's stop is waited for.
+    // The replacement waits only for the old task to stop.
     expect(released(drained, minute)).toBeLessThan(second);
   });
 
@@ -309,7 +309,7 @@ describe('restart supervisor', () => {
     const w = world();
     w.swarm.setImage(w.id, images.missing);
     w.swarm.run(2 * second);
-    // The update's task was rejected; its replacement is rejected while it is parked.
+    // The update's task was rejected, and its replacement is rejected while it waits at READY.
     expect(w.swarm.states(w.id)).toContain('1 rejected/ready');
     expect(w.swarm.live(w.id)).toHaveLength(1);
     const count = w.swarm.tasks(w.id).length;
@@ -327,7 +327,7 @@ describe('restart supervisor', () => {
     w.swarm.changeLeader();
     expect(theTask(w).DesiredState).toBe('ready');
     const waited = released(w, minute);
-    // From the last status (READY, after 0.1 s) on, not from the leader's start.
+    // The delay counts from the last status (READY, after 0.1 s), not from the leader's start.
     expect(waited).toBeGreaterThan(2 * second);
     expect(waited).toBeLessThan(2.2 * second);
 

@@ -12,8 +12,8 @@ import { RestartHistory } from './history';
 import { restartPolicyOf } from './policy';
 
 /**
- * Replaces tasks that ended or lost their node, as their restart policy says (ORCH-50 to ORCH-58). Each orchestrator
- * has one of its own. All it knows is in memory.
+ * Replaces tasks that ended or lost their node, according to their restart policy (ORCH-50 to ORCH-58). Each
+ * orchestrator has its own supervisor, whose state is in memory only.
  */
 export class RestartSupervisor {
   readonly #context: ControlContext;
@@ -27,15 +27,14 @@ export class RestartSupervisor {
     );
   }
 
-  /** Number of starts that are pending. */
+  /** The number of pending delayed starts. */
   get pending(): number {
     return this.#starts.size;
   }
 
   /**
-   * Within a transaction: shuts `task` down and, when its policy allows, creates its replacement, parked at READY,
-   * with a delayed start (ORCH-51). While the task's own start is still pending, nothing happens: its release changes the
-   * task, and orchestrators look at tasks that change (ORCH-58).
+   * Shuts `task` down and, if its policy allows, creates a replacement at READY with a delayed start (ORCH-51). Does
+   * nothing while the task's own start is pending: its release triggers the orchestrator again (ORCH-58).
    */
   restart(tx: Transaction, service: StoredService, task: StoredTask): void {
     if (this.#starts.has(task.ID) || !isLiveInJob(task)) return;
@@ -56,8 +55,8 @@ export class RestartSupervisor {
   }
 
   /**
-   * Releases a parked task after `delay` and, when given, after `oldTask` stopped or its node failed (ORCH-56).
-   * `whenOver` is called after the release, or when the start was taken back.
+   * Releases a waiting task after `delay`, and after `oldTask`, if given, stopped or lost its node (ORCH-56). Calls
+   * `whenOver` after the release or its cancellation.
    */
   delayStart(taskID: string, delay: Micros, oldTask?: StoredTask, whenOver?: () => void): void {
     const { store } = this.#context;
@@ -66,13 +65,13 @@ export class RestartSupervisor {
     this.#starts.add(taskID, delay, lost ? undefined : oldTask, whenOver);
   }
 
-  /** Within a transaction: moves a parked task on to RUNNING, or COMPLETE for jobs (ORCH-56). */
+  /** Sets a waiting task's desired state to RUNNING, or to COMPLETE for jobs (ORCH-56). */
   startNow(tx: Transaction, taskID: string): void {
     const task = this.#context.store.get('task', taskID);
     if (task) setDesired(this.#context.store, tx, taskID, task.JobIteration ? 'complete' : 'running');
   }
 
-  /** What the task's own restart policy says about replacing it (ORCH-52, ORCH-53; for jobs ORCH-42). */
+  /** Returns true if the task's own restart policy allows a replacement (ORCH-52, ORCH-53; for jobs ORCH-42). */
   shouldRestart(task: StoredTask, service: StoredService): boolean {
     const { condition } = restartPolicyOf(task.Spec);
     if (condition === 'none') return false;
@@ -82,9 +81,9 @@ export class RestartSupervisor {
   }
 
   /**
-   * The tasks that make a slot live (ORCH-21): those that are meant to run, or else the newest if it must not be
-   * restarted. Empty: the slot is dead. One that was scaled away and still stops may be that newest task: who scales
-   * up too soon then gets fewer replicas, as from a real engine.
+   * Returns the tasks that keep a slot live (ORCH-21): those meant to run, or else the newest if it must not be
+   * restarted. An empty list means a dead slot. A task still stopping after a scale-down may be that newest one, so
+   * scaling up too soon yields fewer replicas, as in a real engine.
    */
   updatableTasks(slot: Slot, service: StoredService): Slot {
     const live = slot.filter(isLive);
@@ -94,12 +93,12 @@ export class RestartSupervisor {
     return newest && !this.shouldRestart(newest, service) ? [newest] : [];
   }
 
-  /** Looks at a committed change of a task or node. */
+  /** Passes a committed change of a task or node to the delayed starts. */
   observe(change: Change): void {
     this.#starts.observe(change);
   }
 
-  /** Forgets everything and cancels all timers (ORCH-59). */
+  /** Drops all state and cancels all timers (ORCH-59). */
   clear(): void {
     this.#starts.clear();
     this.history.clear();

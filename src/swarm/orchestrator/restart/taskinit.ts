@@ -9,9 +9,8 @@ import { restartPolicyOf } from './policy';
 import type { RestartSupervisor } from './supervisor';
 
 /**
- * What a new leader does about the tasks that it finds (ORCH-59), for the services that `isMine` picks: tasks of
- * deleted services are deleted, restart history is rebuilt, and parked tasks get the rest of their delay.
- * Returns the orchestrator's tasks, for it to examine.
+ * Initializes tasks for a new leader (ORCH-59): deletes the tasks of deleted services, rebuilds the restart history,
+ * and resumes restart delays. Returns the tasks of the services that `isMine` selects.
  */
 export function checkTasks(
   { store, sim }: ControlContext,
@@ -45,7 +44,10 @@ export function checkTasks(
   return mine;
 }
 
-/** All but the oldest task of the newest spec version count as a restart (ORCH-59). */
+/**
+ * Rebuilds the restart history: in each instance, all but the oldest task of the newest spec version count as restarts
+ * (ORCH-59).
+ */
 function rebuildHistory(restarts: RestartSupervisor, tasks: readonly StoredTask[], byNode: boolean): void {
   const limited = tasks.filter((task) => restartPolicyOf(task.Spec).maxAttempts > 0);
   const instances = groupBy(limited, (task) =>
@@ -60,7 +62,7 @@ function rebuildHistory(restarts: RestartSupervisor, tasks: readonly StoredTask[
   }
 }
 
-/** Replicated instances are known by their slot alone, also slot 0 of jobs. */
+/** Drops a task's node, because replicated instances are identified by slot alone, even slot 0 of jobs. */
 function withoutNode(task: StoredTask): StoredTask {
   const { NodeID, ...rest } = task;
   return rest;

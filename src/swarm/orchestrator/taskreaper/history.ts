@@ -3,21 +3,21 @@ import type { StoredService, StoredTask } from '../../objects';
 import { restartPolicyOf } from '../restart/policy';
 import { isLive, isPast, statusTime } from '../slot';
 
-/** What to delete of one slot. */
+/** The task reaper's decision for one slot. */
 export interface HistoryVerdict {
   /** IDs of tasks to delete. */
   readonly surplus: readonly string[];
-  /** More than one task may still run here: look again later (ORCH-71). */
+  /** True if several tasks may still run in the slot, so it must be checked again later (ORCH-71). */
   readonly lookAgain: boolean;
 }
 
-/** How many tasks a slot of this service keeps, the live one included; negative: all (ORCH-70). */
+/** Returns the number of tasks that a service's slot keeps, including the live one. Negative means all (ORCH-70). */
 export function historyLimit(service: StoredService, clusterLimit: number): number {
   const { maxAttempts } = restartPolicyOf(service.Spec.TaskTemplate);
   return maxAttempts > 0 ? maxAttempts + 1 : clusterLimit;
 }
 
-/** Whether a task has ended, or will never be assigned: only such tasks may be deleted (ORCH-71). */
+/** Returns true if a task has ended or will never be assigned. Only such tasks may be deleted (ORCH-71). */
 function isDeletable(task: StoredTask): boolean {
   return isPast(task, 'running') || (taskStateOrder[task.Status.State] < taskStateOrder.assigned && !isLive(task));
 }

@@ -11,7 +11,7 @@ interface World {
   readonly id: string;
 }
 
-/** A service that fails again and again. */
+/** Creates a service whose tasks crash repeatedly. */
 function failing(limit: number, RestartPolicy: RestartPolicy = {}): World {
   const swarm = new FakeSwarm();
   swarm.addNodes(1);
@@ -22,7 +22,7 @@ function failing(limit: number, RestartPolicy: RestartPolicy = {}): World {
   return { swarm, id };
 }
 
-/** A task as the reaper sees it. */
+/** Builds a minimal task for the reaper. */
 function task(id: string, state: StoredTask['Status']['State'], desired: StoredTask['DesiredState']): StoredTask {
   return {
     ID: id,
@@ -41,7 +41,7 @@ describe('task reaper', () => {
     for (const limit of [5, 2, 1]) {
       const w = failing(limit);
       w.swarm.run(minute);
-      // After a task was created its slot is looked at 250 ms later.
+      // The reaper checks a slot 250 ms after a task is created in it.
       w.swarm.run(300 * millisecond);
       expect(w.swarm.tasks(w.id).length).toBeLessThanOrEqual(limit + 1);
       expect(w.swarm.tasks(w.id).length).toBeGreaterThanOrEqual(limit);
@@ -200,7 +200,7 @@ describe('task reaper', () => {
       expect(swarm.store.get('task', old.ID)).toBeUndefined();
     }
     expect(looks).toBeLessThanOrEqual(150);
-    // A slot that was kept is looked at when something changes in it.
+    // A deferred slot is checked again when one of its tasks changes.
     const last = swarm.task('b1200');
     swarm.store.update((tx) => tx.update('task', { ...last, Status: { ...last.Status, State: 'failed' } }));
     swarm.run(second);

@@ -8,13 +8,13 @@ import { slotKey } from '../../store';
 import { modeOf } from '../service-mode';
 import { historyLimit, surplusOf } from './history';
 
-/** How long marks are collected before the reaper looks at them (ORCH-72). */
+/** The time for which the reaper collects marked slots and tasks before processing them (ORCH-72). */
 const batchingInterval: Micros = 250 * millisecond;
 
-/** With more marks than this the reaper does not wait (ORCH-72). */
+/** With more marks than this, the reaper runs at once (ORCH-72). */
 const maxMarks = 1000;
 
-/** Tasks that a slot keeps when the cluster does not say (ORCH-70). */
+/** The default number of tasks that a slot keeps (ORCH-70). */
 const defaultHistoryLimit = 5;
 
 interface SlotMark {
@@ -23,23 +23,23 @@ interface SlotMark {
   readonly nodeID: string | undefined;
 }
 
-/** Whether nothing of a task that is to be removed is left on a node (ORCH-73). */
+/** Returns true if a task is due for removal and has nothing left running on a node (ORCH-73). */
 function mayGo(task: StoredTask): boolean {
   const state = taskStateOrder[task.Status.State];
   if (!task.ServiceID && state >= taskStateOrder.orphaned) return true;
   return task.DesiredState === 'remove' && (state < taskStateOrder.assigned || state >= taskStateOrder.complete);
 }
 
-/** Deletes tasks: those that are to be removed, and history beyond its limit (ORCH-70 to ORCH-74). */
+/** Deletes tasks whose desired state is REMOVE, and task history beyond its limit (ORCH-70 to ORCH-74). */
 export class TaskReaper implements ControlLoop {
   readonly #context: ControlContext;
   #watch: Watch | undefined;
   #timer: Timer | undefined;
-  /** Slots to look at: a task was created there, or something changed in one that was kept. */
+  /** The slots to check: those with a new task, and deferred slots that changed. */
   readonly #dirty = new Map<string, SlotMark>();
   /**
-   * Slots that stay marked because more than one task may still run there. They come to the same until one of their
-   * tasks changes, so that a change never costs a look at all of them.
+   * Slots that stay marked because several tasks may still run in them. Each is rechecked only when one of its tasks
+   * changes, so no change costs a scan of all.
    */
   readonly #kept = new Map<string, SlotMark>();
   /** IDs of tasks to delete. */
@@ -80,13 +80,13 @@ export class TaskReaper implements ControlLoop {
     else this.#timer ??= this.#context.store.after(batchingInterval, () => this.#reap());
   }
 
-  /** Slots that were kept are looked at again: another limit may hold now. */
+  /** Marks all deferred slots for checking, because the history limit may have changed. */
   #lookAtAll(): void {
     for (const [key, mark] of this.#kept) this.#dirty.set(key, mark);
     this.#kept.clear();
   }
 
-  /** Something changed in the task's slot. */
+  /** Marks a task's slot for checking if it was deferred. */
   #touch(task: StoredTask): void {
     if (this.#kept.size === 0 || !task.ServiceID) return;
     const key = slotKey(task.ServiceID, task.Slot, task.NodeID);
@@ -124,7 +124,7 @@ export class TaskReaper implements ControlLoop {
     });
   }
 
-  /** Adds a slot's surplus to `doomed`; true when the slot is to be looked at again. */
+  /** Adds a slot's surplus tasks to `doomed`. Returns true if the slot must be checked again. */
   #examine({ serviceID, slot, nodeID }: SlotMark, doomed: Set<string>): boolean {
     const { store } = this.#context;
     const service = store.get('service', serviceID);

@@ -9,26 +9,26 @@ import { Store } from '../../store';
 import { createOrchestrators } from '..';
 import { isInvalidNode, meetsConstraints } from '../node-validity';
 
-/** How the containers of an image behave in tests; the image's name says it. */
+/** Test images, whose names determine how their containers behave. */
 export const images = {
-  /** Runs until it is told to stop. */
+  /** The container runs until it is stopped. */
   good: 'good',
-  /** Comes up and exits with an error at once. */
+  /** The container starts and fails at once. */
   crashing: 'crashing',
-  /** Cannot even be prepared. */
+  /** The task is rejected while it is prepared. */
   missing: 'missing',
-  /** Comes up, and exits with 0 after a second. */
+  /** The container starts, and exits with 0 after a second. */
   finishing: 'finishing',
 } as const;
 
 export interface FakeSwarmOptions {
   readonly seed?: number;
-  /** How long a container takes from ASSIGNED to READY, to start, and to stop. */
+  /** The times that a container takes from ASSIGNED to READY, to start, and to stop. */
   readonly prepareTime?: Micros;
   readonly startTime?: Micros;
   readonly stopTime?: Micros;
   readonly profile?: ProfileName;
-  /** Checks that nothing changes a stored object; off for large tests. */
+  /** Freezes stored objects to catch mutations. Large tests turn this off. */
   readonly freeze?: boolean;
   /** Replaces all orchestrators, to test one of them alone. */
   readonly loops?: (context: ControlContext) => ControlLoop[];
@@ -38,8 +38,8 @@ export interface FakeSwarmOptions {
 export const start: Micros = 1_700_000_000 * second;
 
 /**
- * Store, orchestrators, and the least that stands in for allocator, scheduler and nodes: tasks are allocated and
- * placed on the node with the fewest tasks of their service, and then live as their image's name says.
+ * A store with the real orchestrators and minimal fakes of allocator, scheduler and nodes. Each task goes to the node
+ * with the fewest tasks of its service, and behaves as its image's name says.
  */
 export class FakeSwarm {
   readonly sim: Simulation;
@@ -48,10 +48,10 @@ export class FakeSwarm {
   readonly #options: Required<Omit<FakeSwarmOptions, 'loops'>>;
   readonly #ids: Random;
   #loops: ControlLoop[] = [];
-  /** Nodes whose engine does not act, as if the power were off. */
+  /** The IDs of powered-off nodes, whose engines do nothing. */
   readonly #silent = new Set<string>();
   readonly #serviceTasksOnNode = new Map<string, Map<string, number>>();
-  /** All states that tasks went through, `task: state/desired`, for comparisons. */
+  /** A log of all task states, as `task: state/desired`, for comparing runs. */
   readonly log: string[] = [];
 
   constructor(options: FakeSwarmOptions = {}) {
@@ -90,26 +90,26 @@ export class FakeSwarm {
     this.startLoops(options.loops);
   }
 
-  /** The leader is gone: what the loops had in memory is lost. */
+  /** Stops the loops, as when the leader is lost with its memory. */
   stopLoops(): void {
     for (const loop of this.#loops) loop.stop();
     this.#loops = [];
   }
 
-  /** A new leader starts with what is in the store. */
+  /** Starts new loops from the store's contents, as a new leader does. */
   startLoops(make: (context: ControlContext) => ControlLoop[] = createOrchestrators): void {
     this.#loops = make(this.context);
     for (const loop of this.#loops) loop.start();
   }
 
-  /** Another manager becomes the leader, after a while without one. */
+  /** Simulates a change of leader, with `pause` between the two leaders. */
   changeLeader(pause: Micros = 0): void {
     this.stopLoops();
     this.run(pause);
     this.startLoops();
   }
 
-  /** Lets time pass; a swarm that does not come to rest at a moment fails the test instead of hanging it. */
+  /** Advances virtual time. An endless chain of events fails the test instead of hanging it. */
   run(duration: Micros): void {
     const until = this.sim.now + duration;
     const most = this.sim.executed + 1_000_000;
@@ -158,20 +158,20 @@ export class FakeSwarm {
     this.changeNode(id, ({ Spec }) => ({ Spec: { ...Spec, Labels } }));
   }
 
-  /** Power off: the node is DOWN and its engine does nothing any more. */
+  /** Marks a node DOWN and stops its engine from acting. */
   powerOff(id: string): void {
     this.#silent.add(id);
     this.changeNode(id, ({ Status }) => ({ Status: { ...Status, State: 'down', Message: 'heartbeat failure' } }));
   }
 
-  /** The node is READY again; its containers went on running, and those that must stop, stop now. */
+  /** Marks a node READY again. Its containers kept running, and those that should stop now do. */
   powerOn(id: string): void {
     this.#silent.delete(id);
     this.changeNode(id, ({ Status }) => ({ Status: { State: 'ready', Addr: Status.Addr ?? '' } }));
     for (const task of this.store.tasksOnNode(id).values()) this.#consider(task.ID);
   }
 
-  /** As `docker node rm --force`: the node's tasks are orphaned (ORCH-107). */
+  /** Removes a node and orphans its tasks, like `docker node rm --force` (ORCH-107). */
   removeNode(id: string): void {
     this.store.update((tx) => {
       for (const task of [...this.store.tasksOnNode(id).values()]) {
@@ -209,7 +209,7 @@ export class FakeSwarm {
     return this.store.get('service', id)!;
   }
 
-  /** An ordinary service update as the control API does it (ORCH-44, ORCH-94). */
+  /** Updates a service as the control API does (ORCH-44, ORCH-94). */
   updateService(id: string, change: (spec: ServiceSpec) => ServiceSpec): void {
     const { UpdateStatus, ...service } = this.service(id);
     const JobStatus = service.JobStatus && {
@@ -248,7 +248,7 @@ export class FakeSwarm {
     return [...this.store.tasksOfService(serviceID).values()];
   }
 
-  /** Tasks that are meant to run: desired at most RUNNING. */
+  /** Returns a service's tasks whose desired state is at most RUNNING. */
   live(serviceID: string): StoredTask[] {
     return this.tasks(serviceID).filter((task) => compareTaskStates(task.DesiredState, 'running') <= 0);
   }
@@ -257,7 +257,7 @@ export class FakeSwarm {
     return this.live(serviceID).filter((task) => task.Status.State === 'running');
   }
 
-  /** A service's tasks as `slot observed/desired`, sorted, with the node in place of slot 0. */
+  /** Returns a service's tasks as sorted `slot observed/desired` strings, with the node in place of slot 0. */
   states(serviceID: string): string[] {
     return this.tasks(serviceID)
       .map((task) => `${task.Slot ?? task.NodeID ?? 0} ${task.Status.State}/${task.DesiredState}`)
@@ -268,7 +268,7 @@ export class FakeSwarm {
     return this.store.get('task', id)!;
   }
 
-  /** The node reports a state, unless the task is past it already (ORCH-12). */
+  /** Reports a task's state as its node would, unless the task is already past it (ORCH-12). */
   report(taskID: string, State: TaskState, Err?: string): void {
     const task = this.store.get('task', taskID);
     if (!task || compareTaskStates(task.Status.State, State) > 0) return;
@@ -278,7 +278,7 @@ export class FakeSwarm {
     this.store.update((tx) => tx.update('task', { ...task, Status }));
   }
 
-  /** The container of a task dies. */
+  /** Makes a task's container fail. */
   fail(taskID: string): void {
     this.report(taskID, 'failed', 'task: non-zero exit (1)');
   }
@@ -302,10 +302,10 @@ export class FakeSwarm {
     }
   }
 
-  /** PENDING tasks that fitted nowhere when they were last looked at. */
+  /** The PENDING tasks that fit on no node at their last check. */
   readonly #unplaced = new Set<string>();
 
-  /** Does for one task what is to be done next, if its node can. */
+  /** Performs a task's next step, if its node is powered on. */
   #consider(taskID: string): void {
     const task = this.store.get('task', taskID);
     this.#unplaced.delete(taskID);
@@ -331,7 +331,7 @@ export class FakeSwarm {
     }
   }
 
-  /** Reports a state after a while, if the task is still where it was and its node can. */
+  /** Reports a state after a delay, if the task's state is unchanged and its node is powered on. */
   #later(delay: Micros, taskID: string, from: TaskState, to: TaskState): void {
     this.sim.after(delay, () => {
       const task = this.store.get('task', taskID);
@@ -362,7 +362,7 @@ export class FakeSwarm {
     const Status = { ...task.Status, State: 'assigned' as const, Timestamp: this.sim.timestamp };
     const NodeID = best.ID;
     this.store.update((tx) => tx.update('task', { ...task, NodeID, Status }));
-    // Counted at once, since the change comes back only later.
+    // Count the task now, since the watch reports the change only later.
     this.#add(NodeID, service.ID, 1);
     this.#counted.set(task.ID, NodeID);
   }
@@ -382,7 +382,7 @@ export class FakeSwarm {
     nodes.set(nodeID, (nodes.get(nodeID) ?? 0) + count);
   }
 
-  /** Takes a task off its node's count when it is not meant to run any more. */
+  /** Removes a task from its node's count once it is no longer meant to run. */
   #count({ object, action }: Change & { readonly kind: 'task' }): void {
     const nodeID = this.#counted.get(object.ID);
     if (!nodeID || !object.ServiceID) return;

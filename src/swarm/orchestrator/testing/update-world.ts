@@ -38,12 +38,12 @@ export function message({ swarm, id }: World): string | undefined {
   return swarm.service(id).UpdateStatus?.Message;
 }
 
-/** Live tasks that have the given image. */
+/** Returns the live tasks that have the given image. */
 export function withImage({ swarm, id }: World, image: string): StoredTask[] {
   return swarm.live(id).filter((task) => task.Spec.ContainerSpec?.Image === image);
 }
 
-/** Runs until a condition holds and tells how long that took. */
+/** Runs the swarm until a condition holds, and returns the elapsed time. */
 export function until({ swarm }: World, holds: () => boolean, atMost: Micros = 2 * minute): Micros {
   const from = swarm.sim.now;
   while (!holds()) {
@@ -53,7 +53,7 @@ export function until({ swarm }: World, holds: () => boolean, atMost: Micros = 2
   return swarm.sim.now - from;
 }
 
-/** Whoever creates tasks is noted: slot and time of each. */
+/** Returns a list that collects the slot and time of each task that the service creates from now on. */
 export function creations({ swarm, id }: World): { slot: number; at: Micros }[] {
   const created: { slot: number; at: Micros }[] = [];
   swarm.store.observe(['task'], (changes) => {
@@ -66,7 +66,7 @@ export function creations({ swarm, id }: World): { slot: number; at: Micros }[] 
   return created;
 }
 
-/** Whether a task was created after the service was last changed by hand: by an update that went wrong, or its rollback. */
+/** Returns true if a task was created after the swarm's first task, that is, by an update or its rollback. */
 export function isNew({ swarm }: World, task: StoredTask): boolean {
   const first = [...swarm.store.all('task')][0]!;
   return task.CreatedAt > first.CreatedAt;

@@ -2,9 +2,9 @@ import type { Service, UpdateConfig, UpdateFailureAction, UpdateOrder } from '..
 import type { Micros } from '../../../sim';
 import { fromNanoseconds, second } from '../../../sim';
 
-/** How an update goes, with its defaults filled in (ORCH-85). */
+/** An update's settings, with defaults filled in (ORCH-85). */
 export interface EffectiveUpdateConfig {
-  /** 0: all dirty slots at once. */
+  /** The number of slots updated at a time; 0 means all at once. */
   readonly parallelism: number;
   readonly delay: Micros;
   readonly monitor: Micros;
@@ -13,13 +13,13 @@ export interface EffectiveUpdateConfig {
   readonly order: UpdateOrder;
 }
 
-/** How long new tasks are watched when the config does not say (ORCH-85). */
+/** The default period for which new tasks are monitored (ORCH-85). */
 const defaultMonitor: Micros = 5 * second;
 
-/** Where a service has no config at all: one at a time, pause on failure (ORCH-85). */
+/** The settings of a service without an update config: one slot at a time, pause on failure (ORCH-85). */
 const defaultConfig: UpdateConfig = { Parallelism: 1 };
 
-/** The config that an update of this service uses: the rollback's while one is running (ORCH-85). */
+/** Returns a service's update settings, or its rollback settings during a rollback (ORCH-85). */
 export function updateConfigOf(service: Service): EffectiveUpdateConfig {
   const rollingBack = service.UpdateStatus?.State === 'rollback_started';
   const config = (rollingBack ? service.Spec.RollbackConfig : service.Spec.UpdateConfig) ?? defaultConfig;

@@ -109,7 +109,7 @@ describe('updates that fail', () => {
     expect(new Set(created.map(({ slot }) => slot))).toEqual(new Set([rejected.Slot]));
     w.swarm.run(minute);
     expect(withImage(w, images.good)).toHaveLength(3);
-    // Any further update goes on (ORCH-94).
+    // A further update ends the pause (ORCH-94).
     w.swarm.setImage(w.id, 'good:2');
     w.swarm.run(minute);
     expect(withImage(w, 'good:2')).toHaveLength(4);

@@ -2,7 +2,7 @@ import type { Micros } from '../../../sim';
 
 /** Counts the failures among the tasks that one update created (ORCH-90). */
 export class UpdateFailures {
-  /** By task created in this update: when it came up, undefined while it did not yet. */
+  /** The start time of each task that this update created; undefined until the task starts. */
   readonly #created = new Map<string, Micros | undefined>();
   readonly #failed = new Set<string>();
   readonly #slots: number;
@@ -21,13 +21,13 @@ export class UpdateFailures {
     this.#created.set(taskID, now);
   }
 
-  /** Notes that a task went past RUNNING; true when this is one failure too many. */
+  /** Records that a task went past RUNNING. Returns true if this failure exceeds the allowed ratio. */
   exceededBy(taskID: string, now: Micros, monitor: Micros): boolean {
     if (this.#failed.has(taskID) || !this.#created.has(taskID)) return false;
     const since = this.#created.get(taskID);
     if (since !== undefined && now - since > monitor) return false;
     this.#failed.add(taskID);
-    // The engine counts in 32-bit floats: 1 of 10 is exactly the ratio 0.1 only there.
+    // Compare as 32-bit floats like the engine, where 1 of 10 equals the ratio 0.1 exactly.
     return Math.fround(this.#failed.size / this.#slots) > this.#maxRatio;
   }
 }

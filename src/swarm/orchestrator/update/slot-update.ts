@@ -12,7 +12,7 @@ import type { Slot } from '../slot';
 import { isLive } from '../slot';
 import type { UpdateFailures } from './failures';
 
-/** What the workers of one update share. */
+/** The dependencies that the workers of one update share. */
 export interface UpdateTools {
   readonly context: ControlContext;
   readonly service: StoredService;
@@ -23,9 +23,9 @@ export interface UpdateTools {
 }
 
 /**
- * Brings one slot up to date: keeps a clean task that is there already, or creates one and shuts the others down in
- * the given order (ORCH-87, ORCH-88). It is done when the new task came up or failed, however long that takes
- * (ORCH-89). As in the engine, the slot is taken as it was when the update began, however long ago that is.
+ * Updates one slot: keeps an existing clean task or creates one, and shuts the others down in the configured order
+ * (ORCH-87, ORCH-88). Finishes when the new task runs or fails, with no timeout (ORCH-89). Like the engine, it uses a
+ * snapshot of the slot from the update's start.
  */
 export class SlotUpdate {
   readonly #tools: UpdateTools;
@@ -34,7 +34,7 @@ export class SlotUpdate {
   #released = false;
   #cameUp = false;
   #ended = false;
-  /** The task created here, undefined when an existing one was kept. */
+  /** The ID of the created task, or undefined if an existing task was kept. */
   readonly taskID: string | undefined;
 
   constructor(tools: UpdateTools, slot: Slot, done: () => void) {
@@ -44,7 +44,7 @@ export class SlotUpdate {
     this.taskID = this.#begin();
   }
 
-  /** Looks at a change of the created task. */
+  /** Handles a change of the created task. */
   observe(task: StoredTask): void {
     if (this.#ended || this.#cameUp || taskStateOrder[task.Status.State] < taskStateOrder.running) return;
     this.#cameUp = true;
@@ -52,12 +52,12 @@ export class SlotUpdate {
     this.#check();
   }
 
-  /** The created task is gone, as when its node was removed: there is nothing to wait for any more. */
+  /** Finishes because the created task was deleted, for example with its node. */
   taskRemoved(): void {
     this.#finish();
   }
 
-  /** Nothing more is done here; what was begun goes its way. */
+  /** Stops this slot's update without undoing the steps already begun. */
   cancel(): void {
     this.#ended = true;
   }
@@ -96,9 +96,9 @@ export class SlotUpdate {
   }
 
   /**
-   * Whether others shut all of these tasks down since the update began, as when they failed and were restarted. The
-   * engine then leaves the slot alone, unless it starts first: that gives the slot one task too many, until the
-   * service is looked at again (seen on a real engine).
+   * Returns true if all these tasks were shut down since the update began, for example by a restart. The engine then
+   * skips the slot. With start-first it doesn't, and the slot has an extra task until the next reconciliation (seen on
+   * a real engine).
    */
   #isOvertaken(tasks: Slot): boolean {
     const { store } = this.#tools.context;
@@ -118,7 +118,7 @@ export class SlotUpdate {
     return this.#tools.context.store.update((tx) => this.#shutDownIn(tx, tasks));
   }
 
-  /** Shuts live tasks down; returns one of those that it did. */
+  /** Shuts down the live tasks, and returns one of them. */
   #shutDownIn(tx: Transaction, tasks: Slot): StoredTask | undefined {
     const { store } = this.#tools.context;
     let stopped: StoredTask | undefined;
@@ -131,7 +131,8 @@ export class SlotUpdate {
 
   #check(): void {
     if (!this.#released || !this.#cameUp) return;
-    // The watch begins only now: a task that was rejected while the old one took long to stop counts as failed (ORCH-90).
+    // Monitoring starts only now, so a task that was rejected while the old one was stopping counts as failed
+    // (ORCH-90).
     this.#tools.failures.cameUp(this.taskID!, this.#tools.context.sim.now);
     this.#finish();
   }

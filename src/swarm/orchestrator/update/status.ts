@@ -8,7 +8,7 @@ function write({ store }: Writer, serviceID: string, change: (service: StoredSer
   if (service) store.update((tx) => tx.update('service', change(service)));
 }
 
-/** An update begins, unless one is noted already (ORCH-84). */
+/** Sets a service's update status to `updating`, unless it already has a status (ORCH-84). */
 export function startUpdate(writer: Writer, serviceID: string): void {
   if (writer.store.get('service', serviceID)?.UpdateStatus) return;
   write(writer, serviceID, (service) => ({
@@ -17,7 +17,7 @@ export function startUpdate(writer: Writer, serviceID: string): void {
   }));
 }
 
-/** Stops an update or rollback for a person to look at (ORCH-91). A service changed in the meantime is left alone. */
+/** Pauses an update or rollback (ORCH-91). Does nothing if the service was changed in the meantime. */
 export function pauseUpdate(writer: Writer, serviceID: string, message: string): void {
   const status = writer.store.get('service', serviceID)?.UpdateStatus;
   if (!status) return;
@@ -25,10 +25,7 @@ export function pauseUpdate(writer: Writer, serviceID: string, message: string):
   write(writer, serviceID, (service) => ({ ...service, UpdateStatus: { ...status, State, Message: message } }));
 }
 
-/**
- * Puts the previous spec back; there is no previous one then (ORCH-91). Without one nothing is stored, and the update
- * stays as it is.
- */
+/** Restores the previous spec and clears `PreviousSpec` (ORCH-91). Does nothing if the service has no previous spec. */
 export function rollbackUpdate(writer: Writer, serviceID: string, message: string): void {
   const stored = writer.store.get('service', serviceID);
   if (!stored?.UpdateStatus || !stored.PreviousSpec) return;
@@ -41,14 +38,14 @@ export function rollbackUpdate(writer: Writer, serviceID: string, message: strin
   }));
 }
 
-/** The update or rollback is through (ORCH-93). A service changed in the meantime is left alone. */
+/** Marks an update or rollback as completed (ORCH-93). Does nothing if the service was changed in the meantime. */
 export function completeUpdate(writer: Writer, serviceID: string): void {
   const status = writer.store.get('service', serviceID)?.UpdateStatus;
   if (!status) return;
   const rollback = status.State === 'rollback_started';
   write(writer, serviceID, (service) => ({
     ...service,
-    // Its members in the order in which the engine shows them.
+    // The fields are in the order in which the engine shows them.
     UpdateStatus: {
       State: rollback ? 'rollback_completed' : 'completed',
       StartedAt: status.StartedAt,

@@ -18,8 +18,8 @@ export class UpdateSupervisor {
   }
 
   /**
-   * Brings the given slots of a service up to date. While an update towards an equal spec is running, this is ignored;
-   * one towards another spec is cancelled first (ORCH-83). `order` says whether the slots' order matters (ORCH-86).
+   * Updates the given slots of a service. Does nothing if an update to an equal spec is running, and cancels an update
+   * to another spec first (ORCH-83). `order` selects the given or a random order of slots (ORCH-86).
    */
   update(service: StoredService, slots: readonly Slot[], order: 'given' | 'random'): void {
     const running = this.#updaters.get(service.ID);
@@ -34,7 +34,7 @@ export class UpdateSupervisor {
     updater.run(slots, order);
   }
 
-  /** Looks at a committed change. */
+  /** Passes task changes to their service's updater, and cancels the updater of a removed service. */
   observe(change: Change): void {
     if (change.kind === 'task' && change.action !== 'create' && change.object.ServiceID) {
       const updater = this.#updaters.get(change.object.ServiceID);

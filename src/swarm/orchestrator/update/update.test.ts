@@ -158,7 +158,7 @@ describe('rolling updates', () => {
     expect(created).toHaveLength(3);
     const duration = until(w, () => status(w) === 'completed');
     expect(created).toHaveLength(12);
-    // Four rounds, each a stop, a start and the delay, the last one too; then the monitoring.
+    // Four rounds of stop, start and delay, including a delay after the last, then the monitoring period.
     expect(duration).toBeGreaterThan(4 * 4 * second - 3 * second + 5 * second);
     const order = created.map(({ slot }) => slot);
     expect([...order].sort((a, b) => a - b)).toEqual(Array.from({ length: 12 }, (_, index) => index + 1));
@@ -237,7 +237,7 @@ describe('rolling updates', () => {
     const w = world(1);
     const [old] = w.swarm.live(w.id);
     w.swarm.stopLoops();
-    // An updater got as far as this before its leader was lost.
+    // Set up the state that an updater left when its leader was lost.
     const { Version, CreatedAt, UpdatedAt, ...rest } = old!;
     w.swarm.updateTemplate(w.id, (template) => ({ ...template, ForceUpdate: 1 }));
     const service = w.swarm.service(w.id);
@@ -272,7 +272,7 @@ describe('rolling updates', () => {
 
   it('ORCH-88: stop-first does not wait for an old task whose node is down, and a minute at most otherwise', () => {
     const down = world(1, { Parallelism: 1 }, { stopTime: 4 * second });
-    // So that the new task goes elsewhere.
+    // Pause the node, so that the new task goes elsewhere.
     down.swarm.setAvailability(down.swarm.live(down.id)[0]!.NodeID!, 'pause');
     down.swarm.setImage(down.id, 'good:2');
     down.swarm.run(millisecond);
@@ -344,7 +344,7 @@ describe('rolling updates', () => {
     expect(duration({ Parallelism: 1 })).toBe(5);
     expect(duration({ Parallelism: 1, Monitor: seconds(8) })).toBe(8);
     expect(duration({ Parallelism: 1, Delay: seconds(2) })).toBe(7);
-    // The delay, and as the delay is not shorter than the monitor period, the delay and a second more.
+    // The delay is at least the monitor period, so monitoring lasts the delay plus one second.
     expect(duration({ Parallelism: 1, Delay: seconds(6) })).toBe(13);
     expect(duration({ Parallelism: 1, Delay: seconds(5) })).toBe(11);
   });

@@ -14,8 +14,8 @@ import { SlotUpdate } from './slot-update';
 import { completeUpdate, pauseUpdate, rollbackUpdate, startUpdate } from './status';
 
 /**
- * `feeding`: slots are handed to workers. `draining`: none is left (or no more are to be started), workers finish.
- * `monitoring`: all are done, new tasks are watched for a while. `over`: nothing happens any more.
+ * An update's phase. `feeding`: workers take slots. `draining`: no more slots start, and workers finish. `monitoring`:
+ * the new tasks are watched for failures. `over`: the update has ended.
  */
 type Phase = 'feeding' | 'draining' | 'monitoring' | 'over';
 
@@ -28,7 +28,7 @@ export class Updater {
   readonly #config: EffectiveUpdateConfig;
   #tools: UpdateTools | undefined;
   #phase: Phase = 'feeding';
-  /** A failure paused or rolled back the update: it is not to be completed. */
+  /** True if a failure paused or rolled back the update, so it must not complete. */
   #stopped = false;
   #slots: readonly Slot[] = [];
   #next = 0;
@@ -36,13 +36,15 @@ export class Updater {
   #monitor: Micros;
   #monitorTimer: Timer | undefined;
   readonly #delays = new Set<Timer>();
-  /** Slots being worked on: by the task created there, and those that only keep a task. */
+  /**
+   * The slot updates in progress, by the ID of the task that each created. `#active` also has those that keep a task.
+   */
   readonly #byTask = new Map<string, SlotUpdate>();
   readonly #active = new Set<SlotUpdate>();
-  /** Failures seen while workers finish; they are judged when monitoring begins. */
+  /** Failures seen while workers finish. They are evaluated when monitoring begins. */
   #unjudged: string[] = [];
 
-  /** `ended` is called when the update is through or stopped, not when it is cancelled. */
+  /** `ended` is called when the update completes or stops, but not when it is cancelled. */
   constructor(context: ControlContext, restarts: RestartSupervisor, service: StoredService, ended: () => void) {
     this.#context = context;
     this.#restarts = restarts;
@@ -52,7 +54,7 @@ export class Updater {
     this.#monitor = this.#config.monitor;
   }
 
-  /** Starts with the slots that are dirty, in the order given or, if it means nothing, in random order (ORCH-86). */
+  /** Starts updating the dirty slots, in the given or a random order (ORCH-86). */
   run(slots: readonly Slot[], order: 'given' | 'random'): void {
     const { service } = this;
     const state = service.UpdateStatus?.State;
@@ -80,12 +82,12 @@ export class Updater {
       order: this.#config.order,
     };
     this.#workers = Math.min(this.#config.parallelism || found.length, found.length);
-    // The failed task is restarted first, so that lists have the task of the rollback as the newest.
+    // Let the failed task restart first, so that lists show the rollback's task as the newest.
     const wait = state === 'rollback_started' ? millisecond : 0;
     for (let worker = 0; worker < this.#workers; worker++) this.#later(wait, () => this.#take());
   }
 
-  /** Ends at once: slots that were begun go on by themselves, no more are started (ORCH-83). */
+  /** Cancels the update. Slots already begun continue by themselves, and no more are started (ORCH-83). */
   cancel(): void {
     this.#phase = 'over';
     for (const timer of this.#delays) timer.cancel();
@@ -96,7 +98,7 @@ export class Updater {
     this.#byTask.clear();
   }
 
-  /** Looks at a change of one of the service's tasks. */
+  /** Handles a change of one of the service's tasks. */
   observe(task: StoredTask): void {
     if (this.#phase === 'over') return;
     const failed = isTerminal(task.Status.State) && this.#config.failureAction !== 'continue';
@@ -110,7 +112,7 @@ export class Updater {
     update?.observe(task);
   }
 
-  /** One of the service's tasks is gone from the store. */
+  /** Handles the deletion of one of the service's tasks. */
   taskRemoved(taskID: string): void {
     this.#byTask.get(taskID)?.taskRemoved();
   }
@@ -123,7 +125,7 @@ export class Updater {
     this.#delays.add(timer);
   }
 
-  /** A worker takes the next slot, or ends when there is none for it. */
+  /** Gives a worker the next slot, or ends the worker if none is left. */
   #take(): void {
     const slot = this.#phase === 'feeding' ? this.#slots[this.#next] : undefined;
     if (!slot) {
@@ -138,7 +140,7 @@ export class Updater {
     update = new SlotUpdate(this.#tools as UpdateTools, slot, () => {
       ended = true;
       if (update) this.#forget(update);
-      // Each worker rests after each of its slots, the last one included (ORCH-86).
+      // Each worker waits for the delay after each slot, including its last (ORCH-86).
       this.#later(this.#config.delay, () => this.#take());
     });
     if (ended) return;
@@ -151,7 +153,7 @@ export class Updater {
     if (update.taskID) this.#byTask.delete(update.taskID);
   }
 
-  /** All workers are through: go on watching the new tasks for a while (ORCH-93). */
+  /** Starts the monitoring period after all workers have finished (ORCH-93). */
   #drained(): void {
     if (this.#stopped) {
       this.#end();
@@ -175,7 +177,9 @@ export class Updater {
     this.#end();
   }
 
-  /** Whether this failure is one too many; if so, what the config wants is done (ORCH-91). */
+  /**
+   * Counts a task's failure. If that exceeds the allowed ratio, applies the failure action and returns true (ORCH-91).
+   */
   #judge(taskID: string): boolean {
     const { sim } = this.#context;
     if (!this.#tools?.failures.exceededBy(taskID, sim.now, this.#monitor)) return false;
@@ -184,7 +188,7 @@ export class Updater {
       this.#stopped = true;
       pauseUpdate(this.#context, ID, `update paused due to failure or early termination of task ${taskID}`);
     } else if (UpdateStatus?.State === 'rollback_started') {
-      // As the engine does: the updater is not marked stopped, and completes later (ORCH-92).
+      // Like the engine, don't mark the updater stopped, so it completes later (ORCH-92).
       pauseUpdate(this.#context, ID, `rollback paused due to failure or early termination of task ${taskID}`);
     } else {
       this.#stopped = true;

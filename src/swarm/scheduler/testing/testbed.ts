@@ -1,4 +1,4 @@
-/** A small cluster for the tests of this folder. */
+/** A small cluster for the scheduler's tests. */
 import type { NodeAvailability, PortConfig, TaskSpec, TaskState } from '../../../api';
 import { defaultProfile, profiles } from '../../../api';
 import { millisecond, Random, Simulation } from '../../../sim';
@@ -8,7 +8,7 @@ import { Scheduler } from '../scheduler';
 
 export const GiB = 2 ** 30;
 
-/** Chance that always begins with the node that joined first, so that tests know which one comes next. */
+/** A random source that always breaks ties in join order, so that tests are predictable. */
 class FirstComesFirst extends Random {
   override startOfRange(): number {
     return 0;
@@ -29,7 +29,7 @@ export class Cluster {
     this.scheduler = new Scheduler(context, options);
   }
 
-  /** Nodes with these names, ready and active unless told otherwise. */
+  /** Creates a node, ready and active unless overridden. */
   node(name: string, over: Partial<Omit<StoredNode, 'ID'>> = {}): void {
     this.store.update((tx) =>
       tx.create('node', {
@@ -118,7 +118,7 @@ export class Cluster {
     this.change(id, { Status: { ...this.task(id).Status, State } });
   }
 
-  /** Lets time pass until the scheduler had its turn. */
+  /** Advances time until the scheduler has run. */
   settle(): void {
     this.sim.runFor(200 * millisecond);
   }
@@ -132,7 +132,7 @@ export class Cluster {
     return this.task(id).NodeID;
   }
 
-  /** How many of the tasks are on each node. */
+  /** Counts the given tasks per node. */
   spread(ids: readonly string[]): Record<string, number> {
     const counts: Record<string, number> = {};
     for (const id of ids) {
@@ -143,7 +143,7 @@ export class Cluster {
   }
 }
 
-/** A cluster of these nodes, with its scheduler at work. */
+/** Creates a cluster with these nodes and starts its scheduler. */
 export function started(...nodes: string[]): Cluster {
   const cluster = new Cluster();
   cluster.nodes(...nodes);
@@ -151,7 +151,7 @@ export function started(...nodes: string[]): Cluster {
   return cluster;
 }
 
-/** A task spec's part that reserves CPUs and bytes of memory. */
+/** Returns the part of a task spec that reserves CPUs and bytes of memory. */
 export function reserve(
   cpus: number,
   memory = 0,
@@ -161,7 +161,7 @@ export function reserve(
 
 export const port80: PortConfig[] = [{ Protocol: 'tcp', TargetPort: 80, PublishedPort: 80, PublishMode: 'host' }];
 
-/** What a task says of its placement after the scheduler had its turn. */
+/** Lets the scheduler run, and returns the task's error message. */
 export function errOf(cluster: Cluster, id: string): string | undefined {
   cluster.settle();
   return cluster.task(id).Status.Err;
