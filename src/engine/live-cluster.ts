@@ -587,7 +587,7 @@ function sizeOf(cluster: Cluster): number {
 }
 
 function unkeptText(error: unknown): string {
-  return `the journal of the cluster cannot be written, so nothing was changed: ${error instanceof Error ? error.message : error}`;
+  return `the journal of the swarm cannot be written, so nothing was changed: ${error instanceof Error ? error.message : error}`;
 }
 
 const unkept = (error: unknown): EngineResponse => refusal(500, unkeptText(error));

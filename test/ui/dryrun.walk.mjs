@@ -57,14 +57,14 @@ export default async function walk(workbench, step) {
       await workbench.until(async () => (await workbench.lenses()).some((lens) => /Plan/.test(lens)), 'the lenses');
       await workbench.lens('Plan');
       await workbench.answer('Name of the stack', 'shop');
-      await workbench.question('Cluster for plans');
+      await workbench.question('Swarm for plans');
       await workbench.shot('choice');
-      await workbench.pick('Cluster for plans', /prod$/);
+      await workbench.pick('Swarm for plans', /prod$/);
       const page = await plannedFor('prod');
       assert.match(await page.locator('.changes').innerText(), /shop_web/);
       await workbench.shot('plan');
-      await page.locator('a', { hasText: 'Another Cluster…' }).click();
-      await workbench.pick('Cluster for plans', /A saved snapshot/);
+      await page.locator('a', { hasText: 'Another Swarm…' }).click();
+      await workbench.pick('Swarm for plans', /A saved snapshot/);
       await workbench.question('Choose a snapshot');
       // The dialog opens with a folder, and reads it before it takes another path.
       const typed = workbench.quickInput;

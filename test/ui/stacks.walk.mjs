@@ -44,14 +44,14 @@ export default async function walk(workbench, step) {
   fs.writeFileSync(path.join(workbench.folder, 'shop-stack.yml'), stack);
   fs.writeFileSync(path.join(workbench.folder, 'own-stack.yml'), own);
 
-  await step('tries the stack on a copy of the cluster', async () => {
+  await step('tries the stack on a copy of the swarm', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     await workbench.openFile('shop-stack.yml');
     await workbench.until(async () => (await workbench.lenses()).some((lens) => /Plan/.test(lens)), 'the lenses');
     await workbench.lens('Plan');
     await workbench.answer('Name of the stack', 'shop');
-    await workbench.pick('Cluster for plans', /The current swarm/);
+    await workbench.pick('Swarm for plans', /The current swarm/);
     const page = await workbench.webview('.verdict');
     assert.match(await page.locator('.verdict').innerText(), /All services would be ready after/);
     assert.equal(await page.locator('.changes tr').count(), 4);

@@ -427,5 +427,5 @@ function pause(host: HostTimers, milliseconds: number): Promise<void> {
 
 function readOnly(t: Micros): string {
   const time = new Date(Math.floor(t / second) * 1_000).toISOString().slice(11, 19);
-  return `this is the past (${time} of the cluster's time), where nothing can be changed: return to the present, or continue from here`;
+  return `this is the past (${time} of the swarm's time), where nothing can be changed: return to the present, or continue from here`;
 }

@@ -75,7 +75,7 @@ it('a real cluster cannot be started over; the simulation can, when it is back',
   real.answers = true;
   await shown.connect(place);
   expect(shown.real).toBe('production');
-  await expect(shown.startOver()).rejects.toThrow('connected to a real cluster');
+  await expect(shown.startOver()).rejects.toThrow('connected to a real swarm');
   await shown.disconnect();
   await shown.startOver();
   const back = ['leave production', 'stop', 'show simulation', 'start'];

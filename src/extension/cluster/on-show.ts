@@ -91,7 +91,7 @@ export class OnShow {
     await this.#resuming;
     if (this.#file !== undefined) await this.#put(undefined, {});
     if (this.#real !== undefined)
-      throw new Error(t('The editor is connected to a real cluster. Return to the simulation first.'));
+      throw new Error(t('The editor is connected to a real swarm. Return to the simulation first.'));
     model.opening();
     travel.forget();
     this.#started = session.startOver().then(() => model.start());

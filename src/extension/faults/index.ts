@@ -178,7 +178,7 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
     id: 'showExperiments',
     async run() {
       if (app.real !== undefined)
-        throw new Error(t('The editor is connected to a real cluster. Return to the simulation first.'));
+        throw new Error(t('The editor is connected to a real swarm. Return to the simulation first.'));
       tab.show();
     },
   });

@@ -113,7 +113,7 @@ export class RolloutPanel implements vscode.Disposable {
     const service = this.#now;
     this.#there = service !== undefined;
     if (!service) {
-      const message = t('The current cluster has no such service at this moment.');
+      const message = t('The current swarm has no such service at this moment.');
       this.#post({ kind: 'gone', message });
       this.#panel.title = t('Rollout');
       return;

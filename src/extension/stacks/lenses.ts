@@ -66,15 +66,15 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
       lens(
         isThere ? t('Update {0}', stack) : t('Deploy'),
         'deployStack',
-        t('Deploy this file as a stack to the current cluster'),
+        t('Deploy this file as a stack to the current swarm'),
       ),
-      lens(t('Plan'), 'planStack', t('Test it on a copy of the cluster, and see the result')),
+      lens(t('Plan'), 'planStack', t('Test it on a copy of the swarm, and see the result')),
       ...(usesVariables(read.stack)
         ? [lens(read.variables.title, 'chooseVariables', t('Choose a file or values for the current swarm'))]
         : []),
       ...(isThere
         ? [
-            lens(t('Remove'), 'removeStack', t('Remove the stack {0} from the cluster', stack)),
+            lens(t('Remove'), 'removeStack', t('Remove the stack {0} from the swarm', stack)),
             new vscode.CodeLens(range, {
               title: t('{0} tasks run', stackCount(this.app.model, services)),
               command: 'swarmscope.revealRow',

@@ -57,7 +57,7 @@ export async function choosePlanCluster(app: App): Promise<Choice | undefined> {
       item('file', t('A saved snapshot…'), 'open', 'swarmscope snapshot -o FILE'),
     ],
     {
-      title: t('Cluster for plans'),
+      title: t('Swarm for plans'),
       placeHolder: t('Swarmscope remembers it for this workspace. A real swarm is only read.'),
     },
   );
@@ -89,7 +89,7 @@ export async function planCluster(app: App, asks: boolean): Promise<PlanCluster 
   }
   const context = (await listDockerContexts()).find((one) => one.name === name);
   if (!context)
-    throw new Error(t('The Docker context {0} doesn’t exist any more. Choose another cluster for plans.', name));
+    throw new Error(t('The Docker context {0} doesn’t exist any more. Choose another swarm for plans.', name));
   const reading = async <T>(act: (client: EngineClient) => Promise<T>): Promise<T> => {
     const open = await openReal({ label: name, endpoint: context.endpoint });
     try {

@@ -50,7 +50,7 @@ export class StackPlans implements vscode.Disposable {
         : undefined;
     }
     const loaded = await loadFile(file, variables.env);
-    const title = t('Testing the stack {0} on a copy of the cluster', stack);
+    const title = t('Testing the stack {0} on a copy of the swarm', stack);
     const plan = await notifyProgress({ title, cancellable: true }, async (_, signal) => {
       const found = await this.#try(file, { stack, loaded, env: variables.env }, target, call.prune, signal);
       return signal.aborted ? undefined : found;
@@ -123,9 +123,7 @@ export class StackPlans implements vscode.Disposable {
     panel.webview.html = planPage(plan, {
       file: baseName(file),
       cluster:
-        cluster ??
-        this.app.real ??
-        (this.app.file ? t('the cluster of {0}', this.app.file) : t('the simulated cluster')),
+        cluster ?? this.app.real ?? (this.app.file ? t('the swarm of {0}', this.app.file) : t('the simulated swarm')),
       variables,
       nonce: crypto.randomUUID(),
       deploys: cluster === undefined && !this.app.readOnly,

@@ -47,7 +47,7 @@ export function faultText(fault: LabFault, containerName: (id: string) => string
       };
     case 'partition':
       return {
-        label: t('The cluster is split'),
+        label: t('The swarm is split'),
         detail: [fault.groups.map((group) => group.join(', ')).join(' | '), plane].filter(Boolean).join(' · '),
       };
     case 'packet loss':
