@@ -21,14 +21,65 @@ async function countActions({ page }, journey) {
     globalThis.actions = 0;
   };
   await page.evaluate(watch);
-  await journey();
-  return page.evaluate(() => globalThis.actions);
+  const frames = [page];
+  // A webview has its own events, so the journey names each one that it uses.
+  await journey(async (frame) => {
+    frames.push(frame);
+    await frame.evaluate(watch);
+  });
+  const counts = await Promise.all(frames.map((frame) => frame.evaluate(() => globalThis.actions)));
+  return counts.reduce((sum, count) => sum + count);
 }
 
 export default async function walk(workbench, step) {
   const sick = Object.keys(sickServices);
   const labels = () => workbench.visibleLabels('Services');
   const shows = (wanted) => workbench.until(async () => `${await labels()}` === `${wanted}`, `the rows ${wanted}`);
+
+  await step(
+    'the newcomer gets from an empty window to a DNS answer for their own service in six at most',
+    async () => {
+      await workbench.openContainer('Explorer');
+      const actions = await countActions(workbench, async (countIn) => {
+        await workbench.openContainer('Swarmscope');
+        await workbench.welcomeButton('Services', 'Create Service');
+        await workbench.question('Type a name');
+        await workbench.quickInput.fill('web nginx');
+        await workbench.question(/no network yet.*--name web nginx/);
+        await workbench.press('Enter');
+        await workbench.rowAction('Services', /^web/, 'Ask DNS');
+        const panel = await workbench.webview('#name');
+        await countIn(panel);
+        const fix = panel.getByRole('button', { name: 'Create a Network and Connect web' });
+        await fix.waitFor();
+        await workbench.shot('no-network');
+        await fix.click();
+        await panel
+          .locator('#summary.good', { hasText: 'the virtual address of web, which leads to 1 task' })
+          .waitFor();
+      });
+      assert.equal(actions, 5);
+      await workbench.shot('answered');
+    },
+  );
+
+  await step('the DNS panel is one click away in both titles, and in the welcome text', async () => {
+    const opensPanel = async (click) => {
+      await workbench.runCommand('View: Toggle Panel Visibility');
+      await workbench.page.locator('.part.panel').waitFor({ state: 'hidden' });
+      await click();
+      await workbench.webview('#name');
+    };
+    for (const view of ['Services', 'Networks']) await opensPanel(() => workbench.viewAction(view, 'Ask DNS'));
+    await workbench.runCommand('Swarmscope: Start Over…');
+    await workbench.dialog('Start over with a new swarm?', 'Start Over');
+    assert.match(await workbench.welcome('Services'), /Connect to a Real Swarm/);
+    await opensPanel(() => workbench.page.locator('.welcome-view-content a', { hasText: 'ask DNS' }).click());
+    await (await workbench.webview('#name')).locator('#age', { hasText: 'web.1 is gone' }).waitFor();
+    await workbench.shot('gone');
+    await workbench.runCommand('View: Toggle Panel Visibility');
+    await workbench.clearNotifications();
+  });
 
   await step('the palette is short, and finds the commands behind its lists', async () => {
     await workbench.openContainer('Swarmscope');
