@@ -57,8 +57,8 @@ export async function diff(args: readonly string[]): Promise<number> {
     const name = values.stack ?? guessStackName(path.resolve(positionals[0]!));
     const text = diffText(compareStack(cluster, loaded.config, name, values['show-values']), loaded);
     process.stdout.write(withoutCommands(text.split('\n').map(oneLine).join('\n')));
-    for (const doubt of withFileValues(cluster, { loaded, stack: name }).doubts)
-      complain(`not checked: ${oneLine(english(doubt))}`);
+    for (const [service, names] of withFileValues(cluster, { loaded, stack: name }).hidden)
+      complain(oneLine(`not checked: whether ${names} of ${service} changes: the snapshot has no value of it`));
     return text === '' ? 0 : 1;
   } catch (error) {
     if (isUsageError(error)) throw error;

@@ -76,7 +76,22 @@ it('tells where the files are wrong, and what would run and not work', async () 
   const apart =
     'services:\n  web: {image: x, networks: [a], environment: {DB_HOST: db}}\n  db: {image: redis}\nnetworks: {a: {}}\n';
   expect(await plan([stack(apart)])).toBe(0);
-  expect(out).toMatch(/would run, and not work:\n.*shop-stack\.yml:2 {2}"db" doesn’t resolve from "web"/);
+  expect(out).toMatch(
+    /the tasks would start, .*have an error\n[\s\S]*Wrong in the files:\n.*shop-stack\.yml:2 {2}"db" doesn’t resolve from "web"/,
+  );
+});
+
+it('ends with 1 under --strict for a specific doubt, and not for a standing one', async () => {
+  expect(await plan([stack('services: {web: {image: acme/web}}\n'), '--strict'])).toBe(0);
+  const file = stack('services: {web: {image: acme/web, sysctls: {net.core.somaxconn: 1024}}}\n');
+  expect(await plan([file])).toBe(0);
+  out = '';
+  expect(await plan([file, '--strict', '--detailed-exitcode', '--format', 'json'])).toBe(1);
+  expect(JSON.parse(out).notChecked).toMatchObject([
+    { kind: 'specific', services: ['shop_web'] },
+    { kind: 'standing' },
+  ]);
+  expect(err).toContain('--strict');
 });
 
 it('ends with 2 when a file is not there', async () => {

@@ -7,17 +7,18 @@ import { textOf } from '../formats/text';
 import { checkStacks, readContents } from '../stack/checks';
 import { readDotEnv } from '../stack/compose/dotenv';
 import { lookupIn } from '../stack/compose/template';
-import { assumedHosts, flawsOf } from '../stack/plan/flaws';
+import { assumedHosts, withFlaws } from '../stack/plan/flaws';
 import { planMarkdown } from '../stack/plan/markdown';
 import type { Plan } from '../stack/plan/plan';
 import { planStack } from '../stack/plan/plan';
 import { askRegistries, imagesOf } from '../stack/plan/registry';
 import { planText } from '../stack/plan/text';
-import { hasChanges, isSound, planReport } from '../stack/plan/verdict';
+import { hasChanges, isCertain, isSound, planReport } from '../stack/plan/verdict';
 import { either, oneOf, readArguments } from './arguments';
 import { withSwarm } from './real-swarm';
 import { environment, stackFiles } from './stack-files';
 import { trialOptions, trialUsage, tryStack } from './try-stack';
+import { complain } from './usage';
 
 const usage = `Usage: swarmscope plan [OPTIONS] STACK.yml...
 
@@ -34,8 +35,9 @@ ${trialUsage}
       --format FORMAT       text, json or markdown (default text)
       --detailed-exitcode   End with 2 if the deployment would work and change something, and with 1
                             if a file can't be read
+      --strict              End with 1 for a specific doubt, or if data stays behind
 
-The plan begins with its verdict, the services that go down, and the things that it couldn't check. With --context or
+The plan begins with its verdict, data that stays behind, outages, and the things that it couldn't check. With --context or
 --host, the swarm's engine asks the registries about each image, with your login. Several files make one stack, and later
 files override earlier ones. The exit status is 1 if the engine would refuse the deployment, an update would get stuck,
 pause or roll back, or tasks wouldn't run. It is 2 if a file can't be read.
@@ -47,6 +49,7 @@ const options = {
   'resolve-image': { type: 'string' },
   'with-registry-auth': { type: 'boolean' },
   'show-values': { type: 'boolean' },
+  strict: { type: 'boolean' },
   'detailed-exitcode': { type: 'boolean' },
 } as const;
 
@@ -60,6 +63,7 @@ export async function plan(args: readonly string[]): Promise<number> {
   const {
     'detailed-exitcode': isDetailed,
     prune,
+    strict,
     'with-registry-auth': withRegistryAuth,
     'show-values': showValues,
     ...trialValues
@@ -85,21 +89,20 @@ export async function plan(args: readonly string[]): Promise<number> {
       const beside = await stackFiles.read(path.join(stack.folder, '.env')).then(textOf, () => undefined);
       const dotEnv = beside === undefined || !cluster ? undefined : readDotEnv(beside, lookupIn(environment()));
       const contents = await readContents(stack, trial.read);
+      const flaws = checkStacks([{ stack, name, dotEnv }], { cluster, contents, ...(values.profile && { engine }) });
       const found: Plan = {
-        ...first,
+        ...withFlaws(first, stack, flaws),
         ...(first.missing && { withExamples: await planStack({ ...options, ...(await withExamples()) }) }),
-        flaws: flawsOf(
-          stack,
-          checkStacks([{ stack, name, dotEnv }], { cluster, contents, ...(values.profile && { engine }) }),
-        ),
         ...(!cluster && { assumed: [...(first.assumed ?? []), ...assumedHosts(stack, first)] }),
       };
       const shown = { ...oneLineIn(found), refusal: found.refusal && eachLine(found.refusal) };
+      if (strict && isSound(found) && !isCertain(found))
+        complain('--strict: the plan has a specific doubt, or data stays behind');
       return {
         report: planReport(found),
         text: planText(shown),
         markdown: values.format === 'markdown' ? planMarkdown(shown) : undefined,
-        status: !isSound(found) ? 1 : isDetailed && hasChanges(found) ? 2 : 0,
+        status: !isSound(found) || (strict && !isCertain(found)) ? 1 : isDetailed && hasChanges(found) ? 2 : 0,
       };
     },
     { formats: ['text', 'json', 'markdown'], unreadable: isDetailed ? 1 : 2 },

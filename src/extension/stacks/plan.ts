@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { LoadedStack } from '../../stack';
 import { checkingStacks, inWords, readContents } from '../../stack/checks';
-import { flawsOf } from '../../stack/plan/flaws';
+import { withFlaws } from '../../stack/plan/flaws';
 import type { Plan } from '../../stack/plan/plan';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
@@ -94,7 +94,7 @@ export class StackPlans implements vscode.Disposable {
     const contents = await readContents(loaded, readerFor(file));
     const surroundings = { cluster: target.cluster, contents, ignore: setting('stackFiles.ignore', file) };
     const found = await inSlices(checkingStacks([{ stack: loaded, name: stack }], surroundings), () => !signal.aborted);
-    return { ...plan, flaws: flawsOf(loaded, found ?? [], (message) => inWords(message, t)) };
+    return withFlaws(plan, loaded, found ?? [], (message) => inWords(message, t));
   }
 
   #show(file: vscode.Uri, plan: Plan, cluster: string | undefined, variables: string | undefined): void {

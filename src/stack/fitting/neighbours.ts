@@ -10,8 +10,8 @@ export interface Neighbour {
   readonly network: string;
 }
 
-/** How programs say that nobody has a name. */
-const unknownHost = /(?:upstream|host name|resolve host:?|bad address|ENOTFOUND) ["']?([\w.-]+)/;
+/** Matches the errors of programs for a name that doesn't resolve, and captures the name. */
+export const unknownHost = /(?:upstream|host name|resolve host:?|bad address|ENOTFOUND) ["']?([\w.-]+)/;
 
 /**
  * Hosts that tasks miss and that other stacks may have: those of services on external networks. A name that is almost one of the

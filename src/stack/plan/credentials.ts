@@ -2,8 +2,6 @@
 import type { ServiceSpec } from '../../api';
 import type { Known } from '../../formats/credentials';
 import { hiddenValue, knownFrom, namesIn, shownOutput, shownText } from '../../formats/credentials';
-import type { Message } from '../../formats/message';
-import { say } from '../../formats/message';
 import type { ClusterView } from '../checks';
 import { withWantedValues } from '../compare/hidden-values';
 import { scopedName } from '../convert/namespace';
@@ -21,11 +19,14 @@ function specOf(key: string, { loaded, stack }: Files): ServiceSpec | undefined 
   }
 }
 
-/** The cluster with the files' values where a snapshot hides its own, and the assumptions in that. */
-export function withFileValues(cluster: ClusterView, options: Files): { cluster: ClusterView; doubts: Message[] } {
+/** The cluster with the files' values where a snapshot hides its own. `hidden` has the names of those values, by service. */
+export function withFileValues(
+  cluster: ClusterView,
+  options: Files,
+): { cluster: ClusterView; hidden: Map<string, string> } {
   const keys = new Map(Object.keys(options.loaded.config.services).map((key) => [scopedName(options.stack, key), key]));
   const wanted = new Map<string | undefined, ServiceSpec | undefined>();
-  const doubts: Message[] = [];
+  const hidden = new Map<string, string>();
   const services = cluster.services?.map((service) => {
     const { Name } = service.Spec;
     if (!keys.has(Name) || !JSON.stringify(service).includes(hiddenValue)) return service;
@@ -33,16 +34,15 @@ export function withFileValues(cluster: ClusterView, options: Files): { cluster:
     wanted.set(service.ID, spec);
     const assumed = new Set<string>();
     const Spec = withWantedValues(service.Spec, spec, assumed);
-    if (assumed.size > 0)
-      doubts.push(say('whether {0} of {1} changes: the snapshot has no value of it', [...assumed].join(', '), Name));
+    if (assumed.size > 0) hidden.set(Name, [...assumed].join(', '));
     return { ...service, Spec, PreviousSpec: withWantedValues(service.PreviousSpec, spec) };
   });
-  if (wanted.size === 0) return { cluster, doubts };
+  if (wanted.size === 0) return { cluster, hidden };
   const tasks = cluster.tasks?.map((task) => ({
     ...task,
     Spec: withWantedValues(task.Spec, wanted.get(task.ServiceID)?.TaskTemplate),
   }));
-  return { cluster: { ...cluster, services, tasks }, doubts };
+  return { cluster: { ...cluster, services, tasks }, hidden };
 }
 
 /** A refusal of the docker command, which may quote a value of the files. */

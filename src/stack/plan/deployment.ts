@@ -12,12 +12,16 @@ import { imageLabel } from '../convert/namespace';
 import { deployStack } from '../deploy/deploy';
 import { pinImage, pinned, taggedImage, withTag } from '../deploy/image';
 import type { TrialCluster } from '../trial/trial-cluster';
+import type { Guess } from './guesses';
+import { movedPorts } from './moved-ports';
 import type { PlanOptions } from './plan';
 
 export interface Deployed {
   readonly refusal?: string;
   /** By service: a reason for new tasks that the files don't show. */
   readonly reasons: ReadonlyMap<string, Message>;
+  /** The specs of the services that were created or updated, by name. */
+  readonly sent: ReadonlyMap<string, ServiceSpec>;
 }
 
 export const imageOf = (task: TaskSpec | undefined): string => task?.ContainerSpec?.Image ?? '';
@@ -32,19 +36,19 @@ export async function deploy(
   trial: TrialCluster,
   options: PlanOptions,
   staying: ReadonlySet<string>,
+  guesses: readonly Guess[],
 ): Promise<Deployed> {
   const { stack, loaded, prune, read, signal, cluster } = options;
   const { client } = trial;
   const reasons = new Map<string, Message>();
-  /** The services that are created or updated, with their images as the files name them. */
-  const sent = new Map<string, string>();
+  const sent = new Map<string, ServiceSpec>();
   const names = namesByID({ networks: await client.networks.list(), configs: await client.configs.list() });
   const finish = async (wanted: ServiceSpec, service?: Service): Promise<ServiceSpec | undefined> => {
     const { Name } = wanted;
     const image = taggedImage(imageOf(wanted.TaskTemplate));
     const resolved = await resolve(trial, options, wanted, service);
     if (!service) {
-      sent.set(Name, image);
+      sent.set(Name, wanted);
       return resolved;
     }
     const stored = service.Spec;
@@ -54,6 +58,16 @@ export async function deploy(
     const part = cluster?.tasks && !trial.isExact ? rewrittenPart(stored, wanted, names) : undefined;
     if (was !== is && withoutDigest(was) === image && is.includes('@')) {
       reasons.set(Name, say('the tag now has the digest {0}', is.replace(/.*@(.{19}).*/, '$1')));
+    } else if (was !== is && withoutDigest(was) === is && asksRegistry(options, image, stored)) {
+      const answer = options.registry?.get(image);
+      const isPrivate =
+        (answer?.kind === 'found' && answer.needsLogin) || (answer?.kind === 'unknown' && answer.isDenied);
+      reasons.set(
+        Name,
+        isPrivate
+          ? say('without --with-registry-auth, Docker gets no digest for this private image, and drops the present one')
+          : say('Docker gets no digest for the image, and drops the present one'),
+      );
     } else if (part && sameSpec({ ...spec.TaskTemplate, Placement: {} }, { ...stored.TaskTemplate, Placement: {} })) {
       reasons.set(Name, say('the swarm has "{0}" in another form or order, which Docker takes for a change', part));
       spec = { ...spec, TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: (spec.TaskTemplate.ForceUpdate ?? 0) + 1 } };
@@ -62,21 +76,24 @@ export async function deploy(
       if (isOver && !trial.swarm.store.get('service', service.ID)?.Precedents) return undefined;
       if (!isOver) reasons.set(Name, say('its unfinished update goes on'));
     }
-    sent.set(Name, image);
+    sent.set(Name, wanted);
     return spec;
   };
   const silent = () => {};
+  // Docker takes the services in random order, so the plan takes the order in which a moved port is still in use.
+  const { services } = loaded.config;
+  const taker = movedPorts(options)[0]?.to;
   const refusal = await deployStack(
     client,
-    loaded.config,
+    { ...loaded.config, services: { ...(taker !== undefined && { [taker]: services[taker]! }), ...services } },
     { stack, prune, finish, createsFolders: trial.isExact ? false : undefined },
     { read, out: silent, err: silent, signal },
   ).then(
     () => undefined,
     (error: Error) => error.message,
   );
-  if (!trial.isExact) for (const [name, image] of sent) addPrecedents(trial, options, name, image);
-  return { refusal, reasons };
+  if (!trial.isExact) for (const spec of sent.values()) addPrecedents(trial, options, spec, guesses);
+  return { refusal, reasons, sent };
 }
 
 /** The spec with the digest and the platforms that it would get. Without an answer, a tag is taken to be where it was. */
@@ -99,7 +116,7 @@ async function resolve(
     trial.provideImage(imageOf(result.TaskTemplate));
     return result;
   }
-  if (answer && answer.kind !== 'unknown') return spec;
+  if (answer && (answer.kind !== 'unknown' || (answer.isDenied && !options.withRegistryAuth))) return spec;
   const tasks = service ? [...trial.swarm.store.tasksOfService(service.ID).values()] : [];
   const known = [stored?.TaskTemplate, ...tasks.map(({ Spec }) => Spec), service?.PreviousSpec?.TaskTemplate].find(
     (task) => task && [imageOf(task), withoutDigest(imageOf(task))].map(taggedImage).includes(image),
@@ -166,9 +183,10 @@ export const holderOf = ({ PublishedPort, Protocol }: PortConfig, cluster: PlanO
 function addPrecedents(
   trial: TrialCluster,
   { cluster, registry, withRegistryAuth }: PlanOptions,
-  name: string,
-  image: string,
+  { Name: name, TaskTemplate }: ServiceSpec,
+  guesses: readonly Guess[],
 ): void {
+  const image = taggedImage(imageOf(TaskTemplate));
   const service = trial.swarm.store.named('service', name);
   if (!service) return;
   const { TaskTemplate: Spec, EndpointSpec } = service.Spec;
@@ -187,8 +205,18 @@ function addPrecedents(
     const Err = `Bind for 0.0.0.0:${held.port} failed: port is already allocated by the container ${held.container}`;
     all.push(precedentOf(task, ['Ports', 'NodeID'], { Kind: 'failed', Err }));
   }
-  // The simulation was wrong about the present containers, so its opinion of the new ones is worth nothing.
-  all.push(...known.filter((one) => !isFailure(one)).map((one) => ({ ...one, When: {} })));
-  if (checkedMount(Spec.ContainerSpec)) all.push(precedentOf(task, ['Healthcheck'], { Kind: 'healthy' }));
+  // The simulation was wrong about the present containers, so its opinion of the new programs is worth nothing.
+  const standIns = known.filter((precedent) => !isFailure(precedent));
+  const own = guesses.filter((guess) => guess.service === name);
+  const kinds = [
+    ...standIns.map(({ Kind }) => Kind),
+    ...own.map(({ kind }) => kind),
+    checkedMount(Spec.ContainerSpec) && 'healthy',
+  ];
+  const Kind = (['runs', 'healthy', 'starts'] as const).find((kind) => kinds.includes(kind));
+  const Waived = own.flatMap(({ waives }) => waives ?? []);
+  if (Kind) all.push(precedentOf(task, ['ContainerSpec', 'LogDriver'], { Kind, Waived }));
+  // A rollback starts the old spec again.
+  all.push(...standIns.map((precedent) => ({ ...precedent, When: {} })));
   if (all.length + known.length > 0) trial.changePrecedents(name, () => all);
 }

@@ -1,194 +1,250 @@
 // Lists the assumptions that a plan's verdict depends on: "Not checked".
 
-import type { Service, ServiceSpec, Task } from '../../api';
-import { hostnameOf, someOf } from '../../diagnosis/finding';
-import { isJob, isRunning, takesTasks } from '../../diagnosis/observation';
-import { meets, replicasOf } from '../../diagnosis/slots';
-import { groupBy } from '../../formats/collections';
+import type { Node } from '../../api';
+import { hostnameOf, someOf, verbatim } from '../../diagnosis/finding';
+import { isJob } from '../../diagnosis/observation';
+import { replicasOf } from '../../diagnosis/slots';
 import { withoutCredentials } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { StoredService } from '../../swarm/objects';
 import { sameSpec } from '../../swarm/orchestrator/spec-equality';
 import { isFailure } from '../../swarm/precedent';
-import type { ClusterView } from '../checks';
-import { withWantedValues } from '../compare/hidden-values';
-import { writtenSize } from '../compare/written';
 import { scopedName } from '../convert/namespace';
 import { taggedImage } from '../deploy/image';
-import { askedFolders } from '../fitting/fitting-cluster';
-import type { TrialCluster } from '../trial/trial-cluster';
 import { asksRegistry, checkedMount, imageOf } from './deployment';
-import type { PlannedRollout, PlanOptions } from './plan';
+import type { Evidence, Tried } from './evidence';
+import { nodesFor } from './evidence';
+import { settingsOf } from './fields';
+import type { PlanOptions } from './plan';
 
-/** A service of the files, before and after the trial. */
-export interface Tried {
-  readonly name: string;
-  /** Its image as the files name it. */
-  readonly image: string;
-  readonly before: Service | undefined;
-  /** Its tasks that ran before. */
-  readonly running: readonly Task[];
-  readonly after: StoredService;
-  readonly rollout: PlannedRollout | undefined;
-  /** The deployment starts tasks of it. */
-  readonly starts: boolean;
+/** A specific doubt is about something in this deployment. A standing one holds for most, and has one line for each code. */
+export interface Doubt<Text = Message> {
+  readonly kind: 'specific' | 'standing';
+  readonly code: string;
+  readonly services: readonly string[];
+  readonly message: Text;
 }
 
-export function triedServices(
-  trial: TrialCluster,
-  { stack, loaded, cluster }: PlanOptions,
-  rollouts: readonly PlannedRollout[],
-  oldTasks: ReadonlySet<string>,
-): Tried[] {
-  const services = new Map(cluster?.services?.map((one) => [one.Spec.Name, one]));
-  const tasks = groupBy(cluster?.tasks?.filter(isRunning) ?? [], ({ ServiceID }) => ServiceID);
-  const courses = new Map(rollouts.map((one) => [one.service, one]));
-  return Object.entries(loaded.config.services).flatMap(([key, { image = '' }]) => {
-    const name = scopedName(stack, key);
-    const [before, after, rollout] = [services.get(name), trial.swarm.store.named('service', name), courses.get(name)];
-    const starts = rollout?.tasks.some(({ id }) => !oldTasks.has(id)) ?? false;
-    return after
-      ? [{ name, image, before, running: (before && tasks.get(before.ID)) ?? [], after, rollout, starts }]
-      : [];
-  });
-}
+export const specific = (code: string, service: string, message: Message): Doubt => ({
+  kind: 'specific',
+  code,
+  services: [service],
+  message,
+});
+
+const standing = (code: string, services: readonly Pick<Tried, 'name'>[], message: Message): Doubt => ({
+  kind: 'standing',
+  code,
+  services: services.map(({ name }) => name),
+  message,
+});
+
+/** A standing doubt names this many things. */
+const mostNames = 12;
+const namesOf = (services: readonly Tried[]) => someOf(services.map(({ name }) => name));
+const imagesOf = (services: readonly Tried[]) =>
+  someOf(
+    services.map(({ image }) => taggedImage(image)),
+    mostNames,
+  );
+const hostnamesOf = (nodes: readonly Node[]) => someOf(nodes.map(hostnameOf).sort());
 
 /** `unknown` has the images that aren't described. */
 export function* doubtsOf(
   options: PlanOptions,
   services: readonly Tried[],
+  evidence: Evidence,
   unknown: readonly string[],
-): Generator<Message> {
-  const { cluster, state, loaded } = options;
+): Generator<Doubt> {
+  const { cluster, state } = options;
   const starting = services.filter(({ starts }) => starts);
-  for (const { name, after, rollout } of starting) {
-    const mount = !state && checkedMount(after.Spec.TaskTemplate.ContainerSpec);
-    if (mount)
-      yield say('whether the health check of {0} passes: it reads {1} in {2}', name, mount.Target!, mount.Source!);
-    if (isJob(after) && rollout!.capacity.at(-1)!.running > 0) yield say('whether the job {0} completes', name);
-  }
-  if (!cluster || state) return;
-  yield* imageDoubts(options, services);
-  yield* contentDoubts(options, cluster);
   for (const service of starting) {
-    yield* programDoubts(service, options, unknown.includes(service.image));
-    yield* nodeDoubts(service, cluster);
+    const { name, after, rollout } = service;
+    if (isJob(after) && rollout!.capacity.at(-1)!.running > 0)
+      yield specific('job', name, say('whether the job {0} completes', name));
+    if (state) continue;
+    yield* settingDoubts(service, options, evidence, unknown.includes(service.image));
+    yield* portDoubts(service, options);
+    if (after.Precedents?.some(isFailure) && !rollout!.tasks.some(({ error }) => error))
+      yield specific(
+        'earlier-failure',
+        name,
+        say('whether the new tasks of {0} avoid the failure that its tasks had in the swarm', name),
+      );
   }
-  const mounts = starting.flatMap(({ after }) => after.Spec.TaskTemplate.ContainerSpec?.Mounts ?? []);
-  const sources = new Set(mounts.flatMap((one) => [one.Source, one.VolumeOptions?.DriverConfig?.Options?.device]));
-  for (const folder of askedFolders(loaded.config))
-    if (sources.has(folder)) yield say('whether the machines have {0}', folder);
+  const isReal = cluster && !state;
+  // More replicas of a spec that runs need no assumption.
+  const programs = starting.filter(
+    ({ image, before, rollout }) =>
+      (isReal || unknown.includes(image)) && (!before || rollout!.updates.length > 0 || rollout!.before === 0),
+  );
+  if (programs.length > 0)
+    yield standing(
+      'programs',
+      programs,
+      say('whether the programs of {0} work: the simulation only imitates {1}', namesOf(programs), imagesOf(programs)),
+    );
+  if (!isReal) return;
+  yield* imageDoubts(options, services);
+  yield* contentDoubts(options);
   for (const { name, before, running } of cluster.lacksHistory ? services : []) {
     if (
       before &&
       !isJob(before) &&
       (running.length < replicasOf(before) || /paused|rollback/.test(before.UpdateStatus?.State ?? ''))
     )
-      yield say('why tasks of {0} failed or ended: the snapshot has no ended tasks, so take a new one', name);
-  }
-}
-
-function* imageDoubts(options: PlanOptions, services: readonly Tried[]): Generator<Message> {
-  const asked = services.filter(
-    ({ image, before, starts }) => starts || (asksRegistry(options, image, before?.Spec) && !image.includes('@')),
-  );
-  for (const [image, users] of groupBy(asked, (one) => taggedImage(one.image))) {
-    const answer = options.registry?.get(image);
-    if (answer?.kind === 'local' && users.some(({ starts }) => starts))
-      yield say('whether each node has {0}: its registry doesn’t', image);
-    if (answer && answer.kind !== 'unknown') continue;
-    const present = users.filter(({ before }) => imageOf(before?.Spec.TaskTemplate).replace(/@.*/, '') === image);
-    const doubt =
-      present.length > 0
-        ? say(
-            'whether {0} has moved in its registry: another digest, or none, replaces the tasks of {1}',
-            image,
-            someOf(present.map(({ name }) => name)),
-          )
-        : say('whether the registry has {0}, for the platforms of the nodes', image);
-    yield answer ? say('{0} (the registry gave no answer: {1})', [doubt], answer.why) : doubt;
-  }
-}
-
-function* contentDoubts({ stack, loaded }: PlanOptions, cluster: ClusterView): Generator<Message> {
-  for (const kind of ['secrets', 'configs'] as const) {
-    const present = new Map(cluster[kind]?.map(({ Spec }) => [Spec.Name, Spec]));
-    for (const [key, { external, file, name = scopedName(stack, key) }] of Object.entries(loaded.config[kind])) {
-      if (external || !file || !present.has(name)) continue;
-      const short = file.replace(/.*[/\\]/, '');
-      if (kind === 'secrets')
-        yield say('whether the secret {0} has the contents of {1}: if not, Docker refuses the deployment', name, short);
-      else if (present.get(name)!.Data === undefined && !cluster.fingerprints?.[name])
-        yield say('whether the config {0} has the contents of {1}: if not, Docker refuses the deployment', name, short);
-    }
-  }
-}
-
-function* programDoubts(
-  { name, image, before, after, rollout }: Tried,
-  { showValues }: PlanOptions,
-  isUnknown: boolean,
-): Generator<Message> {
-  const precedents = after.Precedents ?? [];
-  const isUpdated = rollout!.updates.length > 0;
-  if (precedents.some(isFailure) && !rollout!.tasks.some(({ error }) => error))
-    yield say('whether the new tasks of {0} avoid the failure that its tasks had in the swarm', name);
-  // More replicas of a spec that runs need no assumption.
-  if (before && !isUpdated && rollout!.before > 0) return;
-  const hasStandIn = precedents.some(({ When }) => Object.keys(When).length === 0);
-  // Even a described image is only imitated, so new settings of its program may fare otherwise.
-  const hasNewSettings =
-    settingsOf(after.Spec) !== (before ? settingsOf(withWantedValues(before.Spec, after.Spec)) : '');
-  if (!isUnknown && !hasStandIn && !hasNewSettings) return;
-  const settings = settingsOf(showValues ? after.Spec : withoutCredentials(after.Spec));
-  yield say('whether the new containers of {0} work: the simulation can’t run {1}', name, image + settings);
-}
-
-/** The settings with which a program most often fails. */
-function settingsOf({ TaskTemplate: { ContainerSpec = {}, Resources } }: ServiceSpec): string {
-  const memory = Resources?.Limits?.MemoryBytes;
-  const settings = Object.entries({
-    entrypoint: ContainerSpec.Command?.join(' '),
-    command: ContainerSpec.Args?.join(' '),
-    healthcheck: ContainerSpec.Healthcheck?.Test?.slice(1).join(' '),
-    user: ContainerSpec.User,
-    read_only: ContainerSpec.ReadOnly && 'true',
-    'limits.memory': memory && writtenSize(memory),
-  }).flatMap(([key, value]) => (value ? `${key}: ${value.length > 80 ? `${value.slice(0, 80)}…` : value}` : []));
-  return settings.length > 0 ? ` (${settings.join('; ')})` : '';
-}
-
-/** The things on machines that new tasks need, and that a manager doesn't show. */
-function* nodeDoubts(
-  { name, before, after, running }: Tried,
-  { nodes = [], manager }: ClusterView,
-): Generator<Message> {
-  const { Placement, ContainerSpec, LogDriver } = after.Spec.TaskTemplate;
-  const old = running.length > 0 ? before?.Spec : undefined;
-  for (const port of after.Spec.EndpointSpec?.Ports ?? []) {
-    if (port.PublishMode !== 'host' || !port.PublishedPort) continue;
-    const holders = old?.EndpointSpec?.Ports?.some((one) => sameSpec(one, port)) ? running : [];
-    const known = new Set([manager?.ports && manager.nodeID, ...holders.map(({ NodeID }) => NodeID)]);
-    const others = nodes.filter(
-      (node) => !known.has(node.ID) && takesTasks(node) && meets(Placement?.Constraints, node),
-    );
-    if (others.length > 0)
-      yield say(
-        'whether the host port {0} of {1} is free on {2}',
-        port.PublishedPort,
+      yield specific(
+        'history',
         name,
-        someOf(others.map(hostnameOf).sort()),
+        say('why tasks of {0} failed or ended: the snapshot has no ended tasks, so take a new one', name),
       );
   }
-  for (const { Source = '', VolumeOptions } of ContainerSpec?.Mounts ?? []) {
-    if (VolumeOptions?.DriverConfig && !old?.TaskTemplate.ContainerSpec?.Mounts?.some((one) => one.Source === Source))
-      yield say('whether the nodes can mount the volume {0} with its driver and options', Source);
-  }
-  if (
-    LogDriver?.Name &&
-    !/^(json-file|local|none)$/.test(LogDriver.Name) &&
-    !sameSpec(LogDriver, old?.TaskTemplate.LogDriver)
-  )
-    yield say('whether the log driver {0} of {1} reaches its destination', LogDriver.Name, name);
 }
+
+/** The settings that depend on a node or a program, unless a running task proves them. */
+function* settingDoubts(
+  { name, image, before, running, wanted }: Tried,
+  { cluster, showValues }: PlanOptions,
+  evidence: Evidence,
+  isUnknown: boolean,
+): Generator<Doubt> {
+  const mount = checkedMount(wanted.TaskTemplate.ContainerSpec);
+  if (mount)
+    yield specific(
+      'health-check',
+      name,
+      say('whether the health check of {0} passes: it reads {1} in {2}', name, mount.Target!, mount.Source!),
+    );
+  const shown = settingsOf((showValues ? wanted : withoutCredentials(wanted)).TaskTemplate);
+  const present = new Set(running.flatMap(({ Spec }) => settingsOf(Spec).map(({ text }) => text)));
+  const nodes = nodesFor(wanted, cluster);
+  const oldNodes = before ? nodesFor(before.Spec, cluster) : [];
+  const ofProgram: string[] = [];
+  const ofNodes: string[] = [];
+  const unproven = new Set<Node>();
+  for (const [index, { on, key, text }] of settingsOf(wanted.TaskTemplate).entries()) {
+    const proven = evidence.get(key);
+    const whole = shown[index]?.text ?? '';
+    const short = whole.length > 100 ? `${whole.slice(0, 100)}…` : whole;
+    if (on === 'program') {
+      if (!proven && !present.has(text) && (cluster || isUnknown)) ofProgram.push(short);
+      continue;
+    }
+    const isUnchanged = on === 'node' && running.some(({ NodeID }) => proven?.has(NodeID)) && present.has(text);
+    const open = nodes.filter((node) => !proven?.has(node.ID) && !(isUnchanged && oldNodes.includes(node)));
+    // Without a swarm, the folders and volumes are among the assumed commands.
+    if (cluster?.nodes ? open.length === 0 : on === 'place' && !cluster) continue;
+    ofNodes.push(short);
+    for (const node of open) unproven.add(node);
+  }
+  if (ofProgram.length > 0)
+    yield specific(
+      'program-settings',
+      name,
+      say('whether {0} ({1}) works with {2}', name, image, ofProgram.join('; ')),
+    );
+  if (ofNodes.length === 0) return;
+  yield specific(
+    'node-settings',
+    name,
+    unproven.size > 0
+      ? say('whether {0} can start on {1} with {2}', name, hostnamesOf([...unproven]), ofNodes.join('; '))
+      : say('whether the nodes can start {0} with {1}', name, ofNodes.join('; ')),
+  );
+}
+
+/** A manager shows only its own containers' ports. */
+function* portDoubts({ name, before, wanted, running }: Tried, { cluster }: PlanOptions): Generator<Doubt> {
+  for (const port of wanted.EndpointSpec?.Ports ?? []) {
+    if (port.PublishMode !== 'host' || !port.PublishedPort) continue;
+    const holders = before?.Spec.EndpointSpec?.Ports?.some((old) => sameSpec(old, port)) ? running : [];
+    const known = new Set([cluster?.manager?.ports && cluster.manager.nodeID, ...holders.map(({ NodeID }) => NodeID)]);
+    const others = nodesFor(wanted, cluster).filter(({ ID }) => !known.has(ID));
+    if (others.length > 0)
+      yield specific(
+        'host-port',
+        name,
+        say('whether the host port {0} of {1} is free on {2}', port.PublishedPort, name, hostnamesOf(others)),
+      );
+  }
+}
+
+function* imageDoubts(options: PlanOptions, services: readonly Tried[]): Generator<Doubt> {
+  const [present, added]: Tried[][] = [[], []];
+  let why: string | undefined;
+  for (const service of services) {
+    const { name, before, starts } = service;
+    const image = taggedImage(service.image);
+    const answer = options.registry?.get(image);
+    const isPresent = imageOf(before?.Spec.TaskTemplate).replace(/@.*/, '') === image.replace(/@.*/, '');
+    if (starts && answer?.kind === 'local')
+      yield specific('local-image', name, say('whether each node has {0} for {1}: its registry doesn’t', image, name));
+    if (starts && answer?.kind === 'found' && answer.needsLogin && !options.withRegistryAuth)
+      yield specific('private-image', name, say('whether the nodes have a login to pull {0} for {1}', image, name));
+    if (answer && answer.kind !== 'unknown') continue;
+    if (isPresent && !image.includes('@')) {
+      if (!asksRegistry(options, service.image, before?.Spec) || (answer?.isDenied && !options.withRegistryAuth))
+        continue;
+      present!.push(service);
+      why ??= answer?.why;
+    } else if (!starts || imageOf(before?.Spec.TaskTemplate) === image) continue;
+    else if (answer)
+      yield specific(
+        'new-image',
+        name,
+        say('whether the registry has {0} for {1}: it answered "{2}"', image, name, answer.why),
+      );
+    else added!.push(service);
+  }
+  if (added!.length > 0)
+    yield standing(
+      'new-images',
+      added!,
+      say('whether the registry has {0}, for the platforms of the nodes', imagesOf(added!)),
+    );
+  if (present!.length === 0) return;
+  const moved = say('whether a tag has moved in its registry, which replaces its tasks: {0}', imagesOf(present!));
+  yield standing('moved-tags', present!, why ? say('{0} (the registry gave no answer: {1})', [moved], why) : moved);
+}
+
+function* contentDoubts({ stack, loaded, cluster }: PlanOptions): Generator<Doubt> {
+  const unread = (['secrets', 'configs'] as const).flatMap((kind) => {
+    const present = new Map(cluster?.[kind]?.map(({ Spec }) => [Spec.Name, Spec]));
+    return Object.entries(loaded.config[kind]).flatMap(([key, { external, file, name = scopedName(stack, key) }]) => {
+      if (external || !file || !present.has(name)) return [];
+      if (kind === 'secrets') return `secret ${name}`;
+      return present.get(name)!.Data === undefined && !cluster?.fingerprints?.[name] ? `config ${name}` : [];
+    });
+  });
+  if (unread.length > 0)
+    yield standing(
+      'contents',
+      [],
+      say('whether a file differs from its {0}: Docker then refuses the deployment', someOf(unread, mostNames)),
+    );
+}
+
+/** `hidden` has the names of the values that a snapshot hides, by service. */
+export function hiddenValueDoubts(hidden: ReadonlyMap<string, string>): Doubt[] {
+  const values = [...hidden].slice(0, mostNames).map(([service, names]) => verbatim(`${names} (${service})`));
+  const services = [...hidden.keys()].map((name) => ({ name }));
+  if (hidden.size > mostNames) values.push(say('and {0} more', hidden.size - mostNames));
+  const message = say('whether values change that the snapshot hides: {0}', values);
+  return hidden.size > 0 ? [standing('hidden-values', services, message)] : [];
+}
+
+/** The parts of the swarm that the copy lacks, in the engine's words. */
+export const uncopiedDoubts = (errors: readonly string[]): Doubt[] =>
+  errors.map((error) => ({ kind: 'specific', code: 'uncopied', services: [], message: verbatim(error) }));
+
+/** `meant` has the popular image that each of some names is close to. */
+export const spellingDoubts = (services: readonly Tried[], meant: Readonly<Record<string, string>>): Doubt[] =>
+  services
+    .filter(({ image }) => Object.hasOwn(meant, image))
+    .map(({ name, image }) =>
+      specific(
+        'image-name',
+        name,
+        say('whether there is an image {0} (did you mean {1}?) for {2}', image, meant[image]!, name),
+      ),
+    );

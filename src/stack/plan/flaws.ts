@@ -1,21 +1,100 @@
 import type { ClusterView, Diagnostic } from '../checks';
 import { checkStacks, english, grouped } from '../checks';
+import { say } from '../checks/diagnostic';
+import type { PageCode } from '../checks/pages';
 import type { LoadedStack } from '../compose/load';
-import type { Plan, PlanFlaw } from './plan';
+import { scopedName } from '../convert/namespace';
+import type { Plan, PlanFailure, PlanFlaw } from './plan';
+import { isSound } from './verdict';
 
-/** The errors and warnings among the findings of `check`. */
-export function flawsOf(stack: LoadedStack, found: readonly Diagnostic[], words = english): PlanFlaw[] {
+/** Errors that stop a new task although a stand-in may run in the trial, with the keys whose change brings them. */
+const stopping: Readonly<Record<string, readonly string[] | undefined>> = {
+  'bad-health-check': ['healthcheck'],
+  'health-check-cycle': [],
+  'moved-data': ['image', 'volumes'],
+} satisfies Partial<Record<PageCode, readonly string[]>>;
+
+/** Errors about the start of tasks. If the trial works, the tasks that run or the order of events overrule them for now. */
+const aboutStarts: ReadonlySet<string> = new Set([
+  ...Object.keys(stopping),
+  ...([
+    'bad-name-server',
+    'bad-subnet',
+    'impossible-constraint',
+    'local-network',
+    'no-suitable-node',
+    'subnet-overlap',
+    'subnet-too-small',
+    'too-many-replicas',
+    'update-deadlock',
+  ] satisfies PageCode[]),
+]);
+
+/** Adds the errors and warnings of `check` to a plan, so that they and the verdict agree. */
+export function withFlaws(tried: Plan, stack: LoadedStack, found: readonly Diagnostic[], words = english): Plan {
   const documents = new Map(stack.sources.map((source) => [source.name, source.document]));
-  return grouped(found.filter(({ severity }) => severity !== 'information')).map(
-    ({ file, range, severity, code, message, fixes: [fix] }) => ({
-      file,
-      line: documents.get(file)!.position(range.start).line,
-      severity,
-      code,
-      message: words(message),
-      ...(fix && { fix: words(fix.title) }),
-    }),
-  );
+  const lineOf = ({ file, range }: Diagnostic) => documents.get(file)!.position(range.start).line;
+  const serviceOf = ({ subject = '' }: Diagnostic) => scopedName(tried.stack, subject);
+  const failures = new Map(tried.failures?.map((failure) => [failure.service, failure]));
+  const causes = new Set<Diagnostic>();
+  for (const flaw of tried.refusal === undefined ? found : []) {
+    const { code, severity, file, message, fixes } = flaw;
+    const service = serviceOf(flaw);
+    if (severity !== 'error' || !aboutStarts.has(code)) continue;
+    const failure: PlanFailure | undefined =
+      failures.get(service) ??
+      (stopsTask(flaw, service, tried)
+        ? { service, code, message: words(say('The new tasks of {0} wouldn’t run.', service)), evidence: [], fix: '' }
+        : undefined);
+    if (!failure) continue;
+    const evidence = [...failure.evidence, `${file}:${lineOf(flaw)}  ${words(message)}`];
+    failures.set(service, { ...failure, evidence, fix: failure.fix || (fixes[0] ? words(fixes[0].title) : '') });
+    causes.add(flaw);
+  }
+  const plan = failures.size > 0 ? { ...tried, failures: [...failures.values()], settledAt: undefined } : tried;
+  const isRepeated = (flaw: Diagnostic) =>
+    causes.has(flaw) ||
+    (flaw.code === 'local-data' && !!plan.leftData?.some(({ service }) => service === serviceOf(flaw)));
+  const flawsOf = (repeated: boolean) =>
+    grouped(found.filter((flaw) => flaw.severity !== 'information' && isRepeated(flaw) === repeated)).map(
+      (flaw): PlanFlaw => {
+        const { file, code, fixes } = flaw;
+        const { severity, message } = weighed(flaw, isSound(plan));
+        const fix = fixes[0] && { fix: words(fixes[0].title) };
+        return {
+          file,
+          line: lineOf(flaw),
+          severity,
+          code,
+          message: words(message),
+          ...fix,
+          ...(repeated && { isRepeated: true }),
+        };
+      },
+    );
+  return { ...plan, flaws: [...flawsOf(false), ...flawsOf(true)] };
+}
+
+function stopsTask({ code }: Diagnostic, name: string, { services = [], rollouts }: Plan): boolean {
+  const keys = stopping[code];
+  const { change, fields = [] } = services.find(({ service }) => service === name) ?? {};
+  if (!keys || !rollouts.some(({ service }) => service === name)) return false;
+  return change === 'create' || fields.some(({ path }) => keys.includes(String(path[0])));
+}
+
+/** A guess, and an error that the trial overrules, are warnings that say so. */
+function weighed({ code, severity, message }: Diagnostic, works: boolean): Pick<Diagnostic, 'severity' | 'message'> {
+  if (code === 'unknown-name')
+    return {
+      severity: 'warning',
+      message: say('{0} This is a guess: a standalone container or a DNS server may have the name.', [message]),
+    };
+  if (works && severity === 'error' && aboutStarts.has(code))
+    return {
+      severity: 'warning',
+      message: say('This deployment isn’t affected, but a later one can be: {0}', [message]),
+    };
+  return { severity, message };
 }
 
 /** Hosts that only other stacks can have, on networks that this one joins: as comments, for the assumptions of a plan. */

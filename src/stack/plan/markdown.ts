@@ -1,6 +1,6 @@
 import type { Plan } from './plan';
-import { alike, changeText, fieldText, notChecked, outageText, planText, verdictText } from './text';
-import { outagesOf, warningTexts } from './verdict';
+import { alike, changeText, fieldText, outageText, planText, verdictText } from './text';
+import { flawsOf, outagesOf, unexplainedTasks, warningTexts } from './verdict';
 
 /** GitHub refuses a comment of more than 65,536 characters. This leaves room for a few lines around the plan. */
 const mostCharacters = 62_000;
@@ -27,8 +27,8 @@ export function planMarkdown(plan: Plan): string {
 }
 
 function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
-  const { stack, refusal, services = [], objects, pending, lostNames } = plan;
-  const { flaws = [], failures = [], assumed = [] } = plan;
+  const { stack, refusal, services = [], objects, lostNames, doubts } = plan;
+  const { failures = [], assumed = [], refusalNotes = [], leftData = [] } = plan;
   const warnings = warningTexts(plan);
   const cut = (text: string) => (values || text.length <= 400 ? text : `${text.slice(0, 400)}…`);
   const code = (text: string) => span(cut(text));
@@ -54,21 +54,28 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
       // Even in code, a bar would end the cell.
       return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
     });
+  const flaws = (severity: 'error' | 'warning') =>
+    flawsOf(plan, severity).map(({ file, line, message }) => `${code(`${file}:${line}`)} ${prose(message)}`);
   const same = services.length - rows.length;
-  const waiting = alike(pending).map(({ tasks: [task, ...others], more }) => {
+  const waiting = alike(unexplainedTasks(plan)).map(({ tasks: [task, ...others], more }) => {
     const rest = others.length + more;
     return `${code(`${task!.service}.${task!.slot}`)}${rest > 0 ? ` and ${rest} more` : ''} would not run: ${code(task!.message)}`;
   });
   return [
     `### ${code(stack)}: ${verdictText(plan)}`,
     '',
-    ...(refusal === undefined ? [] : [fenced(cut(refusal)), '']),
+    ...(refusal === undefined ? [] : [fenced(cut(refusal)), '', ...list('', refusalNotes.map(prose), first)]),
     ...list('Warning: emptied values', warnings.emptied.map(prose), first),
     ...list(
       '',
       failures.map(({ message, evidence, fix }) =>
-        [prose(message), ...evidence.slice(0, 2).map(code), prose(fix)].join(' '),
+        [prose(message), ...evidence.slice(0, 2).map(code), prose(fix)].join(' ').trimEnd(),
       ),
+      first,
+    ),
+    ...list(
+      'Data stays behind',
+      leftData.map(({ message }) => prose(message)),
       first,
     ),
     ...list(
@@ -76,14 +83,13 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
       outagesOf(plan).map((one) => `${code(one.service)} ${outageText(one)}`),
       first,
     ),
-    ...list('Not checked', [...notChecked(plan).map(prose), ...assumed.map((line) => `assumed: ${code(line)}`)], first),
+    ...list('Not checked', [...doubts.map(prose), ...assumed.map((line) => `assumed: ${code(line)}`)], first),
+    ...list('Wrong in the files', flaws('error'), later),
     ...list(
       'Warnings',
       [
         ...warnings.others.map(prose),
-        ...flaws.map(
-          ({ file, line, severity, message }) => `${code(`${file}:${line}`)} ${severity}: ${prose(message)}`,
-        ),
+        ...flaws('warning'),
         ...lostNames.map(({ name, from }) => `${code(name)} would no longer resolve from ${code(from)}`),
       ],
       later,

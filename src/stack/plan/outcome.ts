@@ -1,17 +1,22 @@
 // Lets a deployment take its course in the copy, and diagnoses the stack's services afterwards.
 
-import type { Observation, ServiceFinding } from '../../diagnosis';
-import { diagnoseService } from '../../diagnosis';
-import { tasksByService } from '../../diagnosis/observation';
+import type { Service } from '../../api';
+import type { ServiceFinding, ServiceState } from '../../diagnosis';
+import { verbatim } from '../../diagnosis/finding';
+import { isJob } from '../../diagnosis/observation';
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { StoredService } from '../../swarm/objects';
 import { isTaskDirty } from '../../swarm/orchestrator/dirty';
 import { isLive } from '../../swarm/orchestrator/slot';
+import { isFailure, precedentFor } from '../../swarm/precedent';
 import type { Rollout, RolloutRecorder } from '../trial/rollout';
 import type { Counts } from '../trial/settled';
 import { settle } from '../trial/settled';
+import { statesOf } from '../trial/sick-services';
 import type { TrialCluster } from '../trial/trial-cluster';
 import type { WaitingTask } from '../trial/waiting-tasks';
+import { brief, endOf } from '../trial/waiting-tasks';
 
 export const hopeless = { after: 5 * 60_000, tasks: 25, ends: 3 };
 /** How often it is asked, in milliseconds of the trial, whether tasks are refused for good. */
@@ -69,72 +74,84 @@ function updateTime({ Spec: { Mode, UpdateConfig, TaskTemplate } }: StoredServic
   return ((steps + 1) * step + Monitor) / 1e6;
 }
 
-export type Finding = Pick<ServiceFinding, 'code' | 'message' | 'evidence' | 'fix'> & {
+/** The one reason for which a service makes the deployment fail. */
+export interface Failure extends Pick<ServiceFinding, 'code' | 'message' | 'evidence'> {
   readonly service: string;
-  /** It makes the deployment fail. */
-  readonly fails: boolean;
-};
+  readonly fix?: Message;
+  /** The end of a task that the deployment started. `isProven`: tasks of the real swarm ended like this. */
+  readonly end?: { readonly error: string; readonly isUnhealthy: boolean; readonly isProven: boolean };
+}
 
-export async function findingsOf(
+/** The failures, and the warnings about the other services. A deployment works only if the judge finds each service well. */
+export async function outcomeOf(
   trial: TrialCluster,
   isOwn: Counts,
   rollouts: readonly Rollout[],
   pending: readonly WaitingTask[],
-): Promise<Finding[]> {
-  const { client } = trial;
-  const services = await client.services.list();
-  const swarm: Observation = {
-    now: trial.clock,
-    services,
-    nodes: await client.nodes.list(),
-    tasks: trial.all('task'),
-    networks: await client.networks.list({ scope: ['swarm'] }),
-  };
-  const courses = new Map(rollouts.map((one) => [one.service, one]));
-  const found: Finding[] = [];
-  const unfinished: Finding[] = [];
-  for (const one of services.filter(({ Spec }) => isOwn(Spec.Name))) {
-    const service = one.Spec.Name;
-    const { updates = [], tasks = [] } = courses.get(service) ?? {};
-    for (const finding of diagnoseService(one, tasksByService(swarm).get(one.ID) ?? [], swarm)) {
-      const hasStopped = updates.length > 0 && (finding.code === 'update-paused' || finding.code === 'rolled-back');
-      if (hasStopped)
-        found.push({
-          ...finding,
-          ...causeOf(tasks, one.Spec.TaskTemplate.RestartPolicy?.Condition),
-          service,
-          fails: true,
-        });
-      else if (finding.severity !== 'note') found.push({ ...finding, service, fails: finding.severity === 'error' });
+): Promise<{ failures: Failure[]; warnings: ServiceFinding[] }> {
+  const courses = new Map(rollouts.map((rollout) => [rollout.service, rollout]));
+  const failures: Failure[] = [];
+  const unfinished: Failure[] = [];
+  const warnings: ServiceFinding[] = [];
+  for (const { service, state } of await statesOf(trial, isOwn)) {
+    const name = service.Spec.Name;
+    const rollout = courses.get(name);
+    const waiting = pending.find((task) => task.service === name);
+    const stopped = rollout?.updates.length
+      ? state.findings.find(({ code }) => code === 'update-paused' || code === 'rolled-back')
+      : undefined;
+    const finding = stopped ?? (state.kind === 'sick' ? state.findings[0] : undefined);
+    // A job may run for days, which is a doubt and no failure.
+    const isFine = state.kind === 'well' || (isJob(service) && state.running > 0);
+    if (!finding && !waiting && isFine) {
+      warnings.push(...state.findings.filter(({ severity }) => severity === 'warning'));
+      continue;
     }
-    // The copy also knows causes that the API doesn't show.
-    const waiting = pending.find((task) => task.service === service);
-    if (waiting) {
-      const message = say('{0}', `${service}.${waiting.slot}: ${waiting.state}`);
-      const [evidence, fix] = [[say('{0}', waiting.message)], say('Correct the cause before you deploy.')];
-      unfinished.push({ service, code: 'tasks-missing', message, evidence, fix, fails: true });
-    } else if (/updating|started/.test(one.UpdateStatus?.State ?? '')) {
-      const [message, fix] = [
-        say('The update of {0} doesn’t end.', service),
-        say('Correct the cause before you deploy.'),
-      ];
-      unfinished.push({ service, code: 'update-stuck', message, evidence: [], fix, fails: true });
-    }
+    const end = waiting?.state === 'pending' ? undefined : await firstEnd(trial, rollout);
+    const { code, message, evidence } = finding ?? unready(service, state);
+    const cause = end?.error ?? waiting?.message;
+    (finding || end ? failures : unfinished).push({
+      service: name,
+      code,
+      message,
+      evidence: cause === undefined ? evidence : [cause, ...(waiting?.remedies ?? [])].map(verbatim),
+      fix: fixOf(service, finding, end),
+      end,
+    });
   }
   // The trial ends early when a service fails, so another update may just not have had its time.
-  return found.some(({ fails }) => fails) ? found : [...found, ...unfinished];
+  return { failures: failures.length > 0 ? failures : unfinished, warnings };
 }
 
-/** The first ends of tasks stopped the update. The copy's history may have lost them since. */
-function causeOf(tasks: Rollout['tasks'], condition = 'any'): Pick<Finding, 'evidence' | 'fix'> {
-  const errors = [...new Set(tasks.flatMap(({ error }) => error ?? []))].slice(0, 3);
-  if (errors.length > 0)
-    return { evidence: errors.map((error) => say('{0}', error)), fix: say('Correct the cause before you deploy.') };
-  return {
-    evidence: [say('A new task ended, or was stopped as unhealthy, while the update watched it.')],
-    fix:
-      condition === 'any'
-        ? say('Correct the cause before you deploy.')
-        : say('If its tasks are meant to end, set update_config.failure_action to continue, or make it a job.'),
-  };
+function unready({ Spec: { Name }, UpdateStatus }: Service, { reason }: ServiceState): Omit<Failure, 'service'> {
+  const evidence = reason ? [reason] : [];
+  return /updating|started/.test(UpdateStatus?.State ?? '')
+    ? { code: 'update-stuck', message: say('The update of {0} doesn’t end.', Name), evidence }
+    : { code: 'tasks-missing', message: say('Not all tasks of {0} would run.', Name), evidence };
+}
+
+/** The first end among a rollout's tasks that the copy's history still has, or else the first error. */
+async function firstEnd(trial: TrialCluster, { tasks = [] }: Partial<Rollout> = {}): Promise<Failure['end']> {
+  const { store } = trial.swarm;
+  const ended = tasks.filter(({ states }) => /^(failed|rejected|complete)$/.test(states.at(-1)!.state));
+  const failed = ended.filter(({ error }) => error);
+  const task = [...failed, ...ended].map(({ id }) => store.get('task', id)).find(Boolean);
+  const end = task && (await endOf(trial, task, await trial.client.nodes.list()));
+  const error = end?.message ?? task?.Status.Err ?? failed[0]?.error;
+  if (!error) return undefined;
+  const precedent = task && precedentFor(task, store.get('service', task.ServiceID ?? '')?.Precedents);
+  return { error: brief(error), isUnhealthy: end?.isUnhealthy ?? false, isProven: !!precedent && isFailure(precedent) };
+}
+
+/** The doctor's advice about a task that has ended leads to logs and commands of a swarm, which a plan's task doesn't have. */
+function fixOf({ Spec }: Service, finding: ServiceFinding | undefined, end: Failure['end']): Message | undefined {
+  if (!end) return finding?.fix;
+  if (end.isProven && end.error.startsWith('exits'))
+    return say('docker service logs {0} shows why they end.', Spec.Name);
+  const isMeantToEnd =
+    end.error.startsWith('exits with 0') &&
+    /^(none|on-failure)$/.test(Spec.TaskTemplate.RestartPolicy?.Condition ?? '');
+  return isMeantToEnd
+    ? say('If its tasks are meant to end, set update_config.failure_action to continue, or make it a job.')
+    : undefined;
 }

@@ -2,7 +2,7 @@ import type { ProfileName } from '../../api';
 import { isJob } from '../../diagnosis/observation';
 import type { HostTimers } from '../../engine/pacer';
 import type { Message } from '../../formats/message';
-import { english, inWords } from '../../formats/message';
+import { english, inWords, say } from '../../formats/message';
 import { fromBase64, toBase64 } from '../../sim/base64';
 import type { Files } from '../../unix/files';
 import type { ClusterView } from '../checks';
@@ -30,16 +30,23 @@ import { emptyTime, lowest, RolloutRecorder } from '../trial/rollout';
 import { patienceWithCopy, settle } from '../trial/settled';
 import { TrialCluster } from '../trial/trial-cluster';
 import type { WaitingTask } from '../trial/waiting-tasks';
-import { waitingTasks, youth } from '../trial/waiting-tasks';
+import { waitingTasks } from '../trial/waiting-tasks';
 import type { ObjectChange } from './changes';
 import { changesBetween, objectsOf } from './changes';
 import { shownRefusal, withFileValues, withoutQuotedValues } from './credentials';
 import { deploy } from './deployment';
-import { doubtsOf, triedServices } from './doubts';
+import type { Doubt } from './doubts';
+import { doubtsOf, hiddenValueDoubts, spellingDoubts, uncopiedDoubts } from './doubts';
+import { evidenceOf, triedServices } from './evidence';
+import type { Guess } from './guesses';
+import { guessFor, isSameGuess } from './guesses';
+import type { LeftData } from './left-data';
+import { leftData } from './left-data';
+import { chanceOf } from './moved-ports';
 import type { LostName } from './names';
 import { knownNames, lostNames } from './names';
 import { neighbourhood } from './neighbourhood';
-import { findingsOf, hopeless, waitFor } from './outcome';
+import { hopeless, outcomeOf, waitFor } from './outcome';
 import type { RegistryAnswers } from './registry';
 import type { ServicePlan } from './services';
 import { servicePlans } from './services';
@@ -52,7 +59,11 @@ export interface Plan {
   readonly stack: string;
   /** Why the docker command or the engine would refuse it; what comes before it would still be done. */
   readonly refusal?: string;
-  /** The reasons for which a deployment that the engine takes would fail. */
+  /** Consequences of a refusal in the middle of the deployment, and advice. */
+  readonly refusalNotes?: readonly string[];
+  /** Volumes without which new tasks would start. */
+  readonly leftData?: readonly LeftData<string>[];
+  /** The reasons for which a deployment that the engine takes would fail: one for each service. */
   readonly failures?: readonly PlanFailure[];
   /** Effects that don't make it fail, such as edits that Docker ignores. */
   readonly warnings?: readonly { readonly code: string; readonly message: string }[];
@@ -80,6 +91,8 @@ export interface Plan {
   readonly flaws?: readonly PlanFlaw[];
   /** The assumptions that the verdict depends on, and the parts of the cluster that couldn't be copied. */
   readonly doubts: readonly string[];
+  /** The same with their kinds and services. Specific ones come first. */
+  readonly notChecked?: readonly Doubt<string>[];
 }
 
 export interface PlanFailure {
@@ -88,6 +101,7 @@ export interface PlanFailure {
   readonly code: string;
   readonly message: string;
   readonly evidence: readonly string[];
+  /** Empty where the evidence says it all. */
   readonly fix: string;
 }
 
@@ -101,6 +115,8 @@ export interface PlanFlaw {
   readonly message: string;
   /** The change that mends it. */
   readonly fix?: string;
+  /** A failure, or the data that stays behind, says the same. */
+  readonly isRepeated?: boolean;
 }
 
 export interface PlannedRollout extends Rollout {
@@ -163,7 +179,7 @@ export async function planStack(options: PlanOptions): Promise<Plan> {
     code: emptiedCode,
     message: words(message),
   }));
-  const refusalOf = async (other: LoadedStack) => (await tryOnce({ ...options, loaded: other }, [])).refusal;
+  const refusalOf = async (other: LoadedStack) => (await tryOnce({ ...options, loaded: other }, [])).plan.refusal;
   const cause = plan.refusal && (await variablesBehind(plan.refusal, loaded, env, refusalOf));
   return {
     ...plan,
@@ -189,27 +205,38 @@ async function planWithNeighbours(
 ): Promise<{ readonly plan: Plan; readonly neighbours: readonly Neighbour[] }> {
   const { stack, loaded, cluster, signal } = options;
   const neighbours: Neighbour[] = [];
+  const guesses: Guess[] = [];
   for (;;) {
-    const plan = await tryOnce(options, neighbours);
-    const missed = cluster || signal?.aborted ? [] : missedNeighbours(plan.pending, loaded.config, stack);
-    if (missed.length === 0 || neighbours.length >= mostNeighbours) return { plan, neighbours };
-    neighbours.push(...missed);
+    const { plan, more = [] } = await tryOnce(options, neighbours, guesses);
+    if (signal?.aborted) return { plan, neighbours };
+    const missed =
+      cluster || neighbours.length >= mostNeighbours ? [] : missedNeighbours(plan.pending, loaded.config, stack);
+    const added = more.filter((guess) => !guesses.some((known) => isSameGuess(known, guess)));
+    if (missed.length > 0) neighbours.push(...missed);
+    else if (added.length > 0) guesses.push(...added);
+    else return { plan, neighbours };
   }
 }
 
-async function tryOnce(options: PlanOptions, neighbours: readonly Neighbour[]): Promise<Plan> {
+/** `more` has the guesses under which another trial would get further. */
+async function tryOnce(
+  options: PlanOptions,
+  neighbours: readonly Neighbour[],
+  guesses: readonly Guess[] = [],
+): Promise<{ readonly plan: Plan; readonly more?: readonly Guess[] }> {
   const { stack, loaded, host, profile, seed, images, missing } = options;
   // A file that says what no stack file may say is refused before anybody looks for others.
   const isReadable = ['variable', 'value', undefined].includes(loaded.problems[0]?.kind);
-  if (missing && isMissing(missing) && isReadable) return { ...refused(stack, missingText(missing)), missing };
+  if (missing && isMissing(missing) && isReadable)
+    return { plan: { ...refused(stack, missingText(missing)), missing } };
   const before = beforeDeploy(loaded);
   if (before.refusal !== undefined)
-    return refused(stack, options.showValues ? before.refusal : shownRefusal(before.refusal));
+    return { plan: refused(stack, options.showValues ? before.refusal : shownRefusal(before.refusal)) };
   let descriptions: ReadonlyMap<string, string>;
   try {
     descriptions = descriptionsOf(loaded.config, stack);
   } catch (error) {
-    return refused(stack, (error as Error).message);
+    return { plan: refused(stack, (error as Error).message) };
   }
   const files = mountedFiles(loaded.config, options.disk);
   const fitting = options.cluster ? undefined : fittingCluster(loaded.config, files);
@@ -249,11 +276,8 @@ async function tryOnce(options: PlanOptions, neighbours: readonly Neighbour[]): 
     const oldTasks = new Set(trial.all('task').map(({ ID }) => ID));
     const names = knownNames(trial, stack);
     recorder.begin();
-    const { refusal, reasons } = await deploy(trial, options, staying);
+    const { refusal, reasons, sent } = await deploy(trial, options, staying, guesses);
     const restedAt = await waitFor(trial, recorder, isOwn, options.signal);
-    // A global service wants no more tasks where they ended, so it also rests when they ended in trouble.
-    // Services that waited for others have just begun to run.
-    if (restedAt !== undefined && recorder.mostTasks(isOwn) > 2) await trial.pass(youth);
     const pending = await waitingTasks(trial, isOwn);
     const jobs = new Set(trial.all('service').flatMap((one) => (isJob(one) ? one.Spec.Name : [])));
     const rollouts = recorder.rollouts
@@ -268,12 +292,14 @@ async function tryOnce(options: PlanOptions, neighbours: readonly Neighbour[]): 
           ...(jobs.has(rollout.service) && { isJob: true }),
         }),
       );
-    const findings = await findingsOf(trial, isOwn, rollouts, pending);
-    const works = !findings.some(({ fails }) => fails) && !options.signal?.aborted;
+    const { failures, warnings } = await outcomeOf(trial, isOwn, rollouts, pending);
+    const works = failures.length === 0 && !options.signal?.aborted;
     let settledAt = works ? restedAt : undefined;
     // Tasks that do their work once leave fewer than the service asks for, and nothing more happens.
     if (works && recorder.mostTasks(isOwn) <= hopeless.tasks) settledAt ??= recorder.began + recorder.lastMoment(isOwn);
-    const tried = triedServices(trial, options, rollouts, oldTasks);
+    const known = { ...options, cluster: given?.cluster };
+    const tried = triedServices(trial, known, sent, rollouts, oldTasks);
+    const evidence = evidenceOf(known.cluster);
     const started = new Set(tried.flatMap(({ image, starts }) => (starts ? image : [])));
     const unknown = assumedImages(loaded.config, images).filter((image) => !given || started.has(image));
     const unseen = [...unknown, ...missingImages(loaded.config, images)].filter(
@@ -286,21 +312,37 @@ async function tryOnce(options: PlanOptions, neighbours: readonly Neighbour[]): 
     const services = servicePlans(loaded.config, stack, changes, rollouts, oldTasks, options.prune).map((one) =>
       one.change === 'replace' && reasons.has(one.service) ? { ...one, reason: words(reasons.get(one.service)!) } : one,
     );
+    const meant = meantImages(unseen);
+    const chance = refusal === undefined ? undefined : chanceOf(refusal, options);
+    const doubts: Doubt[] = [
+      ...(chance ? [chance.doubt] : []),
+      ...guesses.flatMap(({ doubt }) => doubt ?? []),
+      ...uncopiedDoubts(uncopied),
+      ...spellingDoubts(tried, meant),
+      ...doubtsOf(known, tried, evidence, unknown),
+      ...hiddenValueDoubts(given?.hidden ?? new Map()),
+    ];
+    const notChecked = (['specific', 'standing'] as const)
+      .flatMap((kind) => doubts.filter((doubt) => doubt.kind === kind))
+      .map((doubt) => ({ ...doubt, message: words(doubt.message) }));
+    const replaced = new Set(services.flatMap(({ service, change }) => (change === 'replace' ? service : [])));
+    const partly = say('Docker stops there and undoes nothing, so a part of the stack may already be deployed.');
     const plan: Plan = {
       stack,
-      ...(refusal === undefined ? {} : { refusal }),
-      failures: findings
-        .filter(({ fails }) => fails)
-        .map(({ service, code, message, evidence, fix }) => ({
-          service,
-          code,
-          message: words(message),
-          evidence: evidence.map(words),
-          fix: words(fix),
-        })),
-      warnings: [...warningsOf(options, tried, specs), ...findings.filter(({ fails }) => !fails)].map(
-        ({ code, message }) => ({ code, message: words(message) }),
-      ),
+      ...(refusal !== undefined && { refusal, refusalNotes: [...(chance ? [chance.advice] : []), partly].map(words) }),
+      leftData: [...leftData(known, tried, replaced)].map((data) => ({ ...data, message: words(data.message) })),
+      failures: failures.map(({ service, code, message, evidence, fix }) => ({
+        service,
+        code,
+        message: words(message),
+        evidence: evidence.map(words),
+        fix: fix ? words(fix) : '',
+      })),
+      warnings: [
+        ...guesses.flatMap(({ warning }) => (warning ? { code: 'guess', message: warning } : [])),
+        ...warningsOf(options, tried, specs),
+        ...warnings,
+      ].map(({ code, message }) => ({ code, message: words(message) })),
       objects,
       // The docker command stops at the first refusal: the services behind it stay as they are.
       services: refusal === undefined ? services : services.filter(({ service }) => done.has(service)),
@@ -308,17 +350,21 @@ async function tryOnce(options: PlanOptions, neighbours: readonly Neighbour[]): 
       pending,
       lostNames: await lostNames(trial, names, stack),
       ...(settledAt === undefined ? {} : { settledAt: settledAt - recorder.began }),
-      doubts: [
-        ...new Set([...uncopied, ...[...(given?.doubts ?? []), ...doubtsOf(options, tried, unknown)].map(words)]),
-      ],
+      doubts: notChecked.map(({ message }) => message),
+      notChecked,
       assumed: [...(options.assumed ?? []), ...(fitting?.assumed ?? []), ...neighbours.map(neighbourCommand)],
       assumedImages: unknown,
-      meantImages: meantImages(unseen),
+      meantImages: meant,
     };
     const secrets = [...contents].flatMap(([key, data]) =>
       key.startsWith('secrets ') ? new TextDecoder().decode(fromBase64(data)) : [],
     );
-    return options.showValues ? plan : withoutQuotedValues(plan, options, secrets);
+    // An exact copy makes no guesses: its original is the same simulation.
+    const more = (trial.isExact ? [] : tried).flatMap((service) => {
+      const end = failures.find((failure) => failure.service === service.name)?.end;
+      return (end && guessFor(service, end, known, evidence)) ?? [];
+    });
+    return { plan: options.showValues ? plan : withoutQuotedValues(plan, options, secrets), more };
   } finally {
     await trial.close();
   }

@@ -9,11 +9,12 @@ import type { ComposeConfig } from '../compose/types';
 import { taggedImage } from '../deploy/image';
 
 export type RegistryAnswer =
-  /** `needsLogin` is known only for an image that runs without a digest. */
+  /** `needsLogin`: the registry refuses the same question without the user's login. */
   | { readonly kind: 'found'; readonly found: DistributionInspect; readonly needsLogin: boolean }
   /** `local`: the registry lacks the image, but a node has it. */
   | { readonly kind: 'missing' | 'local' }
-  | { readonly kind: 'unknown'; readonly why: string };
+  /** `isDenied`: the registry wants another login, so the docker command gets no digest either. */
+  | { readonly kind: 'unknown'; readonly why: string; readonly isDenied?: boolean };
 
 /** By the image's name with its tag. */
 export type RegistryAnswers = ReadonlyMap<string, RegistryAnswer>;
@@ -46,7 +47,12 @@ export async function askRegistries(
     const signal = AbortSignal.timeout(patience);
     try {
       const found = await distribution(client, image, signal, login?.auth);
-      const needsLogin = !!login && onNodes.has(image) && !(await succeeds(distribution(client, image, signal)));
+      const needsLogin =
+        !!login &&
+        (await distribution(client, image, signal).then(
+          () => false,
+          (error) => isDenied(error) || isMissing(error),
+        ));
       return { kind: 'found', found, needsLogin };
     } catch (error) {
       if (signal.aborted) {
@@ -54,12 +60,8 @@ export async function askRegistries(
         return noAnswer;
       }
       const { message } = error as Error;
-      const isMissing =
-        isRefusal(error) &&
-        (/manifest unknown|name unknown/.test(message) ||
-          (error.status === 404 && !/page not found|<html|HTTP 404/i.test(message)));
-      if (!isMissing || loginTrouble)
-        return { kind: 'unknown', why: loginTrouble ?? message.replace(/\s+/g, ' ').trim() };
+      if (loginTrouble || !isMissing(error))
+        return { kind: 'unknown', why: loginTrouble ?? message.replace(/\s+/g, ' ').trim(), isDenied: isDenied(error) };
       return { kind: onNodes.has(image) || (await succeeds(client.images.inspect(image))) ? 'local' : 'missing' };
     }
   };
@@ -71,6 +73,16 @@ export async function askRegistries(
   await Promise.all(Array.from({ length: atOnce }, work));
   return answers;
 }
+
+/** The engine passes on Harbor's "artifact NAME not found" with status 500. */
+const isMissing = (error: unknown): boolean =>
+  isRefusal(error) &&
+  (/manifest unknown|name unknown|\b(artifact|repository|manifest( for)?|tag) (\S+ )?not found/i.test(error.message) ||
+    (error.status === 404 && !/page not found|<html|HTTP 404/i.test(error.message)));
+
+const isDenied = (error: unknown): boolean =>
+  isRefusal(error) &&
+  (error.status === 401 || error.status === 403 || /unauthorized|denied|no basic auth/i.test(error.message));
 
 async function distribution({ transport }: EngineClient, image: string, signal: AbortSignal, auth?: string) {
   const headers = auth === undefined ? undefined : { 'X-Registry-Auth': auth };

@@ -1,76 +1,53 @@
 import { formatDuration } from '../../formats/duration';
-import type { PageCode } from '../checks/pages';
 import type { FieldChange } from '../compare/compare-stack';
 import { writtenValue } from '../compare/written';
 import type { TaskCourse } from '../trial/rollout';
 import type { ObjectChange } from './changes';
-import type { Plan, PlannedRollout } from './plan';
+import type { Plan, PlanFlaw, PlannedRollout } from './plan';
 import type { ServicePlan } from './services';
 import type { Outage } from './verdict';
-import { hasChanges, isSound, outagesOf, warningTexts } from './verdict';
+import { flawsOf, hasChanges, isRefusedByChance, isSound, outagesOf, unexplainedTasks, warningTexts } from './verdict';
 
 const marks: Readonly<Record<ObjectChange['change'], string>> = { create: '+', update: '~', remove: '-' };
-
-/** Checks of what happens between services that run: a trial tells nothing of it, as its programs seldom ask each other. */
-const atWork: ReadonlySet<string> = new Set<PageCode>([
-  'engine-side-name',
-  'ignored-name',
-  'lost-dollar',
-  'misplaced-labels',
-  'missing-port-label',
-  'missing-secret',
-  'moved-data',
-  'needs-all-tasks',
-  'needs-manager',
-  'no-shared-network',
-  'no-socket',
-  'other-password',
-  'own-localhost',
-  'port-not-served',
-  'unknown-entry-point',
-  'unknown-name',
-  'wrong-network-label',
-]);
 
 const section = (title: string, lines: readonly string[]): string[] =>
   lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`), ''] : [];
 
-/** A plan as text: the verdict, the outages and the assumptions; then warnings, changes, and the course of each service. */
+/** A plan as text: the verdict, data that stays behind, the outages and the assumptions; then warnings, changes, and the course of each service. */
 export function planText(plan: Plan): string {
-  const { stack, refusal, rollouts, pending, lostNames, settledAt } = plan;
-  const { flaws = [], failures = [], assumed = [] } = plan;
+  const { stack, refusal, rollouts, lostNames, settledAt, doubts } = plan;
+  const { failures = [], assumed = [], refusalNotes = [], leftData = [] } = plan;
+  const pending = unexplainedTasks(plan);
   const warnings = warningTexts(plan);
-  const flawLines = (isAtWork: boolean) =>
-    flaws
-      .filter(({ code }) => (isSound(plan) && atWork.has(code)) === isAtWork)
-      .flatMap(({ file, line, message, fix }) => [
-        `${file}:${line}  ${message}`,
-        ...(fix === undefined ? [] : [`  fix: ${fix}`]),
-      ]);
+  const flawLines = (severity: PlanFlaw['severity']) =>
+    flawsOf(plan, severity).flatMap(({ file, line, message, fix }) => [
+      `${file}:${line}  ${message}`,
+      ...(fix === undefined ? [] : [`  fix: ${fix}`]),
+    ]);
   return [
     `Plan for stack ${stack}: ${verdictText(plan)}`,
-    ...(refusal === undefined ? [] : indented(refusal)),
+    ...(refusal === undefined ? [] : [refusal, ...refusalNotes].flatMap(indented)),
     ...warnings.emptied.map((text) => `  Warning: ${text}`),
     ...failures.flatMap(({ message, evidence, fix }) => [
       `  ${message}`,
-      ...[...evidence, `fix: ${fix}`].map((line) => `    ${line}`),
+      ...[...evidence, ...(fix ? [`fix: ${fix}`] : [])].map((line) => `    ${line}`),
     ]),
     ...(isSound(plan) && rollouts.length > 0 ? [`  All services would be ready after ${seconds(settledAt!)}.`] : []),
     '',
     ...section(
+      'Data stays behind:',
+      leftData.map(({ message }) => message),
+    ),
+    ...section(
       'Goes down:',
       outagesOf(plan).map((one) => `${one.service} ${outageText(one)}`),
     ),
-    ...section('Not checked:', [
-      ...notChecked(plan),
-      ...section('Assumed, as after these commands:', assumed).slice(0, -1),
-    ]),
-    ...section('Warnings:', warnings.others),
-    ...section('These would run, and not work:', flawLines(true)),
-    ...section('Wrong in the files:', flawLines(false)),
+    ...section('Not checked:', [...doubts, ...section('Assumed, as after these commands:', assumed).slice(0, -1)]),
+    ...section('Wrong in the files:', flawLines('error')),
+    ...section('Warnings:', [...warnings.others, ...flawLines('warning')]),
     ...(plan.withExamples ? exampleLines(plan.withExamples) : ['Changes:', ...changeLines(plan)]),
     '',
-    ...rollouts.flatMap((rollout) => [...rolloutLines(rollout, pending), '']),
+    ...rollouts.flatMap((rollout) => [...rolloutLines(rollout, plan), '']),
     ...(pending.length > 0 ? ['These tasks would not run:', ...pendingLines(pending), ''] : []),
     ...section(
       'These names would no longer resolve:',
@@ -80,13 +57,19 @@ export function planText(plan: Plan): string {
 }
 
 export function verdictText(plan: Plan): string {
+  if (isRefusedByChance(plan)) return 'the deployment would be refused or not, by chance';
   if (plan.refusal !== undefined) return 'the deployment would be refused';
   if (!isSound(plan)) return 'the deployment would fail';
-  const errors = plan.flaws?.filter(({ severity }) => severity === 'error').length;
+  const errors = flawsOf(plan, 'error').length;
+  const drawbacks = [
+    ...(errors > 0 ? [`the files have ${errors === 1 ? 'an error' : `${errors} errors`}`] : []),
+    ...(plan.leftData?.some(({ isCertain }) => isCertain) ? ['data stays behind'] : []),
+  ];
+  const works = drawbacks.length > 0 ? 'the tasks would start' : 'the deployment would work';
   return [
-    hasChanges(plan) ? 'the deployment would work' : 'the deployment would change nothing',
-    ...(notChecked(plan).length > 0 || plan.assumed?.length ? ['as far as it was checked'] : []),
-    ...(errors ? [`but the files have ${errors === 1 ? 'an error' : `${errors} errors`}`] : []),
+    hasChanges(plan) ? works : 'the deployment would change nothing',
+    ...(plan.doubts.length > 0 || plan.assumed?.length ? ['as far as it was checked'] : []),
+    ...(drawbacks.length > 0 ? [`but ${drawbacks.join(' and ')}`] : []),
   ].join(', ');
 }
 
@@ -94,20 +77,6 @@ export const outageText = ({ milliseconds, keepsConnections }: Outage): string =
   milliseconds === undefined
     ? 'stays down'
     : `is down for about ${seconds(Math.max(100, milliseconds))}${keepsConnections ? '; open connections last until the old task ends' : ''}`;
-
-/** The doubts, with the images that none of them names. */
-export function notChecked({ doubts, assumedImages = [], meantImages = {} }: Plan): string[] {
-  const others = assumedImages.filter((image) => !doubts.some((doubt) => doubt.includes(image)));
-  return [
-    ...doubts,
-    ...others.map(
-      (image) => `whether ${image} works: it isn't described ("x-swarmscope" in a service, or --images, does that)`,
-    ),
-    ...Object.entries(meantImages).map(
-      ([image, meant]) => `whether there is an image ${image} (did you mean ${meant}?)`,
-    ),
-  ];
-}
 
 function pendingLines(pending: Plan['pending']): string[] {
   return alike(pending).flatMap(({ tasks, more }) => [
@@ -218,13 +187,12 @@ function changeLine({ kind, name, change, fields = [] }: ObjectChange): string {
 }
 
 /** A line for each slot, with its tasks one after the other. */
-function rolloutLines({ service, tasks, before, lowest, updates }: PlannedRollout, pending: Plan['pending']): string[] {
+function rolloutLines({ service, tasks, before, lowest, updates }: PlannedRollout, { pending }: Plan): string[] {
   const slots = [...new Set(tasks.map((task) => task.slot))];
   const shown = slots.slice(0, mostSlots).map((slot) => {
     const courses = tasks.filter((task) => task.slot === slot).flatMap((task) => courseText(task) ?? []);
-    const waiting = pending.find((one) => one.service === service && one.slot === slot);
-    const verb = courses.length > 0 ? 'starts again and again' : 'never runs';
-    const never = waiting ? `${verb}: ${firstLine(waiting.message)}` : verb;
+    const waiting = pending.some((task) => task.service === service && task.slot === slot);
+    const never = courses.length > 0 ? 'starts again and again' : 'never runs';
     const isLong = courses.length > mostCourses;
     const course = isLong ? `${courses.at(-1)}, after ${courses.length - 1} tasks that ended` : courses.join(', then ');
     return `    ${String(slot).padEnd(4)} ${isLong && waiting ? never : course || never}`;
@@ -235,7 +203,7 @@ function rolloutLines({ service, tasks, before, lowest, updates }: PlannedRollou
     `  ${service}${counts}`,
     ...shown,
     ...(slots.length > mostSlots ? [`    and ${slots.length - mostSlots} more`] : []),
-    ...(last && last.state !== 'completed' ? [`    ${last.state}: ${last.message}`] : []),
+    ...(last && last.state !== 'completed' ? [`    update: ${last.state}`] : []),
   ];
 }
 
@@ -247,8 +215,6 @@ function courseText({ states, image, node, stopAt }: TaskCourse): string | undef
   const until = stopAt === undefined ? '' : ` until ${seconds(stopAt)}`;
   return `${image} on ${node}${from}${until}`;
 }
-
-const firstLine = (text: string) => text.split('\n')[0]!;
 
 const mostSlots = 20;
 /** A task that ends again and again has no course worth reading. */

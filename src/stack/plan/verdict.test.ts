@@ -153,7 +153,7 @@ describe('the verdict of a plan', () => {
         registry: 'r',
         auth: 'a',
       }));
-      return plan(stack, cluster, { registry });
+      return plan(stack, cluster, { registry, withRegistryAuth: true });
     };
     const moved = await answered(200, { Descriptor: { digest: `sha256:${'b'.repeat(64)}` } });
     expect([isSound(moved), moved.services![0]!.change]).toEqual([true, 'replace']);
@@ -213,9 +213,9 @@ describe('the verdict of a plan', () => {
     expect(JSON.stringify([found, printed])).not.toContain('Zq7');
     expect(planText(await plan(stack('Zq7-new'), cluster, { showValues: true }))).toContain('Zq7-olda → Zq7-newa');
     const saved = await plan(stack('Zq7-old'), withoutCredentials(cluster));
-    expect([hasChanges(saved), saved.doubts[0]]).toEqual([
+    expect([hasChanges(saved), saved.doubts.at(-1)]).toEqual([
       false,
-      expect.stringContaining('command, LICENCE of shop_web'),
+      expect.stringContaining('command, LICENCE (shop_web)'),
     ]);
   });
 });

@@ -1,8 +1,24 @@
 import type { TaskCourse } from '../trial/rollout';
-import type { Plan } from './plan';
+import type { Plan, PlanFlaw } from './plan';
 
 /** Whether the engine takes a deployment, its updates complete, and all of its tasks come to run. */
 export const isSound = ({ refusal, settledAt }: Plan): boolean => refusal === undefined && settledAt !== undefined;
+
+/** Whether a plan has no specific doubt, and leaves no data behind. */
+export const isCertain = ({ notChecked = [], leftData = [] }: Plan): boolean =>
+  leftData.length === 0 && notChecked.every(({ kind }) => kind === 'standing');
+
+/** Whether the order in which Docker takes the services decides about the refusal. */
+export const isRefusedByChance = ({ notChecked = [] }: Plan): boolean =>
+  notChecked.some(({ code }) => code === 'service-order');
+
+/** The flaws of one severity that the plan doesn't name in another place. */
+export const flawsOf = ({ flaws = [] }: Plan, severity: PlanFlaw['severity']): PlanFlaw[] =>
+  flaws.filter((flaw) => flaw.severity === severity && !flaw.isRepeated);
+
+/** The waiting tasks of the services for which the plan names no failure. */
+export const unexplainedTasks = ({ pending, failures = [] }: Plan): Plan['pending'] =>
+  pending.filter((task) => !failures.some(({ service }) => service === task.service));
 
 /** Whether a deployment changes anything in the cluster. */
 export const hasChanges = ({ objects, services = [] }: Plan): boolean =>
@@ -62,7 +78,8 @@ function silentTime(tasks: readonly TaskCourse[], lasts: number): number {
 
 /** A plan as JSON has it: the verdict, the outages and the assumptions come first. */
 export function planReport(plan: Plan): object {
-  const { stack, refusal, failures, doubts, assumed, assumedImages, ...rest } = plan;
+  const { stack, refusal, failures, leftData = [], doubts, notChecked = [], assumed, assumedImages, ...rest } = plan;
   const verdict = isSound(plan) ? 'works' : 'fails';
-  return { stack, verdict, refusal, failures, outages: outagesOf(plan), doubts, assumed, assumedImages, ...rest };
+  const outages = outagesOf(plan);
+  return { stack, verdict, refusal, failures, leftData, outages, doubts, notChecked, assumed, assumedImages, ...rest };
 }

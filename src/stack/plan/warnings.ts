@@ -10,7 +10,7 @@ import { scopedName, stackLabel } from '../convert/namespace';
 import { convertNetwork, joinedNetworks } from '../convert/objects';
 import { taggedImage } from '../deploy/image';
 import { holderOf, imageOf } from './deployment';
-import type { Tried } from './doubts';
+import type { Tried } from './evidence';
 import type { PlanOptions } from './plan';
 
 export interface Warning {
@@ -100,8 +100,13 @@ function* ignoredVolumeEdits({ stack, loaded, cluster }: PlanOptions, services: 
   }
 }
 
-function* missingLogins({ logins, withRegistryAuth }: PlanOptions, services: readonly Tried[]): Generator<Warning> {
-  const pulling = withRegistryAuth ? [] : services.filter(({ starts }) => starts);
+function* missingLogins(
+  { logins, withRegistryAuth, registry: answers }: PlanOptions,
+  services: readonly Tried[],
+): Generator<Warning> {
+  // A registry's answer says whether the image is private, and then the plan has a doubt or nothing to say.
+  const isOpen = ({ starts, image }: Tried) => starts && answers?.get(taggedImage(image))?.kind !== 'found';
+  const pulling = withRegistryAuth ? [] : services.filter(isOpen);
   for (const [registry, users] of groupBy(pulling, ({ image }) => logins?.get(taggedImage(image)))) {
     if (registry === undefined) continue;
     const message = say(

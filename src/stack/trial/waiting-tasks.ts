@@ -1,5 +1,6 @@
 import type { Node, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
+import { standIn } from '../../daemon/agent/stand-in';
 import type { Observation } from '../../diagnosis';
 import { isGlobal, isJob, nodeNameOf, runsNow } from '../../diagnosis/observation';
 import type { Slot } from '../../diagnosis/slots';
@@ -75,9 +76,6 @@ export async function waitingTasks(trial: TrialCluster, counts: Counts = () => t
   return pending;
 }
 
-/** So long, in milliseconds, a task that took the place of one that ended may still end as that did. */
-export const youth = 10_000;
-
 function namedSlots(service: Service, all: readonly Task[], swarm: Observation): NamedSlot[] {
   return slotsOf(service, all, swarm)
     .map((slot): NamedSlot => [isGlobal(service) ? nodeNameOf(swarm, slot.current) : (slot.current.Slot ?? 0), slot])
@@ -115,7 +113,7 @@ function unmetConstraints({ Spec }: Service, nodes: readonly Node[]): string {
 }
 
 /** The message of a container's runtime, without the programs that passed it on. */
-const brief = (text: string): string =>
+export const brief = (text: string): string =>
   text.replace(
     /(?:(?:OCI runtime|failed to create task).*)?unable to start container process: (?:error during container init: )?/,
     '',
@@ -148,6 +146,7 @@ export async function endOf(
   }
   const isComplete = Status.State === 'complete';
   if (!isComplete && !Status.Err?.startsWith('task: non-zero exit')) return undefined;
+  if (found.Path === standIn) return { message: `exits with ${ExitCode}, as its tasks do in the swarm` };
   if (OOMKilled)
     return { message: `killed: it needs more memory than its limit of ${formatSize(found.HostConfig?.Memory ?? 0)}` };
   const last = await lastLine(containers.logs(id, { stdout: true, stderr: true, tail: '20' }));

@@ -3,7 +3,15 @@ import { writtenValue } from '../../../stack/compare/written';
 import type { ObjectChange } from '../../../stack/plan/changes';
 import type { Plan, PlannedRollout } from '../../../stack/plan/plan';
 import { alike, planText } from '../../../stack/plan/text';
-import { hasChanges, isSound, outagesOf, warningTexts } from '../../../stack/plan/verdict';
+import {
+  flawsOf,
+  hasChanges,
+  isRefusedByChance,
+  isSound,
+  outagesOf,
+  unexplainedTasks,
+  warningTexts,
+} from '../../../stack/plan/verdict';
 import { assumedImageAdvice } from '../../../views/model/assumed-images';
 import { t } from '../../../views/model/l10n';
 import { htmlText } from './html';
@@ -28,8 +36,14 @@ export interface PageOptions {
 
 /** What a deployment would do, as a page without scripts. All texts of files and clusters are escaped. */
 export function planPage(plan: Plan, { file, cluster, nonce, link, variables, deploys = true }: PageOptions): string {
-  const { stack, refusal, rollouts, pending, lostNames, doubts } = plan;
-  const { assumedImages = [], failures = [], flaws = [] } = plan;
+  const { stack, refusal, rollouts, lostNames, doubts } = plan;
+  const { assumedImages = [], failures = [], refusalNotes = [], leftData = [] } = plan;
+  const pending = unexplainedTasks(plan);
+  const [errors, flaws] = (['error', 'warning'] as const).map((severity) =>
+    flawsOf(plan, severity).map(
+      ({ line, message }) => `<code>${htmlText(`${file}:${line}`)}</code> ${htmlText(message)}`,
+    ),
+  ) as [string[], string[]];
   const warnings = warningTexts(plan);
   const outages = outagesOf(plan).map(({ service, milliseconds }) =>
     milliseconds === undefined
@@ -52,10 +66,12 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, variables, de
     ...warnings.emptied.map((text) => `<p class="bad">${htmlText(text)}</p>`),
     `<nav>${deploys ? button(link('deployStack'), t('Deploy'), isSound(plan) ? 'primary' : '') : ''}${button(link('planStack'), t('Plan Again'))}${variables ? button(link('choosePlanVariables'), variables) : ''}${button(link('choosePlanCluster'), t('Another Swarm…'))}${button(link('openStackFile'), t('Open {0}', file), isSound(plan) ? '' : 'primary')}</nav>`,
     refusal === undefined ? '' : `<pre class="bad">${htmlText(refusal.trim())}</pre>`,
+    ...refusalNotes.map((note) => `<p>${htmlText(note)}</p>`),
     ...failures.map(
       ({ message, evidence, fix }) =>
-        `<p class="bad">${htmlText(message)}</p><pre>${htmlText(evidence.join('\n'))}</pre><p>${htmlText(fix)}</p>`,
+        `<p class="bad">${htmlText(message)}</p><pre>${htmlText(evidence.join('\n'))}</pre>${fix && `<p>${htmlText(fix)}</p>`}`,
     ),
+    section(t('Data stays behind'), leftData.length, list(leftData.map(({ message }) => htmlText(message)))),
     section(t('Goes down'), outages.length, list(outages.map(htmlText))),
     section(t('Not checked'), doubts.length, list(doubts.map(htmlText))),
     section(
@@ -63,15 +79,9 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, variables, de
       assumedImages.length,
       `<p class="quiet">${htmlText(assumedImageAdvice())}</p>${list(assumedImages.map((image) => `<code>${htmlText(image)}</code>`))}`,
     ),
-    section(
-      t('Warnings'),
-      warnings.others.length + flaws.length,
-      list([
-        ...warnings.others.map(htmlText),
-        ...flaws.map(({ line, message }) => `<code>${htmlText(`${file}:${line}`)}</code> ${htmlText(message)}`),
-      ]),
-    ),
-    section(t('Tasks that would not run'), pending.length, pendingRows(plan)),
+    section(t('Wrong in the files'), errors.length, list(errors)),
+    section(t('Warnings'), warnings.others.length + flaws.length, list([...warnings.others.map(htmlText), ...flaws])),
+    section(t('Tasks that would not run'), pending.length, pendingRows(pending)),
     section(
       t('Names that would no longer resolve'),
       lostNames.length,
@@ -100,6 +110,8 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, variables, de
 
 function verdictOf(plan: Plan): { mood: string; text: string } {
   const { refusal, settledAt, rollouts, pending, failures = [] } = plan;
+  if (isRefusedByChance(plan))
+    return { mood: 'bad', text: t('The engine would refuse the deployment or not, by chance.') };
   if (refusal !== undefined) return { mood: 'bad', text: t('The engine would refuse the deployment.') };
   if (settledAt === undefined) {
     const { length } = pending;
@@ -108,6 +120,10 @@ function verdictOf(plan: Plan): { mood: string; text: string } {
   }
   if (warningTexts(plan).emptied.length > 0)
     return { mood: 'bad', text: t('The deployment would empty values that are set now.') };
+  if (plan.leftData?.some(({ isCertain }) => isCertain))
+    return { mood: 'warn', text: t('The tasks would start, but data stays behind.') };
+  if (flawsOf(plan, 'error').length > 0)
+    return { mood: 'warn', text: t('The tasks would run, but the files have errors.') };
   if (!hasChanges(plan)) return { mood: 'good', text: t('Nothing would change.') };
   if (rollouts.length === 0) return { mood: 'good', text: t('No task would be replaced.') };
   return { mood: 'good', text: t('All services would be ready after {0}.', durationText(settledAt)) };
@@ -134,7 +150,7 @@ function valueText({ path, old, new: now }: FieldChange): string {
   return old === undefined && now === undefined ? path.join('.') : `${path.join('.')}: ${before} → ${after}`;
 }
 
-function pendingRows({ pending }: Plan): string {
+function pendingRows(pending: Plan['pending']): string {
   return list(
     alike(pending).flatMap(({ tasks, more }) => [
       ...tasks.map(({ service, slot, state, message, remedies }) => {
@@ -152,8 +168,7 @@ function rolloutPart(rollout: PlannedRollout, end: number): string {
   const capacity = before > 0 ? t('running: {0} before, never fewer than {1}', before, lowest) : t('new');
   const isLess = before > 0 && lowest < before;
   const last = updates.at(-1);
-  const trouble =
-    last && last.state !== 'completed' ? `<p class="bad">${htmlText(`${last.state}: ${last.message}`)}</p>` : '';
+  const trouble = last && last.state !== 'completed' ? `<p class="bad">${htmlText(last.state)}</p>` : '';
   return `<h3>${htmlText(service)} <span class="${isLess ? 'warn' : 'quiet'}">${htmlText(capacity)}</span></h3>${timelineSvg(rollout, end)}${trouble}`;
 }
 

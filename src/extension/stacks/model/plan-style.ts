@@ -16,6 +16,7 @@ pre { white-space: pre-wrap; overflow-wrap: anywhere; }
 .good::before { content: '✓ '; color: var(--vscode-testing-iconPassed); }
 .verdict { font-size: 1.1em; margin: 14px 0; }
 .bad { color: var(--vscode-errorForeground); }
+.verdict.warn::before { content: '⚠ '; }
 .verdict.bad::before { content: '✗ '; }
 .warn { color: var(--vscode-editorWarning-foreground); }
 nav { display: flex; flex-wrap: wrap; gap: 8px; margin: 14px 0; }

@@ -115,21 +115,21 @@ function nodesFor(service: ComposeService, nodes: readonly Node[] | undefined): 
 export const everywhere =
   /^\/(|dev|proc|sys|boot|tmp|run|var\/run|lib\/modules|var\/log|var\/lib\/docker|etc\/(localtime|timezone|hostname|os-release|machine-id|passwd|group|hosts|resolv\.conf|ssl|docker)|usr\/(share\/zoneinfo|share\/ca-certificates|bin\/docker))(\/|$)/;
 /** Folders where people mount storage that all machines share. */
-const shared =
+export const sharedFolder =
   /^\/(mnt|media|net)\/|nfs|efs|cifs|smb|gluster|ceph|lustre|moosefs|seaweed|beegfs|longhorn|shared?\b|storage/i;
 
 function isLocal(view: StackView, placed: Placed): boolean {
   const { type, source = '', target = '' } = placed.mount;
   // Templates give each task a volume of its own.
   if (source === '' || target === '' || source.includes('{{') || source.includes(unsetText)) return false;
-  if (type === 'bind') return isBeside(placed) || (!everywhere.test(source) && !shared.test(source));
+  if (type === 'bind') return isBeside(placed) || (!everywhere.test(source) && !sharedFolder.test(source));
   const volume = view.config.volumes[source];
   if (type !== 'volume' || !volume || volume.external) return false;
   const { driver = 'local', driver_opts: options = {} } = volume;
   if (driver !== 'local') return false;
   const { type: kind = '', o = '', device = '' } = options;
   if (kind !== '' && !/^(none|tmpfs|ext\d|xfs|btrfs)$/.test(kind)) return false;
-  return kind !== 'tmpfs' && !/\baddr=/.test(o) && !shared.test(device) && !device.startsWith(':');
+  return kind !== 'tmpfs' && !/\baddr=/.test(o) && !sharedFolder.test(device) && !device.startsWith(':');
 }
 
 /** A mount, with the file that has it. */

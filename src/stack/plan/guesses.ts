@@ -1,0 +1,112 @@
+// Finds the failures in a trial that only rest on a guess of the simulation. The plan is then tried again without them.
+import type { ContainerSpec } from '../../api';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { NodeSetting } from '../../swarm/precedent';
+import { unknownHost } from '../fitting/neighbours';
+import type { Doubt } from './doubts';
+import { specific } from './doubts';
+import type { Evidence, Tried } from './evidence';
+import { settingsOf } from './fields';
+import type { Failure } from './outcome';
+import type { PlanOptions } from './plan';
+
+/** An assumption under which a service's new tasks get further. It has no doubt if a running task or another doubt covers it. */
+export interface Guess {
+  readonly service: string;
+  /** As in a precedent. */
+  readonly kind: 'starts' | 'healthy' | 'runs';
+  readonly waives?: NodeSetting;
+  readonly doubt?: Doubt;
+  readonly warning?: Message;
+}
+
+export const isSameGuess = (a: Guess, b: Guess): boolean =>
+  a.service === b.service && a.kind === b.kind && a.waives === b.waives;
+
+/** Returns undefined for a failure that is sure. */
+export function guessFor(
+  service: Tried,
+  { error, isUnhealthy, isProven }: NonNullable<Failure['end']>,
+  { cluster, loaded }: PlanOptions,
+  evidence: Evidence,
+): Guess | undefined {
+  if (isProven) return undefined;
+  const { name, image, wanted } = service;
+  const container = wanted.TaskTemplate.ContainerSpec ?? {};
+  const settings = settingsOf(wanted.TaskTemplate).filter((setting) => setting.error?.test(error));
+  if (settings.length > 0) {
+    const { waives } = settings[0]!;
+    const guess = { service: name, kind: waives ? 'starts' : 'runs', waives } as const;
+    if (settings.every(({ key }) => evidence.has(key))) return guess;
+    const address = /dial tcp (\S+): connect: connection refused/.exec(error)?.[1];
+    if (address === undefined) return undefined;
+    const warning = say(
+      'The tasks of {0} start only if a log server listens on {1}. No service does, so the plan guesses that a program on the nodes does.',
+      name,
+      address,
+    );
+    return { ...guess, warning };
+  }
+  if (!isUnhealthy && !error.startsWith('exits with')) return undefined;
+  const guess = { service: name, kind: isUnhealthy ? 'healthy' : 'runs' } as const;
+  const host = unknownHost.exec(error)?.[1];
+  if (host !== undefined) {
+    const swarmNames = [
+      ...Object.keys(loaded.config.services),
+      ...(cluster?.services ?? []).map(({ Spec }) => Spec.Name),
+    ];
+    if (swarmNames.includes(host.replace(/^tasks\./, '').split('.')[0]!)) return undefined;
+    const isAttachable = wanted.TaskTemplate.Networks?.some(({ Target }) =>
+      cluster?.networks?.some(({ Name, Attachable }) => Attachable && Name === Target),
+    );
+    if (!isAttachable && !host.includes('.')) return undefined;
+    const warning = isAttachable
+      ? say(
+          '{0} needs the name {1}, which no service has. The plan guesses that a standalone container has it.',
+          name,
+          host,
+        )
+      : undefined;
+    return { ...guess, warning, doubt: specific('name', name, say('whether {0} can resolve {1}', name, host)) };
+  }
+  const isGap =
+    lacksSomething(error, container, cluster !== undefined) || (isUnhealthy && isImitated(container, error));
+  if (!isGap) return undefined;
+  const doubt = isUnhealthy
+    ? say('whether the health check of {0} passes: it doesn’t in the simulation, which only imitates {1}', name, image)
+    : say('whether {0} keeps running: its program needs something that the simulation doesn’t have', name);
+  return { ...guess, doubt: specific(isUnhealthy ? 'health-check' : 'program', name, doubt) };
+}
+
+/** Whether an error names something that only the real machines have: kernel files, stored files, or hosts outside the swarm. */
+function lacksSomething(error: string, { Mounts = [], Secrets, Configs }: ContainerSpec, hasData: boolean): boolean {
+  if (/(n't|not) simulated|\/(proc|sys)\/|timed out|unreachable|no route to host/i.test(error)) return true;
+  if ((Secrets || Configs) && /\b(tls|ssl|x509|pem|certificate)/i.test(error)) return true;
+  const stored = hasData ? Mounts.filter(({ Type, Source }) => Type !== 'tmpfs' && Source) : [];
+  return /no such file|not found|not exist/i.test(error) && stored.some(({ Target }) => error.includes(`${Target}/`));
+}
+
+/** Commands that work in the simulation as they really do. The last three ask a server. */
+const exact = /^(true|false|exit|test|\[|cat|grep|ls|stat|echo|sleep|sh|bash|curl|wget|nc)$/;
+
+/** Whether the outcome of a health check rests on the imitation of a program. */
+function isImitated(container: ContainerSpec, error: string): boolean {
+  // The catalogue knows which programs an image has.
+  if (/^its health check ends with (127|126|-1)\b|: not found$|executable file not found/.test(error)) return false;
+  const test = container.Healthcheck?.Test?.slice(1).join(' ');
+  if (!test || /\/(proc|sys|dev\/tcp)\/|\.(pid|sock)\b/.test(test)) return true;
+  const programs = test
+    .replace(/^\S*sh -c |'[^']*'|"[^"]*"|\d?>&\d/g, '')
+    .split(/[;|&]+/)
+    .flatMap((command) => /[^\s/]+(?=\s|$)/.exec(command) ?? []);
+  if (!programs.every((program) => exact.test(program))) return true;
+  if (!programs.some((program) => /^(curl|wget|nc)$/.test(program))) return false;
+  const { Command, Args, Configs, Mounts = [], Env = [] } = container;
+  // An imitated server follows only some of its settings.
+  return (
+    Boolean(Command ?? Args ?? Configs) ||
+    Mounts.length > 0 ||
+    Env.some((variable) => /^[^=]*(PORT|LISTEN|ADDR|BIND|TLS|SSL|HTTP|CONF)/i.test(variable))
+  );
+}

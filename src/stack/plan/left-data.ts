@@ -1,0 +1,123 @@
+// Finds the tasks that would start without the volume that they have now.
+import type { Mount, Task, TaskSpec } from '../../api';
+import { hostnameOf, someOf } from '../../diagnosis/finding';
+import { isJob, isRunning } from '../../diagnosis/observation';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { ClusterView } from '../checks';
+import { sharedFolder } from '../checks/rules/local-data';
+import { stackLabel } from '../convert/namespace';
+import type { Tried } from './evidence';
+import { nodesFor } from './evidence';
+import type { PlanOptions } from './plan';
+
+export interface LeftData<Text = Message> {
+  readonly service: string;
+  /** The volume that the service has now. */
+  readonly volume: string;
+  /** False where it depends on the scheduler's choice of a node. */
+  readonly isCertain: boolean;
+  readonly message: Text;
+}
+
+const volumesOf = ({ ContainerSpec }: TaskSpec): Mount[] =>
+  ContainerSpec?.Mounts?.filter(
+    ({ Type, VolumeOptions }) => Type === 'volume' && VolumeOptions?.DriverConfig?.Options?.type !== 'tmpfs',
+  ) ?? [];
+
+/** `replaced` has the names of the services whose tasks are replaced. */
+export function* leftData(
+  { cluster, stack }: PlanOptions,
+  services: readonly Tried[],
+  replaced: ReadonlySet<string>,
+): Generator<LeftData> {
+  if (!cluster) return;
+  const kept = new Set(services.map(({ name }) => name));
+  const former = new Set(
+    cluster.services?.flatMap(({ ID, Spec }) =>
+      Spec.Labels?.[stackLabel] === stack && !kept.has(Spec.Name) ? ID : [],
+    ),
+  );
+  const ofFormer = cluster.tasks?.filter((task) => isRunning(task) && former.has(task.ServiceID ?? '')) ?? [];
+  for (const service of services) {
+    const { name, before, running, wanted, after } = service;
+    if (isJob(after) || (before && !replaced.has(name)) || !service.starts) continue;
+    const mounts = wanted.TaskTemplate.ContainerSpec?.Mounts ?? [];
+    // A new service that mounts the volume of one that left the files is that service under another name.
+    const tasks = before ? running : ofFormer;
+    const present = new Map(
+      tasks.flatMap(({ Spec }) => volumesOf(Spec)).map((mount) => [mount.Source || mount.Target, mount]),
+    );
+    for (const old of present.values()) {
+      const { Source: source, Target: target = '' } = old;
+      const isKept = mounts.some((mount) =>
+        source ? mount.Source === source : !mount.Source && mount.Target === target,
+      );
+      const volume = source || target;
+      if (isKept && source && isLocal(old, cluster)) {
+        const holders = tasks.filter(({ Spec }) => volumesOf(Spec).some(({ Source }) => Source === source));
+        yield* moved(service, source, holders, cluster);
+      } else if (!isKept && before) {
+        const next = mounts.find(({ Target }) => Target === target)?.Source;
+        const message = next
+          ? say(
+              '{0} gets {1} at {2}, which may be empty. Its data stays behind in the volume {3}.',
+              name,
+              next,
+              target,
+              volume,
+            )
+          : say('{0} starts without the volume {1}. Its data stays behind there.', name, volume);
+        yield { service: name, volume, isCertain: true, message };
+      }
+    }
+  }
+}
+
+function* moved(
+  { name, wanted }: Tried,
+  volume: string,
+  tasks: readonly Task[],
+  cluster: ClusterView,
+): Generator<LeftData> {
+  const holders = cluster.nodes?.filter(({ ID }) => tasks.some(({ NodeID }) => NodeID === ID)) ?? [];
+  const nodes = nodesFor(wanted, cluster);
+  // A paused node keeps its tasks, but it takes no new one.
+  const left = holders.filter((node) => !nodes.includes(node));
+  const from = someOf((left.length > 0 ? left : holders).map(hostnameOf).sort());
+  const isGlobal = wanted.Mode?.Global !== undefined;
+  if (nodes.length === 0 || (isGlobal && left.length < holders.length)) return;
+  const found = { service: name, volume, isCertain: left.length > 0 };
+  if (found.isCertain) {
+    const message = say(
+      '{0} leaves {1}, and its volume {2} stays behind. On another node the volume is empty, or has other data.',
+      name,
+      from,
+      volume,
+    );
+    yield { ...found, message };
+    return;
+  }
+  // A volume with a template in its name belongs to one slot.
+  if (nodes.length <= (volume.includes('{{.Task') ? 1 : holders.length)) return;
+  const message = say(
+    '{0} may start on another node, with an empty volume: {1} stays behind on {2}. A placement constraint keeps it there.',
+    name,
+    volume,
+    from,
+  );
+  yield { ...found, message };
+}
+
+/** Whether each node has a volume of its own under this name. The spec doesn't show the driver of an external volume. */
+function isLocal({ Source, VolumeOptions }: Mount, { volumes = [] }: ClusterView): boolean {
+  const known = volumes.find(({ Name }) => Name === Source);
+  const { Name = known?.Driver, Options = known?.Options } = VolumeOptions?.DriverConfig ?? {};
+  const { type = '', o = '', device = '' } = Options ?? {};
+  return (
+    (Name || 'local') === 'local' &&
+    /^(|none|ext\d|xfs|btrfs)$/.test(type) &&
+    !/\baddr=/.test(o) &&
+    !sharedFolder.test(device)
+  );
+}

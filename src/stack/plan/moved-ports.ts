@@ -1,0 +1,57 @@
+// Finds the published ports that pass from one service to another. Docker takes the services of a stack in random order.
+import type { PortConfig } from '../../api';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { scopedName } from '../convert/namespace';
+import type { Doubt } from './doubts';
+import type { PlanOptions } from './plan';
+
+export interface MovedPort {
+  readonly port: number;
+  /** The keys of the two services in the files. */
+  readonly from: string;
+  readonly to: string;
+}
+
+export function movedPorts({ stack, loaded: { config }, cluster }: PlanOptions): MovedPort[] {
+  const present = new Map(cluster?.services?.map(({ Spec }) => [Spec.Name, Spec.EndpointSpec?.Ports]));
+  const wanted = Object.entries(config.services).flatMap(([key, { ports = [] }]) =>
+    ports.map((port) => ({ key, ...port })),
+  );
+  return Object.keys(config.services).flatMap((from) =>
+    (present.get(scopedName(stack, from)) ?? []).flatMap(
+      ({ PublishedPort: port, Protocol, PublishMode }: PortConfig) => {
+        // ALLOC-53: only ports in host mode may share a number.
+        const users = wanted.filter(
+          ({ published, protocol, mode }) =>
+            published === port &&
+            (protocol || 'tcp') === (Protocol || 'tcp') &&
+            (mode !== 'host' || PublishMode !== 'host'),
+        );
+        return port && !users.some(({ key }) => key === from) ? users.map(({ key }) => ({ port, from, to: key })) : [];
+      },
+    ),
+  );
+}
+
+/** Whether some order of the services frees each port in time. Services that swap their ports have none. */
+function hasLuckyOrder(moves: readonly MovedPort[]): boolean {
+  const blocked = moves.filter(({ from }) => moves.some(({ to }) => to === from));
+  return blocked.length === 0 || (blocked.length < moves.length && hasLuckyOrder(blocked));
+}
+
+/** Explains a refusal that another order of the services avoids. */
+export function chanceOf(refusal: string, options: PlanOptions): { doubt: Doubt; advice: Message } | undefined {
+  const moves = movedPorts(options);
+  const move = moves.find(({ port }) => refusal.includes(`port '${port}' is already in use`));
+  if (!move || !hasLuckyOrder(moves)) return undefined;
+  const [from, to] = [scopedName(options.stack, move.from), scopedName(options.stack, move.to)];
+  const message = say('whether {0} frees the port {1} before {2} asks for it', from, move.port, to);
+  return {
+    doubt: { kind: 'specific', code: 'service-order', services: [from, to], message },
+    advice: say(
+      'Docker takes the services in random order. Deploy in two steps, and first only remove the port from {0}.',
+      from,
+    ),
+  };
+}
