@@ -2,98 +2,104 @@ import type { DnsHop } from './lab';
 import type { KeptConnection } from './lab-link';
 import type { Trouble } from './lab-trouble';
 
-/** The data that a client gives a server when it starts TLS. */
+/** The data that a client sends in its TLS handshake. */
 export interface TlsOffer {
-  /** The host of its URL; empty for an address. */
+  /** The host name from the client's URL, or empty if the URL has an IP address. */
   readonly name: string;
   readonly hasHttp2?: boolean;
 }
 
-/** A server takes HTTP/2, or ends the handshake with one of these alerts. */
+/** A server's handshake result: it accepts HTTP/2, or aborts with a TLS alert. */
 export type TlsAnswer = 'h2' | 'internal error' | 'unrecognized name';
 
 export const databaseProtocols = ['mongo', 'redis', 'sql'] as const;
 export type DatabaseProtocol = (typeof databaseProtocols)[number];
 
-/** `POST /lab/http`: an HTTP request inside or into the cluster. */
+/** Body of `POST /lab/http`: an HTTP request inside or into the cluster. */
 export interface LabHttpRequest {
-  /** A container (ID, ID prefix or name), a task ID, or a node's name; absent: from outside of the cluster. */
+  /**
+   * The sender: a container (ID, ID prefix or name), a task ID, or a node's name. If absent, the request comes from
+   * outside the cluster.
+   */
   readonly from?: string;
-  /** `http://HOST[:PORT][/PATH]`. From outside, HOST is a node's name or address. */
+  /** The target, as `http://HOST[:PORT][/PATH]`. From outside the cluster, HOST is a node's name or address. */
   readonly url: string;
   readonly method?: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
-  /** Text that isn't HTTP. A listening program may read it. */
+  /** A payload that isn't HTTP, for a listening program to read. */
   readonly raw?: string;
-  /** The body is a query for a simulated database, and the headers are its login. */
+  /** If set, the body is a query for a simulated database, and the headers hold the login. */
   readonly protocol?: DatabaseProtocol;
-  /** The client only checks the port, so servers don't log the request. */
+  /** True if the client only checks the port, so servers don't log the request. */
   readonly isProbe?: boolean;
-  /** The request uses the connection of the one before it, so a balancer leads it to the same task. */
+  /** True if the request reuses the previous request's connection, so a load balancer sends it to the same task. */
   readonly isSequel?: boolean;
   readonly kept?: KeptConnection;
-  /** The client connects by IPv6. A URL with `[::1]` says the same. */
+  /** True if the client connects over IPv6. A URL with `[::1]` has the same effect. */
   readonly isOverIPv6?: boolean;
-  /** The client speaks no TLS, so nginx refuses it on a port with `ssl`. */
+  /** True if the client doesn't use TLS, so nginx refuses it on a port with `ssl`. */
   readonly isPlain?: boolean;
   readonly tls?: TlsOffer;
-  /** The sender's address, which a server behind a port of the mode `host` sees. */
+  /** The sender's address, as seen by a server behind a port published in `host` mode. */
   readonly client?: string;
 }
 
-/** A request fails because the address is `absent` from the client's own network, or `unrouted`: the client has no route to it. */
+/**
+ * The reason a request can't reach an address: it is `absent` from the client's own network, or `unrouted` if the
+ * client has no route.
+ */
 export type Unreached = 'absent' | 'unrouted';
 
-/** An open connection fails: it is `stalled` and carries no answer, or the other side has `reset` it. */
+/** The failure of an open connection: it is `stalled` and carries no response, or the peer has `reset` it. */
 export type Broken = 'stalled' | 'reset';
 
-/** The container whose application waits before it answers. The client gets no answer when that container ends earlier. */
+/** The container whose application delays its response. The client gets no response if that container ends first. */
 export interface LabHolder {
-  /** Host name of its machine. */
+  /** The host name of the container's machine. */
   readonly node: string;
-  /** Its ID. */
+  /** The container's ID. */
   readonly container: string;
-  /** The number of its first process, which each start changes. */
+  /** The PID of the container's main process, which changes with each start. */
   readonly pid: number;
-  /** A proxy has passed the request on. */
+  /** True if a proxy forwarded the request. */
   readonly isPassed: boolean;
 }
 
 export interface LabHttpResponse {
-  /** `unresolved`: the host name has no address. */
+  /** `unresolved` means that the host name has no address. */
   readonly outcome: 'answer' | 'refused' | 'unreachable' | 'unresolved';
-  /** Only an answer has a status, headers and a body. */
+  /** Status, headers and body are present only if the outcome is `answer`. */
   readonly status?: number;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Names of headers as the server spells them; the last one counts. */
+  /** Header names as the server spells them. The last spelling of a name wins. */
   readonly spellings?: readonly string[];
   readonly body?: string;
-  /** The address that was asked. */
+  /** The IP address to which the request was sent. */
   readonly address?: string;
-  /** How the host name was resolved, when a container asked. */
+  /** The trace of the host name's DNS lookup, if a container sent the request. */
   readonly dns?: readonly DnsHop[];
-  /** The way there and back, as far as packets came. */
+  /** The hops of the request and its response, as far as packets got. */
   readonly hops: readonly string[];
-  /** Causes of troubles on that way, also behind proxies. */
+  /** The causes of problems on the request's path, including those behind proxies. */
   readonly troubles?: readonly Trouble[];
-  /** The answer of a program that doesn't speak HTTP. */
+  /** The response of a program that doesn't speak HTTP. */
   readonly raw?: string;
-  /** Microseconds that the server's program would have waited before it answered. */
+  /** Microseconds that the server's program would have waited before responding. */
   readonly took?: number;
   readonly held?: LabHolder;
-  /** The request is for this node's engine, and the client has to send it there. */
+  /** The node whose engine the request targets. The client must send it there itself. */
   readonly engine?: string;
-  /** The port speaks TLS. */
+  /** True if the port uses TLS. */
   readonly secure?: boolean;
   readonly tls?: TlsAnswer;
-  /** Absent where packets only get lost. */
+  /** The reason the address was unreachable. Absent if packets are simply lost. */
   readonly cause?: Unreached;
   readonly broken?: Broken;
   /** The address of the task that a virtual server chose. */
   readonly backend?: string;
-  /** A container refused at a port that it publishes on its node, outside the routing mesh. */
+  /** True if a container refused the connection at a port that it publishes on its node, outside the routing mesh. */
   readonly isProxied?: boolean;
-  /** The balancer of a node refused, so no container was asked. */
+  /** True if a node's load balancer refused the request, so it reached no container. */
   readonly isOfBalancer?: boolean;
 }

@@ -1,16 +1,16 @@
 import type { Timestamp } from './common';
 
-/** A swarm's usual `DataPathPort`. */
+/** The default `DataPathPort` of a swarm. */
 export const vxlanPort = 4_789;
 
-/** The path between a node and the others drops overlay packets above `largest` bytes, and doesn't report that. */
+/** A fault: the path between a node and the others silently drops overlay packets above `largest` bytes. */
 export interface LabPacketLimit {
   readonly kind: 'large packets';
   readonly node: string;
   readonly largest: number;
-  /** It drops only the packets that come in, or go out. */
+  /** Limits the fault to incoming or outgoing packets. */
   readonly way?: 'in' | 'out';
-  /** As in `LabCut`. */
+  /** Limits the fault to the paths to these machines, as in `LabCut`. */
   readonly from?: readonly string[];
   readonly by?: string;
 }
@@ -22,7 +22,7 @@ export interface NetworkCard {
   readonly offloads?: boolean;
 }
 
-/** A machine keeps each of these settings in a file, until it loses its power. */
+/** The files in which a machine keeps its network card's settings until it loses power. */
 export const cardFiles = { mtu: '/run/network/mtu', offloads: '/run/network/tx-checksum' };
 
 export function readCard(files: { read(path: string): string | undefined }): NetworkCard {
@@ -30,17 +30,17 @@ export function readCard(files: { read(path: string): string | undefined }): Net
   return { ...(mtu > 0 && { mtu }), offloads: files.read(cardFiles.offloads) !== 'off' };
 }
 
-/** The name of the namespace in which a node balances a network. */
+/** Returns the name of the namespace that holds a node's load balancer for a network. */
 export const balancerNamespace = (networkID: string, isIngress: boolean): string =>
   isIngress ? 'ingress_sbox' : `lb_${networkID.slice(0, 9)}`;
 
-/** A machine keeps the values of `ipvsadm --set` there, as lines of `NAMESPACE TCP TCPFIN UDP`, until it loses its power. */
+/** The file with a machine's `ipvsadm --set` values, as `NAMESPACE TCP TCPFIN UDP` lines, kept until it loses power. */
 export const ipvsFile = '/run/network/ipvs-timeouts';
 
-/** IPVS forgets a TCP connection after so many seconds without a packet (DISC-76). */
+/** IPVS forgets a TCP connection after this many seconds without a packet (DISC-76). */
 export const ipvsTimeout = 900;
 
-/** The timeouts of IPVS in a namespace, in seconds. */
+/** Returns the IPVS timeouts of a namespace, in seconds. */
 export function readIpvsTimeouts(
   files: { read(path: string): string | undefined },
   namespace: string,
@@ -55,18 +55,18 @@ export function readIpvsTimeouts(
 
 /** An open connection through a virtual server. */
 export interface KeptConnection {
-  /** The address of its task. */
+  /** The address of the task that the connection leads to. */
   readonly backend?: string;
-  /** Seconds since its last packet. */
+  /** Seconds since the connection's last packet. */
   readonly idle: number;
-  /** The client doesn't connect again by itself, so the end of the task is a reset for it. */
+  /** True if the client doesn't reconnect by itself, so it sees a reset when the task ends. */
   readonly isBound?: boolean;
 }
 
-/** `GET /lab/nodes/{id}/log`: a line of an engine's log about a present trouble. */
+/** An engine's log line about a current problem (`GET /lab/nodes/{id}/log`). */
 export interface LabLogLine {
   readonly time: Timestamp;
   readonly level: 'info' | 'warning' | 'error';
-  /** The fields from `msg=` on. */
+  /** The log line's fields, starting at `msg=`. */
   readonly text: string;
 }

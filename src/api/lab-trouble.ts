@@ -1,16 +1,16 @@
-/** Two nodes, by their host names. */
+/** The host names of the two nodes that a problem affects. */
 interface Between {
   readonly from: string;
   readonly to: string;
 }
 
-/** A proxy explains itself: it gives its name, and the `setting` of its own that ends the trouble. */
+/** The name of the proxy that causes a problem, and its `setting` that fixes the problem. */
 interface OfProxy {
   readonly proxy: string;
   readonly setting: string;
 }
 
-/** The cause of a trouble with a name or a request. `diagnosis/causes.ts` has its explanation and its fix. */
+/** The cause of a failed lookup or request. `diagnosis/causes.ts` has each cause's explanation and fix. */
 export type Trouble =
   | ({ readonly kind: 'node-unreachable' } & Between)
   | ({ readonly kind: 'data-port-closed'; readonly port: number } & Between)

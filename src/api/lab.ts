@@ -1,4 +1,4 @@
-/** Shapes of the `/lab` routes: what only a simulation has (time, faults, explanations). */
+/** Types of the `/lab` routes, which only a simulation has: time, faults and explanations. */
 
 import type { Architecture } from './architecture';
 import type { GenericResource, Labels, Timestamp } from './common';
@@ -8,39 +8,48 @@ import type { Trouble } from './lab-trouble';
 import type { EnginePlugin } from './node';
 import type { SocketProxy } from './socket-proxy';
 
-/** On a container: what describes its image further, as JSON with the keys of `x-swarmscope`. Simulations alone read it. */
+/**
+ * The container label that describes its image to a simulation, as JSON with the keys of `x-swarmscope`. Real engines
+ * ignore it.
+ */
 export const descriptionLabel = 'swarmscope.image';
 
 /**
- * The simulation puts this text into files that it doesn't have. Scripts and most settings read it as a comment. A container whose
- * first process is such a file runs a working server.
+ * The placeholder for files whose contents the simulation doesn't have. Scripts and most settings read it as a comment.
+ * A container whose main process is such a file runs a working server.
  */
 export const assumedText = '#assumed';
 
-/** In place of contents of secrets and configs that a copy of a swarm doesn't know: whoever deploys there says them. In base64. */
+/**
+ * The base64 placeholder for secrets and configs whose contents a swarm's copy doesn't know. A deployment to the copy
+ * supplies them.
+ */
 export const unknownContents = btoa(assumedText);
 
-/** `GET|PATCH /lab/clock`. */
+/** The virtual clock (`GET|PATCH /lab/clock`). */
 export interface LabClock {
   readonly now: Timestamp;
-  /** Virtual seconds a wall second; 0 stands for "as fast as it can". */
+  /** Virtual seconds per real second; 0 means as fast as possible. */
   readonly speed: number;
   readonly paused: boolean;
-  /** Virtual time of the next event that is due, absent when nothing will happen by itself. */
+  /** The virtual time of the next scheduled event, if there is any. */
   readonly next?: Timestamp;
-  /** The cluster's present: there when this is an earlier moment, where nothing can be changed. */
+  /** The cluster's current time. Set only when viewing an earlier moment, which is read-only. */
   readonly present?: Timestamp;
 }
 
-/** What changed a moment ago, as `GET /lab/changes` tells it, a line each time. */
+/** A batch of recent changes: one line of the stream `GET /lab/changes`. */
 export interface LabChanges {
-  /** Whether any node changed. */
+  /** True if any node changed. */
   readonly nodes: boolean;
-  /** IDs of services that changed themselves, or whose tasks did. */
+  /** IDs of the services that changed, or whose tasks changed. */
   readonly services: readonly string[];
 }
 
-/** A `docker` command of a container. A shell outside of the simulation runs it; `GET /lab/errands` announces it. */
+/**
+ * A `docker` command issued by a container. `GET /lab/errands` announces it, and a shell outside the simulation runs
+ * it.
+ */
 export interface LabRemoteCommand {
   readonly id: string;
   /** Name of the node whose engine the container reaches. */
@@ -48,26 +57,29 @@ export interface LabRemoteCommand {
   readonly argv: readonly string[];
   readonly cwd: string;
   readonly env: Readonly<Record<string, string>>;
-  /** The result of the container's search for an engine at a TCP address. */
+  /** The result of the container's lookup of an engine at a TCP address. */
   readonly way?: EngineWay | undefined;
-  /** The terminal that a person sees: its size, and whether input, output and errors lead to it. */
+  /** The user's terminal: its size, and whether stdin, stdout and stderr are attached to it. */
   readonly terminal?: { readonly rows: number; readonly columns: number; readonly has: readonly boolean[] } | undefined;
 }
 
-/** A container found a proxy, or another address, or no address for a host. */
+/** The result of a container's lookup of an engine's host: a socket proxy, another address, or a failure. */
 export type EngineWay =
   | { readonly proxy: SocketProxy }
   | { readonly address: string }
   | { readonly host: string; readonly failure: string };
 
-/** A line from the shell that runs the command: output, the exit code, or a question for the container's input or files. */
+/**
+ * A message from the shell that runs a container's `docker` command: output, the exit code, or a request for the
+ * container's input or files.
+ */
 export type LabRemoteCommandWord =
   | { readonly out: string }
   | { readonly err: string }
   | { readonly exit: number }
   | { readonly ask: number; readonly of: string; readonly words?: readonly string[] };
 
-/** A line to that shell: the answer to a question, or a signal. */
+/** A message to the shell that runs a container's `docker` command: the reply to a request, or a signal. */
 export type LabRemoteCommandAnswer =
   | { readonly to: number; readonly value?: unknown; readonly refusal?: string }
   | { readonly signal: number };
@@ -75,15 +87,15 @@ export type LabRemoteCommandAnswer =
 export type DnsRcode = 'NOERROR' | 'FORMERR' | 'SERVFAIL' | 'NXDOMAIN' | 'NOTIMP' | 'REFUSED';
 
 export interface DnsRecord {
-  /** With its final dot, in the case it was asked (DISC-11). */
+  /** The name with its trailing dot, in the query's letter case (DISC-11). */
   readonly name: string;
   readonly type: string;
   readonly ttl: number;
-  /** Presentation form: an address, or a name with its final dot. */
+  /** The data in presentation form: an address, or a name with its trailing dot. */
   readonly data: string;
 }
 
-/** What the client gets from the embedded DNS; `silent` means that no reply comes at all (DISC-20). */
+/** The embedded DNS server's reply. `silent` means that no reply arrives (DISC-20). */
 export interface DnsReply {
   readonly id: number;
   readonly silent: boolean;
@@ -101,11 +113,11 @@ export interface DnsReply {
   /** Size of the message on the wire in bytes; local answers are not compressed. */
   readonly size: number;
   readonly server: string;
-  /** The OPT record of a reply that an upstream made to a question with EDNS; local answers have none (DISC-18). */
+  /** The OPT record of an upstream server's reply to an EDNS query. Local answers have none (DISC-18). */
   readonly edns?: { readonly udpSize: number };
 }
 
-/** One hop of a lookup (TALK-8), in order; text is made by the faces. */
+/** One step of a DNS lookup's trace (TALK-8). Views turn it into text. */
 export type DnsHop =
   | {
       readonly hop: 'ask';
@@ -126,9 +138,9 @@ export type DnsHop =
       readonly hop: 'resolver';
       readonly node: string;
       readonly networks: readonly string[];
-      /** Why each of the networks has its place in this order (DISC-38). */
+      /** For each network, the reason for its position in the search order (DISC-38). */
       readonly places?: readonly string[];
-      /** The servers to which a name that no network knows would be forwarded, in order; none: to nobody (DISC-25). */
+      /** The upstream servers to which an unknown name would be forwarded, in order; may be empty (DISC-25). */
       readonly forwarders?: readonly string[];
     }
   | { readonly hop: 'candidate'; readonly host: string; readonly network?: string }
@@ -147,7 +159,7 @@ export type DnsHop =
       readonly records: readonly {
         readonly address: string;
         readonly owner: string;
-        /** Node whose gossip brought the record; the own node's for local ones. */
+        /** The node whose gossip delivered the record, or the resolver's own node for a local record. */
         readonly learnedFrom: string;
         readonly since: Timestamp;
       }[];
@@ -163,66 +175,72 @@ export type DnsHop =
       readonly servers: readonly string[];
       readonly outcome: DnsRcode | 'silence' | 'skipped';
       readonly why?: string;
-      /** Each server that was tried or passed over, in order. */
+      /** The upstream servers that were tried or skipped, in order. */
       readonly attempts?: readonly DnsForwardAttempt[];
       /** Virtual time until the answer, or until the resolver gave up. */
       readonly tookMilliseconds?: number;
     }
-  /** The container's hosts file, which programs read before they ask anybody; told in eras before swarm mode (TALK-3). */
+  /**
+   * A lookup in the container's hosts file, which programs read before querying DNS. Reported only in eras before swarm
+   * mode (TALK-3).
+   */
   | {
       readonly hop: 'hosts-file';
       readonly name: string;
       readonly hit: boolean;
-      /** Text and number, from 1, of the line that answered. */
+      /** The text and 1-based number of the matching line in the hosts file. */
       readonly line?: string;
       readonly lineNumber?: number;
-      /** Since when the engine has the line there, and the node that it is about; absent for a line of the container itself. */
+      /**
+       * The time at which the engine wrote the line, and the node that the line refers to. Absent for the container's
+       * own line.
+       */
       readonly since?: Timestamp;
       readonly learnedFrom?: string;
-      /** The container and the network that the line has been written for. */
+      /** The container and network for which the hosts file's line was written. */
       readonly container?: string;
       readonly network?: string;
-      /** The container is no more: its engine ended before it could take the line out. */
+      /** True if the line's container is gone: its engine ended before it could remove the line. */
       readonly stale: boolean;
-      /** When that was. */
+      /** The time at which the stale line's container ended. */
       readonly ended?: Timestamp;
-      /** How the engine finds names: `1.9` or `1.10`. */
+      /** The era that determines how the engine resolves names: `1.9` or `1.10`. */
       readonly era: string;
       readonly why: string;
     }
   /** The external store that multi-host networks need before swarm mode (TALK-4). */
   | {
       readonly hop: 'key-value store';
-      /** `consul://ADDRESS:PORT`. */
+      /** The store's URL, as `consul://ADDRESS:PORT`. */
       readonly store: string;
       readonly network: string;
       readonly name: string;
       readonly running: boolean;
-      /** Since when it runs, or does not. */
+      /** The time at which the store last started or stopped. */
       readonly since: Timestamp;
-      /** The node that asks can read and write it. */
+      /** True if the querying node can read and write the store. */
       readonly reachable: boolean;
-      /** The name is written down in it. */
+      /** True if the store contains the name. */
       readonly stored: boolean;
-      /** The node that has the name and could not write it down, since when. */
+      /** The node that has the name but couldn't write it to the store, and since when. */
       readonly waiting?: { readonly node: string; readonly since: Timestamp };
       readonly why: string;
     }
   | { readonly hop: 'answer'; readonly rcode: DnsRcode | 'silence'; readonly addresses: readonly string[] };
 
-/** One server that a resolver forwarded a question to, or did not. */
+/** One upstream server that a resolver tried or skipped when forwarding a query. */
 export interface DnsForwardAttempt {
   readonly server: string;
-  /** Whose network the question left from (DISC-30). */
+  /** The network namespace from which the query was sent (DISC-30). */
   readonly from: 'host' | 'container';
   readonly outcome: DnsRcode | 'silent' | 'unreachable' | 'skipped';
   readonly why?: string;
   readonly tookMilliseconds: number;
 }
 
-/** `POST /lab/dns` {from, name, type}. */
+/** Body of `POST /lab/dns`. */
 export interface LabDnsRequest {
-  /** Container: ID, ID prefix or name; or a task ID. */
+  /** The querying container's ID, ID prefix or name, or a task ID. */
   readonly from: string;
   readonly name: string;
   readonly type?: string;
@@ -236,66 +254,66 @@ export interface LabDnsResponse {
 }
 
 /**
- * `GET /lab/dns?from=&name=&type=`: what a container would be answered, asked so that no mark is left: no chance is
- * drawn, and nothing is written down.
+ * Response of `GET /lab/dns?from=&name=&type=`: the answer that a container would get. The lookup has no side effects:
+ * it draws no random numbers and records nothing.
  */
 export interface LabDnsLookup {
   readonly rcode: DnsRcode | 'silence';
-  /** In no particular order. */
+  /** The answer's records, in no particular order. */
   readonly answers: readonly DnsRecord[];
   readonly now: Timestamp;
   /**
-   * Until when the answer stays as it is, if nothing is done and nothing breaks; now or past while news is under way;
-   * absent: for good.
+   * The time until which the answer stays the same, barring requests and faults. Now or earlier while gossip is under
+   * way; absent if the answer won't change.
    */
   readonly steadyUntil?: Timestamp;
-  /** As in `LabDnsResponse`, with `explain=true`. */
+  /** The causes of a wrong or missing answer, if the request has `explain=true`. */
   readonly troubles?: readonly Trouble[];
 }
 
-/** Body of `POST /lab/resolvers`: a container's resolver is opened on a loopback port, for UDP and TCP. */
+/** Body of `POST /lab/resolvers`, which opens a container's resolver on a loopback port, for UDP and TCP. */
 export interface LabOpenResolver {
-  /** Container: ID, ID prefix or name; a task ID; `service.slot`; or a service, for its first running task. */
+  /** A container's ID, ID prefix or name; a task ID; `service.slot`; or a service, meaning its first running task. */
   readonly container: string;
-  /** Only this one of the container's networks is looked in. */
+  /** Restricts lookups to this network of the container. */
   readonly network?: string;
-  /** `127.0.0.1:PORT` or `127.0.0.1:0` (any port); the latter when absent. */
+  /** The listening address, `127.0.0.1:PORT`. The default is `127.0.0.1:0` (any port). */
   readonly address?: string;
 }
 
 /** An open resolver (`GET /lab/resolvers`); `DELETE /lab/resolvers/{id}` closes it. */
 export interface LabResolver {
   readonly id: string;
-  /** As it was asked for. */
+  /** The container, as named in the request that opened the resolver. */
   readonly container: string;
   readonly network?: string;
-  /** `127.0.0.1:PORT`, UDP and TCP. */
+  /** The listening address `127.0.0.1:PORT`, for UDP and TCP. */
   readonly address: string;
-  /** Who answers now; absent while there is no such container that runs. */
+  /** The container that currently answers. Absent while no matching container runs. */
   readonly answering?: { readonly id: string; readonly name: string; readonly node: string };
 }
 
 /** `GET|PUT /lab/upstream`: the DNS servers outside of the cluster. */
 export interface LabUpstream {
-  /** They answer; nobody listens there (clients are told at once); or what they are asked is lost. */
+  /** `on`: the servers answer. `off`: queries are refused at once. `silent`: queries are lost. */
   readonly mode: 'on' | 'off' | 'silent';
   readonly latencyMilliseconds: number;
-  /** Addresses at which they answer. */
+  /** The IP addresses of the upstream servers. */
   readonly servers: readonly string[];
-  /** Whether they answer with the AA flag (DISC-27). */
+  /** True if the upstream servers set the AA flag (DISC-27). */
   readonly authoritative: boolean;
-  /** All names that exist; other names get NXDOMAIN. */
+  /** All records of the upstream servers. Other names get NXDOMAIN. */
   readonly records: readonly LabUpstreamRecord[];
-  /** Names that are answered otherwise. */
+  /** Names whose queries fail, each with its kind of failure. */
   readonly failures: Readonly<Record<string, 'SERVFAIL' | 'REFUSED' | 'silence'>>;
 }
 
 export interface LabUpstreamRecord {
   readonly name: string;
   readonly type: string;
-  /** Seconds; 300 when absent. */
+  /** The record's time to live in seconds; the default is 300. */
   readonly ttl?: number;
-  /** As in a zone file: `203.0.113.10`, `10 mail.example.test.`, `"text"`. */
+  /** The data in zone file syntax: `203.0.113.10`, `10 mail.example.test.`, `"text"`. */
   readonly data: string;
 }
 
@@ -309,7 +327,10 @@ export type FilterName =
   | 'MaxReplicas'
   | 'Volumes';
 
-/** One node against one filter: `value` is what was looked at, in words of the field ("availability drain", "1.5 of 2 CPUs free"). */
+/**
+ * One scheduler filter's result for one node. `value` describes the checked property, such as "availability drain" or
+ * "1.5 of 2 CPUs free".
+ */
 export interface FilterVerdict {
   readonly filter: FilterName;
   readonly enabled: boolean;
@@ -317,20 +338,23 @@ export interface FilterVerdict {
   readonly value?: string;
 }
 
-/** Where a node stood when the group was ranked (SCHED-40). */
+/** The counts by which the scheduler ranked a node for a task group (SCHED-40). */
 export interface NodeRank {
   readonly recentFailures: number;
   readonly serviceTasks: number;
   readonly totalTasks: number;
 }
 
-/** `GET /lab/tasks/{id}/explain`: every node times every filter, and why the chosen one was chosen. */
+/**
+ * Response of `GET /lab/tasks/{id}/explain`: each filter's result for each node, and the reason for the scheduler's
+ * choice.
+ */
 export interface TaskExplanation {
   readonly taskID: string;
   readonly serviceID: string;
   readonly at: Timestamp;
   readonly outcome: 'assigned' | 'confirmed' | 'pending' | 'not scheduled';
-  /** The engine's own text (`no suitable node (...)`), or what else holds the task. */
+  /** The engine's own message (`no suitable node (...)`), or another reason why the task waits. */
   readonly message: string;
   readonly nodes: readonly {
     readonly nodeID: string;
@@ -338,7 +362,7 @@ export interface TaskExplanation {
     readonly verdicts: readonly FilterVerdict[];
     readonly eligible: boolean;
     readonly rank?: NodeRank;
-    /** Branch of the spread preferences, outermost first. */
+    /** The node's label values for the spread preferences, outermost first. */
     readonly branch?: readonly string[];
   }[];
   readonly chosen?: {
@@ -352,68 +376,73 @@ export interface TaskExplanation {
       | 'spread preference'
       | 'preassigned';
   };
-  /** What would change a pending task's fate. */
+  /** Suggested changes that would let a pending task be scheduled. */
   readonly remedies: readonly string[];
 }
 
 /**
- * What goes over the cables between machines: the managers' orders and the nodes' heartbeats (port 2377), the gossip
- * (7946), packets between containers (VXLAN, 4789), and those of encrypted networks alone (ESP).
+ * A kind of traffic between machines: managers' assignments and nodes' heartbeats (port 2377), gossip (7946),
+ * containers' packets (VXLAN, 4789), or only the packets of encrypted networks (ESP).
  */
 export type LabPlane = 'control' | 'gossip' | 'data' | 'esp';
 
-/** A machine runs, but doesn't reach the others: by its cable, or on one plane only. */
+/** A fault: a machine runs but can't reach the others, on all planes or only on `plane`. */
 export interface LabCut {
   readonly kind: 'cut';
   readonly node: string;
   readonly plane?: LabPlane;
-  /** It misses only these machines. The gossip finds a way around them. */
+  /** Limits the cut to the paths to these machines. Gossip routes around such a cut. */
   readonly from?: readonly string[];
-  /** The program on the machine that made the cut. Such a cut ends when the machine loses its power, unless it `lasts`. */
+  /**
+   * The program on the machine that made the cut. Such a cut ends when the machine loses power, unless `lasts` is set.
+   */
   readonly by?: string;
   readonly lasts?: boolean;
-  /** It closes only this port of UDP, and doesn't harm a swarm with another `DataPathPort`. */
+  /** Limits the cut to this UDP port, so a swarm with another `DataPathPort` is unaffected. */
   readonly port?: number;
 }
 
-/** Whether a cut is between two machines. */
+/** Returns true if a cut separates the two machines. */
 export const isBetween = ({ node, from }: Pick<LabCut, 'node' | 'from'>, a: string, b: string): boolean =>
   a !== b && (node === a || node === b) && (from?.includes(node === a ? b : a) ?? true);
 
-/** A machine keeps the rules of `iptables` there, until it loses its power. */
+/** The file in which a machine keeps its `iptables` rules until it loses power. */
 export const filterFile = '/run/iptables/filter';
 
-/** Body of `POST /lab/faults`: what is broken. Nodes are named by host name or node ID. */
+/** Body of `POST /lab/faults`: the fault to inject. Nodes are named by host name or node ID. */
 export type LabFaultRequest =
   /**
-   * The machine has no power. With `engine`, only its engine has ended, in good order or not: its containers are stopped
-   * in good order, by then or when it comes back.
+   * The machine has no power. With `engine`, only its engine was stopped or killed; its containers are stopped
+   * gracefully, either then or when the engine returns.
    */
   | { readonly kind: 'node down'; readonly node: string; readonly engine?: 'stopped' | 'killed' }
   | LabCut
   | LabPacketLimit
-  /** The node's card computes wrong checksums for VXLAN, until `ethtool` takes that work from it. */
+  /** The node's network card computes wrong checksums for VXLAN, until `ethtool` turns offloading off. */
   | { readonly kind: 'checksum offload'; readonly node: string }
   /** The node's kernel lacks IPVS, until `modprobe` loads it. The node refuses virtual IPs and ports of the routing mesh. */
   | { readonly kind: 'no ipvs'; readonly node: string }
-  /** A task's container ends, and a node keeps its records until its engine starts again. Without `node`, all nodes do. */
+  /**
+   * A task's container ends, and a node keeps its DNS records until the node's engine restarts. Without `node`, all
+   * nodes keep them.
+   */
   | { readonly kind: 'stale record'; readonly container: string; readonly node?: string }
-  /** The groups do not reach one another; nodes in no group stay with the first. */
+  /** The groups of nodes can't reach one another. Unlisted nodes belong to the first group. */
   | { readonly kind: 'partition'; readonly groups: readonly (readonly string[])[]; readonly plane?: LabPlane }
-  /** A share of the packets gets lost: on every way, or on those to and from one node. 1 to 99 percent. */
+  /** Between 1 and 99 percent of packets are lost, on all paths or only to and from one node. */
   | {
       readonly kind: 'packet loss';
       readonly percent: number;
       readonly node?: string;
       readonly plane?: 'gossip' | 'data';
     }
-  /** The machine takes `factor` times as long to pull, make and start containers. 1 to 1000. */
+  /** The machine takes `factor` (1 to 1000) times as long to pull images and to create and start containers. */
   | { readonly kind: 'slow node'; readonly node: string; readonly factor: number }
-  /** The registry answers `factor` times as slowly. 1 to 1000. */
+  /** The registry responds `factor` (1 to 1000) times as slowly. */
   | { readonly kind: 'slow pulls'; readonly factor: number }
-  /** Pulls of an image fail with a message: by default that it is not there. */
+  /** Pulls of an image fail with a message, by default that the image wasn't found. */
   | { readonly kind: 'failing pull'; readonly image: string; readonly message?: string }
-  /** A container's first process ends, once; 1 when no exit code is given. It is over at once and not listed. */
+  /** A container's main process exits once, by default with code 1. This fault ends immediately and isn't listed. */
   | { readonly kind: 'crash'; readonly container: string; readonly exitCode?: number }
   /** A container's health check fails. */
   | { readonly kind: 'unhealthy'; readonly container: string }
@@ -424,111 +453,120 @@ export type LabFaultRequest =
   /** The external key-value store of an era before swarm mode is stopped (TALK-4). */
   | { readonly kind: 'key-value store down' };
 
-/** A fault that is there now; `DELETE /lab/faults/{id}` heals it. */
+/** An active fault. `DELETE /lab/faults/{id}` heals it. */
 export type LabFault = LabFaultRequest & { readonly id: string; readonly since: Timestamp };
 
-/** A container of any node, for choosing who asks (`GET /lab/containers`). */
+/** A container on any node, listed by `GET /lab/containers` so that a user can choose the sender of a query. */
 export interface LabContainer {
   readonly id: string;
   readonly name: string;
-  /** Host name of its node. */
+  /** The host name of the container's node. */
   readonly node: string;
   readonly image: string;
   readonly state: string;
   readonly networks: readonly string[];
-  /** When it began a program besides its image's own whose doings aren't simulated; absent where it publishes a port. */
+  /**
+   * The time at which the container started an unsimulated program besides its image's own. Absent if the container
+   * publishes a port.
+   */
   readonly unknownSince?: Timestamp;
-  /** It runs, and its server doesn't listen yet. */
+  /** True if the container runs but its server doesn't listen yet. */
   readonly isStarting?: true;
-  /** It runs, and seems to end by itself. */
+  /** True if the container runs and is expected to exit by itself. */
   readonly isPassing?: true;
 }
 
 /** A machine of the simulation, in a swarm or not (`GET /lab/nodes`). */
 export interface LabNode {
-  /** The name that the machine was made with. Requests name it so. */
+  /** The machine's original name, by which requests identify it. */
   readonly Hostname: string;
   /** The machine's new name, after a user renamed it. */
   readonly renamed?: string;
   readonly Address: string;
-  /** A further address of its own, which it told its swarm. */
+  /** An additional address of the machine, which it advertises to its swarm. */
   readonly advertised?: string;
-  /** The addresses that `netplan apply` gave it, as `10.0.0.2/24`. */
+  /** The addresses that `netplan apply` gave the machine, such as `10.0.0.2/24`. */
   readonly moreAddresses?: readonly string[];
-  /** The text of `notesFile` on its disk. */
+  /** The contents of `notesFile` on the machine's disk. */
   readonly notes?: string;
-  /** The text of `bootMark` on its disk, which changes with each start. */
+  /** The contents of `bootMark` on the machine's disk, which change with each boot. */
   readonly booted?: string;
-  /** The text of `vagrantNameFile` on its disk. */
+  /** The contents of `vagrantNameFile` on the machine's disk. */
   readonly vagrantName?: string;
-  /** Its ID in the swarm, absent outside. */
+  /** The machine's node ID. Absent if it isn't in a swarm. */
   readonly ID?: string;
   readonly isManager?: boolean;
-  /** The `DataPathPort` of its swarm, where that isn't the usual one. */
+  /** The `DataPathPort` of the machine's swarm, unless that is the default. */
   readonly dataPathPort?: number;
-  /** The simulation began with this machine, and with the swarm that it is in. */
+  /** True if the simulation began with this machine and its current swarm. */
   readonly isInitial?: boolean;
-  /** See `LabAddNode`. */
+  /** True for a VirtualBox machine with a NAT interface; see `LabAddNode`. */
   readonly hasNat?: boolean;
   readonly power: 'on' | 'off';
-  /** Tells how its engine ended, if the machine runs without it. `power` is `off` then. */
+  /** Set if the machine runs but its engine was stopped or killed. `power` is then `off`. */
   readonly engine?: 'stopped' | 'killed';
-  /** Where programs of this machine reach its engine, as in DOCKER_HOST, if anything listens there. */
+  /** The DOCKER_HOST value by which the user's programs reach this node's engine, if a listener is open. */
   readonly host?: string;
 }
 
-/** `GET /lab/images?name=...`: what the simulation knows of images, in the order of the names. */
+/** The simulation's knowledge of an image. `GET /lab/images?name=...` returns one per name, in order. */
 export interface LabImage {
   readonly name: string;
-  /** No one described it: it is assumed to work. */
+  /** True if the image has no description and is assumed to work. */
   readonly assumed: boolean;
-  /** It is a server, and its description has no lines of its log. */
+  /** True if the image is a server whose description has no log lines. */
   readonly lacksLog?: true;
 }
 
-/** `GET /lab/docker`: files of Docker's settings by their paths in the folder; true for a folder, null for one that was removed. */
+/**
+ * Response of `GET /lab/docker`: Docker's configuration files by relative path; true for a folder, null for a removed
+ * entry.
+ */
 export type LabDockerFolder = Readonly<Record<string, string | true | LabLink | null>>;
 
-/** `GET /lab/nodes/{id}/raft`: the text that a backup of a running manager finds in its log of raft. Other machines have none. */
+/** Response of `GET /lab/nodes/{id}/raft`: the raft log's text for a backup. Only a running manager has one. */
 export interface LabRaftLog {
   readonly log: string;
 }
 
-/** `GET /lab/nodes/{id}/processes`: a process of a container, as its machine sees it. `POST …/{pid}` {signal} gives it a signal. */
+/**
+ * A container's process as its machine sees it (`GET /lab/nodes/{id}/processes`). `POST …/{pid}` {signal} sends it a
+ * signal.
+ */
 export interface LabProcess {
   readonly pid: number;
   readonly parent: number;
   readonly user: string;
   readonly argv: readonly string[];
-  /** Microseconds since the epoch. */
+  /** The process's start time, in microseconds since the epoch. */
   readonly started: number;
-  /** The processors that a busy process wants, and those that it gets. */
+  /** The CPUs that a busy process demands, and the CPUs that it gets. */
   readonly load?: { readonly wanted: number; readonly got: number };
 }
 
-/** A network card as Linux names it: a machine has whichever its script was written for. */
+/** Matches Linux names of network cards. A simulated machine has whichever card a script names. */
 export const cardName = /^(?:lo|eth\d+|en[opsx]\w+|wl\w+|(?:bond|br|tailscale|tun|wg)\d+)$/;
 
-/** Each machine of VirtualBox has this address for its way out. */
+/** The address of every VirtualBox machine's outbound NAT interface. */
 export const natAddress = '10.0.2.15';
 
 /** Body of `POST /lab/nodes`. */
 export interface LabAddNode {
   readonly name?: string;
   readonly role?: 'worker' | 'manager';
-  /** False: it stays outside of the swarm, until somebody types `docker swarm join` there. */
+  /** If false, the machine stays outside the swarm until a user runs `docker swarm join` on it. */
   readonly join?: boolean;
-  /** Drawn when absent, like the address. */
+  /** The node ID and the address are generated if absent. */
   readonly nodeID?: string;
   readonly address?: string;
-  /** It is a machine of VirtualBox: `eth0` leads out with `natAddress`, and `eth1` has its own address. */
+  /** True for a VirtualBox machine: `eth0` leads out with `natAddress`, and `eth1` has the machine's own address. */
   readonly hasNat?: boolean;
-  /** `amd64` when absent. */
+  /** The default architecture is `amd64`. */
   readonly architecture?: Architecture;
   readonly cpus?: number;
   readonly memoryBytes?: number;
   readonly labels?: Labels;
   readonly genericResources?: readonly GenericResource[];
-  /** Volume and log drivers that the engine has besides its own. */
+  /** The engine's volume and log drivers besides the built-in ones. */
   readonly plugins?: readonly EnginePlugin[];
 }

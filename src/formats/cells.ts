@@ -1,7 +1,7 @@
 import { eastAsianWidth } from 'get-east-asian-width';
 
 const invisible = /^[\p{Mn}\p{Me}\p{Cf}\p{Cc}]$/u;
-// biome-ignore lint/suspicious/noControlCharactersInRegex: terminals are steered by them
+// biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences consist of them
 export const steering = /\x1b(?:\[[0-9;?]*[@-~]|\][^\x07\x1b]*(?:\x07|\x1b\\))/g;
 
 /** Returns the number of terminal cells that a code point takes. Terminals count each code point separately. */

@@ -3,7 +3,7 @@
  * value from a file, they could forge lines, clear the screen or issue commands to a build server.
  */
 
-// biome-ignore lint/suspicious/noControlCharactersInRegex: these are the ones to show
+// biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern finds characters to escape
 const hidden = /[\0-\x08\n-\x1F\x7F-\x9F\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069\uFEFF]|\p{Surrogate}/gu;
 const short: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r' };
 

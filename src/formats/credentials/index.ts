@@ -76,7 +76,7 @@ export const shownText = (text: string, hide = hidden, known = nothingKnown): st
   without(text, credentialsIn(text, known), hide);
 
 /** Matches terminal control sequences, also as escaped by JSON and Go. */
-// biome-ignore lint/suspicious/noControlCharactersInRegex: these are the ones to drop
+// biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern removes control sequences
 const colours = /(?:\x1b|\\u001[bB]|\\x1[bB]|\\033)(?:\[[\d;:?]*[A-Za-z]|\(B)/g;
 
 /**
