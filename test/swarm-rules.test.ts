@@ -862,7 +862,7 @@ describe('explanations', () => {
       outcome: 'not scheduled',
       message:
         'service web has pending allocations: network second is not allocated: invalid pool request: Pool overlaps with other one on this address space',
-      remedies: ['make the network second again with a subnet that no other network has'],
+      remedies: ['recreate the network second with a subnet that no other network has'],
     });
   });
 

@@ -30,7 +30,7 @@ export function allocationRemedies(store: Store, task: StoredTask, reason: strin
   if (reason.includes('Pool overlaps')) {
     return networks
       .filter(({ Allocated, Predefined }) => !Allocated && !Predefined)
-      .map(({ Spec }) => `make the network ${Spec.Name} again with a subnet that no other network has`);
+      .map(({ Spec }) => `recreate the network ${Spec.Name} with a subnet that no other network has`);
   }
   const full = fullNetwork(store, reason);
   if (full) return moreAddresses(full);
@@ -39,7 +39,7 @@ export function allocationRemedies(store: Store, task: StoredTask, reason: strin
   }
   if (reason.includes('ingress network is missing')) return ['create an ingress network'];
   if (reason.includes('address pool'))
-    return ['remove networks that are not needed, or give this one a subnet of its own'];
+    return ['remove networks that are not needed, or give this network its own subnet'];
   return [];
 }
 

@@ -57,7 +57,7 @@ export function remediesFor(task: Requirements, nodes: readonly PastNode[]): str
         break;
       }
       case 'MaxReplicas':
-        remedies.add(`raise the maximum of ${task.maxReplicas} replicas per node, or add a node`);
+        remedies.add(`raise the maximum replicas per node (now ${task.maxReplicas}), or add a node`);
         break;
       case 'Volumes': {
         const names = task.volumes.map(({ source }) => source).join(', ');

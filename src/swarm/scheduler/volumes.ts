@@ -101,7 +101,7 @@ export class VolumeSet {
     // A node that reports no topology can reach every volume.
     const own = csi?.AccessibleTopology;
     if (own && places.length > 0 && !places.some((place) => isWithin(own, place))) {
-      return `${Name} cannot be reached from here`;
+      return `${Name} is not accessible from this node`;
     }
     const uses = [...(this.#uses.get(volume.ID)?.values() ?? [])];
     if ((AccessMode?.Scope ?? 'single') === 'single' && uses.some(({ nodeID }) => nodeID !== node.ID)) {
@@ -111,9 +111,9 @@ export class VolumeSet {
       case 'none':
         return uses.length > 0 ? `${Name} is used by another task` : undefined;
       case 'readonly':
-        return mount.readOnly ? undefined : `${Name} can be read only`;
+        return mount.readOnly ? undefined : `${Name} allows only read-only mounts`;
       case 'onewriter':
-        return !mount.readOnly && uses.some(({ readOnly }) => !readOnly) ? `${Name} has a writer already` : undefined;
+        return !mount.readOnly && uses.some(({ readOnly }) => !readOnly) ? `${Name} already has a writer` : undefined;
       default:
         return undefined;
     }
