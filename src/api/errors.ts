@@ -49,12 +49,10 @@ export function listFaults(faults: readonly string[]): string {
   return faults.map((fault) => `* ${fault.replaceAll('\n', '\n\t')}`).join('\n');
 }
 
-/** Returns the message of any thrown value. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** Returns the function's result, or undefined if it throws. */
 export function attempt<T>(run: () => T): T | undefined {
   try {
     return run();

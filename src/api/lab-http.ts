@@ -58,7 +58,6 @@ export type Broken = 'stalled' | 'reset';
 export interface LabHolder {
   /** The host name of the container's machine. */
   readonly node: string;
-  /** The container's ID. */
   readonly container: string;
   /** The PID of the container's main process, which changes with each start. */
   readonly pid: number;
@@ -90,7 +89,6 @@ export interface LabHttpResponse {
   readonly held?: LabHolder;
   /** The node whose engine the request targets. The client must send it there itself. */
   readonly engine?: string;
-  /** True if the port uses TLS. */
   readonly secure?: boolean;
   readonly tls?: TlsAnswer;
   /** The reason the address was unreachable. Absent if packets are simply lost. */

@@ -40,7 +40,6 @@ export interface LabClock {
 
 /** A batch of recent changes: one line of the stream `GET /lab/changes`. */
 export interface LabChanges {
-  /** True if any node changed. */
   readonly nodes: boolean;
   /** IDs of the services that changed, or whose tasks changed. */
   readonly services: readonly string[];
@@ -218,9 +217,7 @@ export type DnsHop =
       readonly running: boolean;
       /** The time at which the store last started or stopped. */
       readonly since: Timestamp;
-      /** True if the querying node can read and write the store. */
       readonly reachable: boolean;
-      /** True if the store contains the name. */
       readonly stored: boolean;
       /** The node that has the name but couldn't write it to the store, and since when. */
       readonly waiting?: { readonly node: string; readonly since: Timestamp };
@@ -298,7 +295,6 @@ export interface LabUpstream {
   /** `on`: the servers answer. `off`: queries are refused at once. `silent`: queries are lost. */
   readonly mode: 'on' | 'off' | 'silent';
   readonly latencyMilliseconds: number;
-  /** The IP addresses of the upstream servers. */
   readonly servers: readonly string[];
   /** True if the upstream servers set the AA flag (DISC-27). */
   readonly authoritative: boolean;
@@ -460,7 +456,6 @@ export type LabFault = LabFaultRequest & { readonly id: string; readonly since: 
 export interface LabContainer {
   readonly id: string;
   readonly name: string;
-  /** The host name of the container's node. */
   readonly node: string;
   readonly image: string;
   readonly state: string;

@@ -66,7 +66,6 @@ export function isAnySubnet(subnet: string): boolean {
   return /^(?:0\.0\.0\.0|::)\/\d+$/.test(subnet);
 }
 
-/** The numbers of used and free addresses in a subnet. */
 export interface SubnetStatus {
   readonly IPsInUse: number;
   readonly DynamicIPsAvailable: number;

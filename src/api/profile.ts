@@ -146,7 +146,6 @@ export interface Profile {
   readonly failureEnd: string;
   /** A container's kernel memory can be limited (API-41). */
   readonly kernelMemory: boolean;
-  /** The machine that the engine runs on. */
   readonly host: Host;
   /** The available log drivers (SCHED-62). */
   readonly logDrivers: readonly string[];

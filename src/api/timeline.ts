@@ -33,7 +33,6 @@ export interface LabEvent {
   /** A request's method and route, such as `POST /services/{id}/update`. For other events, the state reached. */
   readonly action: string;
   readonly object?: LabEventObject;
-  /** The service that the event's task belongs to. */
   readonly service?: string;
   readonly cause?: LabCause;
   /** The engine's own message: an error, or the reason for refusing a request. */
@@ -88,18 +87,15 @@ export interface LabBranch {
 
 /** Response of `POST /lab/fork` {to}: the clock after the fork, and the branch that keeps the previous history. */
 export interface LabFork extends LabClock {
-  /** The ID of the branch that keeps the previous history. */
   readonly branch: string;
 }
 
-/** A task state and the time at which the task reached it. */
 export interface LabTaskStep {
   readonly at: Timestamp;
   readonly state: TaskState;
   readonly text?: string;
 }
 
-/** The history of one task. */
 export interface LabTaskPast {
   readonly id: string;
   /** The task's slot number; 0 for a global service's task. */
@@ -121,7 +117,6 @@ export interface LabServicePast {
   readonly removed?: Timestamp;
   /** Each spec that the service had, with the time at which it took effect. */
   readonly specs: readonly { readonly at: Timestamp; readonly version: number; readonly spec: ServiceSpec }[];
-  /** The state changes of the service's updates. */
   readonly updates: readonly { readonly at: Timestamp; readonly state: UpdateState; readonly text?: string }[];
   /** The service's tasks in order of creation. */
   readonly tasks: readonly LabTaskPast[];

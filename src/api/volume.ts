@@ -26,14 +26,12 @@ export interface ClusterVolumeSpec {
 
 export type PublishState = 'pending-publish' | 'published' | 'pending-node-unpublish' | 'pending-controller-unpublish';
 
-/** A cluster volume's publish state on one node. */
 export interface PublishStatus {
   readonly NodeID: string;
   readonly State: PublishState;
   readonly PublishContext?: Labels;
 }
 
-/** The driver's information about a volume that it created. */
 export interface ClusterVolumeInfo {
   readonly CapacityBytes?: number;
   readonly VolumeContext?: Labels;
@@ -48,7 +46,6 @@ export interface ClusterVolume extends Meta {
   readonly Info?: ClusterVolumeInfo;
 }
 
-/** A cluster volume as listed by `GET /volumes`. */
 export interface SwarmVolume {
   readonly ClusterVolume: ClusterVolume;
   readonly CreatedAt: Timestamp | string;
@@ -60,7 +57,6 @@ export interface SwarmVolume {
   readonly Scope: 'global';
 }
 
-/** A volume assigned to one of a task's mounts. */
 export interface VolumeAttachment {
   readonly ID: string;
   readonly Source: string;

@@ -1,4 +1,3 @@
-/** Returns true for an object with named fields, as in JSON and YAML. */
 export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 

@@ -34,7 +34,6 @@ export function marshal(value: unknown): string {
   return toJson(value, true);
 }
 
-/** Parses JSON, or returns undefined if it is invalid. */
 export function parsed(text: string): unknown {
   try {
     return JSON.parse(text);

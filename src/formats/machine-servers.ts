@@ -12,7 +12,6 @@ export const serverMark = (name: MachineServer): string => `/run/${name}.running
 
 /** A machine's web server, with the settings that it started with. */
 export interface StartedServer {
-  /** The path of the server's configuration file. */
   readonly file: string;
   readonly ports: readonly number[];
   /** The address to which each name or placeholder address in the configuration resolved at the start. */
@@ -39,7 +38,6 @@ interface Disk {
   read(path: string): string | undefined;
 }
 
-/** Returns the ports of a machine's running web servers. */
 export const serverPorts = (disk: Disk): { readonly name: MachineServer; readonly port: number }[] =>
   machineServers.flatMap((name) => {
     const mark = disk.read(serverMark(name));

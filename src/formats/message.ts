@@ -23,7 +23,6 @@ export function inWords(message: Message, translate: (text: string, ...values: (
   return translate(message.text, ...values);
 }
 
-/** Formats a message in English. */
 export function english(message: Message): string {
   return inWords(message, (text, ...values) =>
     text.replace(/\{(\d+)\}/g, (whole, index: string) => String(values[Number(index)] ?? whole)),

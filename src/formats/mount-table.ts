@@ -26,7 +26,6 @@ export const shareOptions = ({ address, isGluster, readOnly }: Share): string =>
 const escaped = (path: string): string => path.replaceAll(' ', '\\040');
 const unescaped = (path: string): string => path.replaceAll('\\040', ' ');
 
-/** Parses the NFS and GlusterFS shares in a mount table. */
 export const readShares = (text = ''): Share[] =>
   [...text.matchAll(/^(\S+) (\/\S+) (nfs4|fuse\.glusterfs) (ro,)?\S*addr=([\d.]+),root=(\/\S*)/gm)].map(
     ([, device, target, type, readOnly, address, source]) => ({

@@ -23,7 +23,6 @@ export const mountAround: typeof mountAt = (mounts, path) =>
     path,
   );
 
-/** Returns true if a path is the `.bashrc` of a home folder. */
 export const isBashrc = (path: string): boolean => /^\/(?:root|home\/[^/]+)\/\.bashrc$/.test(path);
 
 /** The file in which a manager keeps its swarm's objects. */
@@ -36,7 +35,6 @@ export const restoredMark = '/run/docker/swarm.restored';
 export const emptyBackupNote =
   '# This backup has no services, secrets or configs: stop docker for it, or make it with cp, tar, rsync or zip on the manager\n';
 
-/** Returns true if a path lies in a machine's folder of volumes. */
 export const isInVolume = (path: string): boolean => path.startsWith('/var/lib/docker/volumes/');
 
 /** Folders that are left out when the user's files are mounted, because no tutorial's container reads them. */

@@ -3,7 +3,6 @@ import type { PortConfig } from '../api';
 import { csvFields } from './csv';
 import { parseGoUint } from './go-numbers';
 
-/** A container port and the host address at which it is published. */
 export interface PortMapping {
   /** The container's port and protocol, such as `80/tcp`. */
   readonly port: string;

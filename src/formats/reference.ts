@@ -1,6 +1,5 @@
 import { DaemonError } from '../api/errors';
 
-/** A parsed image reference. */
 export interface Reference {
   /** The familiar repository name, without the default domain and `library/`. */
   readonly repository: string;

@@ -4,7 +4,6 @@ const wide =
 /** Matches combining and zero-width characters. */
 const combining = /[\p{Mn}\p{Me}\u200b-\u200f]/u;
 
-/** Returns the number of terminal columns that a text takes. */
 export function textWidth(text: string): number {
   if (/^[\x20-\x7e]*$/.test(text)) return text.length;
   let width = 0;

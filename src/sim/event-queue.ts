@@ -32,7 +32,6 @@ export class EventQueue {
   #sequence = 0;
   #live = 0;
 
-  /** The number of pending events. */
   get size(): number {
     return this.#live;
   }
@@ -59,13 +58,11 @@ export class EventQueue {
     if (this.#heap.length > 64 && this.#live * 2 < this.#heap.length) this.#compact();
   }
 
-  /** Returns the next event without removing it. */
   peek(): QueuedEvent | undefined {
     while (this.#heap.length > 0 && !this.#heap[0]!.run) this.#take();
     return this.#heap[0];
   }
 
-  /** Removes and returns the next event. */
   pop(): QueuedEvent | undefined {
     const event = this.peek();
     if (!event) return undefined;

@@ -45,7 +45,6 @@ export class GivenIds {
     return this.listener !== undefined || this.replays || this.#outOfStep.size > 0;
   }
 
-  /** True if there are recorded IDs to reuse. */
   get replays(): boolean {
     return this.#recorded.size > 0;
   }

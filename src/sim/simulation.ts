@@ -5,7 +5,6 @@ import { timestamp } from './time';
 
 /** A scheduled callback that can be cancelled. */
 export interface Timer {
-  /** The virtual time at which the callback runs. */
   readonly at: Micros;
   cancel(): void;
 }
@@ -29,7 +28,6 @@ export class Simulation {
     return this.#now;
   }
 
-  /** The current virtual time as an API timestamp. */
   get timestamp(): string {
     return timestamp(this.#now);
   }
@@ -73,7 +71,6 @@ export class Simulation {
     if (until > this.#now) this.#now = until;
   }
 
-  /** Runs the simulation for a duration of virtual time. */
   runFor(duration: Micros): void {
     this.runUntil(this.#now + duration);
   }

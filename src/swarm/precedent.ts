@@ -42,7 +42,6 @@ export function precedentOf(task: Subject, shared: readonly Trait[], outcome: Ou
   return { ...outcome, When: Object.fromEntries(shared.map((name) => [name, traits[name] ?? null])) };
 }
 
-/** Returns the first precedent that applies to a task. */
 export function precedentFor(task: Subject, precedents: readonly Precedent[] | undefined): Precedent | undefined {
   if (!precedents?.length) return undefined;
   const traits = traitsOf(task);

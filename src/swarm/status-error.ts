@@ -1,4 +1,3 @@
-/** The gRPC status codes of the managers' control API. */
 export type StatusCode =
   | 'InvalidArgument'
   | 'FailedPrecondition'

@@ -11,7 +11,6 @@ import type { Span } from './span';
 export type { Known };
 export { namesIn };
 
-/** The placeholder for a hidden credential. */
 export const hiddenValue = '(hidden)';
 
 /** Returns the text that replaces a credential. */

@@ -1,4 +1,3 @@
-/** A range of characters in a text. */
 export type Span = readonly [start: number, end: number];
 
 /** Sorts spans and merges those that touch or overlap. */

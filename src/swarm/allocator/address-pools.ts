@@ -10,7 +10,6 @@ export interface AddressPools {
     readonly subnet: string;
   };
   releasePool(id: string): void;
-  /** Returns a pool's address usage, keyed by its subnet. */
   usage(id: string): Readonly<Record<string, SubnetStatus>>;
   /**
    * Claims `wanted`, or the address after the last allocated one, and returns it in CIDR notation (ALLOC-22). An

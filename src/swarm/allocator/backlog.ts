@@ -27,7 +27,6 @@ export class Backlog {
     return this.#reasons.get(id);
   }
 
-  /** Returns the IDs of the networks and services that block tasks. */
   blockers(): string[] {
     return [...this.#waiting.keys()];
   }

@@ -11,10 +11,8 @@ const serialOption = 'com.docker.network.ipam.serial';
 const firstVxlanID = 4096;
 const lastVxlanID = 2 ** 24 - 1;
 
-/** The fields that the allocator writes into a network. */
 export type NetworkAllocation = Required<Pick<SwarmNetwork, 'IPAMOptions' | 'DriverState'>>;
 
-/** An allocated address, with the IDs needed to release it. */
 export interface HeldAddress {
   readonly networkID: string;
   readonly poolID: string;

@@ -43,7 +43,6 @@ function sameNumber(one: PortConfig, other: PortConfig): boolean {
   return (one.PublishedPort ?? 0) === (other.PublishedPort ?? 0);
 }
 
-/** Returns true if the allocator must choose the published port. */
 function isDynamic(port: PortConfig): boolean {
   return isIngressPort(port) && !port.PublishedPort;
 }

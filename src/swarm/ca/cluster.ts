@@ -30,7 +30,6 @@ export const defaultClusterSpec: Required<ClusterSpec> = {
   EncryptionConfig: { AutoLockManagers: false },
 };
 
-/** The data that a node provides when it creates or joins a swarm. */
 export interface EnteringNode {
   /** The node's ID; generated if absent. */
   readonly ID?: string;
@@ -41,7 +40,6 @@ export interface EnteringNode {
   readonly description?: NodeDescription;
 }
 
-/** The dependencies needed to create a cluster or add a node. */
 export interface ClusterContext {
   readonly store: Store;
   readonly random: Random;

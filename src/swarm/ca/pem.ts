@@ -1,6 +1,5 @@
 import { fromBase64 } from '../../sim/base64';
 
-/** One block of a PEM text, such as a certificate or a key. */
 export interface PemBlock {
   readonly label: string;
   /** The block's contents in base64, without whitespace. */

@@ -35,7 +35,6 @@ export class RootRotation implements ControlLoop {
   #target: string | undefined;
   #begun: Micros = 0;
   #look: Timer | undefined;
-  /** The nodes that were asked to renew their certificate. */
   readonly #told = new Set<string>();
   /** The timers of nodes that are about to report new TLS information. */
   readonly #busy = new Map<string, Timer>();

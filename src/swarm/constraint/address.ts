@@ -10,7 +10,6 @@ function parseAddress(text: string): Address | undefined {
   return address.isIPv4MappedAddress() ? address.toIPv4Address() : address;
 }
 
-/** Parses a subnet into its address and prefix length. */
 function parseSubnet(text: string): { readonly base: Address; readonly bits: number } | undefined {
   const match = /^(.+)\/(\d{1,3})$/.exec(text);
   const base = match && parseAddress(match[1]!);

@@ -10,7 +10,6 @@ export interface Constraint {
   readonly value: string;
 }
 
-/** The node fields that constraints can test. */
 export type ConstrainedNode = Pick<StoredNode, 'ID' | 'Role' | 'Spec' | 'Description' | 'Status'>;
 
 const operators: readonly ConstraintOperator[] = ['==', '!='];
@@ -94,7 +93,6 @@ function label(labels: Readonly<Record<string, string>> | undefined, name: strin
   return labels && Object.hasOwn(labels, name) ? labels[name]! : '';
 }
 
-/** Formats a constraint as on a command line. */
 export function constraintText(constraint: Constraint): string {
   return `${constraint.key}${constraint.operator}${constraint.value}`;
 }

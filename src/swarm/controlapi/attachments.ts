@@ -44,7 +44,6 @@ export function attachNetwork(context: ControlAPIContext, request: AttachmentReq
   );
 }
 
-/** Removes a standalone container's attachment task. */
 export function detachNetwork(context: ControlAPIContext, taskID: string): void {
   required(context, 'task', taskID);
   write(context, taskID, (tx) => tx.remove('task', taskID));

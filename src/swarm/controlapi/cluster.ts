@@ -6,7 +6,6 @@ import type { ControlAPIContext } from './context';
 import { versionOf, write } from './context';
 import { invalid } from './names';
 
-/** The tokens and keys that `POST /swarm/update` should rotate. */
 export interface Rotation {
   readonly workerToken?: boolean;
   readonly managerToken?: boolean;

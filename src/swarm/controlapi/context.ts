@@ -7,7 +7,6 @@ import type { TaskCounts } from './service-statuses';
 
 /** The control API's interface to raft. */
 interface Membership {
-  /** Returns true if the node is a raft member. */
   isMember(nodeID: string): boolean;
   /** Returns true if a quorum stays reachable without this node (CTRL-21). */
   canRemoveMember(nodeID: string): boolean;

@@ -20,7 +20,6 @@ export function validateObjectName(name: string | undefined): void {
   }
 }
 
-/** Returns an InvalidArgument error. */
 export function invalid(desc: string): StatusError {
   return new StatusError('InvalidArgument', desc);
 }

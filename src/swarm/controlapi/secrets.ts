@@ -76,7 +76,6 @@ function checkSize(kind: string, data: string | undefined, limit: number): void 
   if (size === 0 || size >= limit) throw invalid(`${kind} data must be larger than 0 and less than ${limit} bytes`);
 }
 
-/** Returns the decoded size of a base64 text in bytes. */
 function sizeOfBase64(text: string): number {
   return Math.floor((text.replace(/[=\s]+/g, '').length * 3) / 4);
 }
@@ -93,7 +92,6 @@ function checkLabelsOnly(before: SecretSpec, now: SecretSpec): void {
   if (renamed || rewritten) throw invalid('only updates to Labels are allowed');
 }
 
-/** Returns the names of the services whose spec refers to a secret or config. */
 function usersOf(store: Store, list: 'Secrets' | 'Configs', member: 'SecretID' | 'ConfigID', id: string): string[] {
   const names: string[] = [];
   for (const { Spec } of store.all('service')) {

@@ -43,7 +43,6 @@ export function incrementalAssignments(
 
 const noReferences = { secrets: [], configs: [] };
 
-/** Returns the distinct secrets and configs that the tasks refer to. */
 function references(store: Store, tasks: readonly StoredTask[]): Pick<Assignments, 'secrets' | 'configs'> {
   if (store.count('secret') + store.count('config') === 0) return noReferences;
   const secrets = new Map<string, Secret>();

@@ -43,7 +43,6 @@ export class AssignmentStream {
     else if (this.#held) this.#missed = true;
   }
 
-  /** Sends the complete set of assignments, unless it was already sent. */
   begin(): void {
     if (this.#begun || this.#ended) return;
     this.#begun = true;

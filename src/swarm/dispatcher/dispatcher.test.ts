@@ -90,7 +90,6 @@ function join(id: string, agent: Agent = new TestAgent()): Session {
   return session;
 }
 
-/** Starts the dispatcher and registers one node. */
 function one(): { agent: TestAgent; session: Session } {
   addNode('n1');
   dispatcher.start();

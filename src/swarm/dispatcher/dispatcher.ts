@@ -41,11 +41,8 @@ interface NodeSession extends Session {
   closed: boolean;
 }
 
-/** The dispatcher's stored state. */
 export interface StoredDispatcher {
-  /** The IDs of unreachable nodes. */
   readonly unreachable: readonly string[];
-  /** The open sessions by node ID. */
   readonly sessions: Readonly<Record<string, StoredSession>>;
   /** For each DOWN node's ID, the time at which its tasks become ORPHANED. */
   readonly down: Readonly<Record<string, Micros>>;
@@ -59,14 +56,12 @@ export interface StoredSession {
   readonly expiresAt?: Micros;
   /** True if the agent may not have received all assignments. */
   readonly behind?: boolean;
-  /** True if the agent closed the session. */
   readonly closed?: boolean;
 }
 
 /** A no-op agent for restored sessions that were already closed. */
 const nobody: Agent = { assign: () => {}, nodeChanged: () => {}, sessionEnded: () => {} };
 
-/** A pending update of a node object. */
 interface NodeUpdate {
   readonly description: NodeDescription;
   /** The address from the node's registration. If set, the node becomes READY (ORCH-105). */

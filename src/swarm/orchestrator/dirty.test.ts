@@ -19,7 +19,6 @@ function setUp(): { service: StoredService; task: StoredTask; swarm: FakeSwarm }
   return { swarm, service: swarm.service(id), task: swarm.live(id)[0]! };
 }
 
-/** Returns the service with a changed spec and a newer spec version. */
 function changed(service: StoredService, change: Partial<ServiceSpec>): StoredService {
   return { ...service, SpecVersion: { Index: service.SpecVersion.Index + 5 }, Spec: { ...service.Spec, ...change } };
 }

@@ -7,9 +7,7 @@ import { sameSpec } from './spec-equality';
 
 interface Comparison {
   readonly same: boolean;
-  /** True if the task specs differ only in `Placement`. */
   readonly onlyPlacement: boolean;
-  /** True if the task specs differ only in `PullOptions`. */
   readonly onlyLogin: boolean;
 }
 

@@ -21,7 +21,6 @@ export function constraintsOf(expressions: readonly string[] | undefined): Const
   }
 }
 
-/** Returns true if a node meets a service's current placement constraints. */
 export function meetsConstraints(spec: ServiceSpec, node: StoredNode): boolean {
   const constraints = constraintsOf(spec.TaskTemplate.Placement?.Constraints);
   return constraints.length === 0 || nodeMatches(constraints, node);

@@ -126,7 +126,6 @@ function apply(swarm: FakeSwarm, step: Step): void {
   }
 }
 
-/** Runs a history and checks that no task's state ever goes back. */
 function play(seed: number, steps: readonly Step[]): FakeSwarm {
   const swarm = new FakeSwarm({ seed });
   for (const name of nodes) swarm.addNode(name);

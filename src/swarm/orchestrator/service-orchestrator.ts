@@ -25,7 +25,6 @@ export abstract class ServiceOrchestrator implements ControlLoop {
     this.updates = new UpdateSupervisor(context, this.restarts);
   }
 
-  /** Returns true if a service has this orchestrator's mode. */
   protected abstract isOwn(service: StoredService | undefined): service is StoredService;
   /** Checks the existing tasks when a new leader starts (ORCH-59). */
   protected abstract checkTasks(): void;
@@ -52,7 +51,6 @@ export abstract class ServiceOrchestrator implements ControlLoop {
     this.toRestart.clear();
   }
 
-  /** Queues a created or changed service of this mode for reconciliation. */
   protected serviceChanged({ ID }: StoredService): void {
     this.toReconcile.add(ID);
   }

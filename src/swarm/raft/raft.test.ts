@@ -17,7 +17,6 @@ let raft: Raft;
 let roles: RoleManager;
 let log: string[];
 
-/** Creates an empty store and its raft. */
 function begin(seed: number): void {
   sim = new Simulation({ seed, start: 0 });
   store = new Store(sim, { freeze: true });
@@ -59,7 +58,6 @@ function wish(id: string, Role: NodeRole): void {
   store.update((tx) => tx.update('node', { ...node(id), Spec: { ...node(id).Spec, Role } }));
 }
 
-/** Creates a swarm of `count` managers, with m1 as the leader. */
 function managers(count: number): string[] {
   const ids = Array.from({ length: count }, (_, index) => `m${index + 1}`);
   raft.bootstrap('m1', '10.0.0.1:2377');

@@ -23,10 +23,8 @@ interface Member {
   awaySince?: Micros;
 }
 
-/** The stored state of the raft cluster. */
 export interface StoredRaft {
   readonly members: readonly Readonly<Member>[];
-  /** The managers that `--force-new-cluster` left behind. */
   readonly lost: readonly string[];
   readonly leader?: string;
   /** The time from which the managers know that they have no leader. */
@@ -52,7 +50,6 @@ export class Raft {
   /** The managers that `--force-new-cluster` left behind. */
   readonly #lost = new Set<string>();
   #leader: string | undefined;
-  /** The time from which the managers know that they have no leader; undefined while they have one. */
   #leaderlessFrom: Micros | undefined;
   #election: Timer | undefined;
   #stepDown: Timer | undefined;

@@ -44,7 +44,6 @@ export function firstFrom(start: number, a: Bits, b: Bits, skip?: Bits): number 
   return -1;
 }
 
-/** Returns the number of indexes in the set. */
 export function sizeOf(bits: Bits): number {
   let size = 0;
   for (const word of bits) for (let rest = word; rest !== 0; rest &= rest - 1) size++;

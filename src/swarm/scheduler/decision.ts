@@ -2,7 +2,6 @@ import type { Micros } from '../../sim';
 import type { NodeSet } from './node-set';
 import type { Requirements } from './requirements';
 
-/** The data shared by all decisions of one scheduler run. */
 export interface Run {
   readonly at: Micros;
   /** The node set that the run used. Each new leader has its own. */

@@ -15,7 +15,6 @@ export class Failures {
     return this.#groups.size === 0;
   }
 
-  /** The number of recorded failures. */
   get size(): number {
     let size = 0;
     for (const nodes of this.#groups.values()) for (const times of nodes.values()) size += times.length;

@@ -11,7 +11,6 @@ export interface Filter {
   readonly name: FilterName;
   /** True if the filter reads only the node object, so its result holds until the node changes. */
   readonly fixed: boolean;
-  /** Returns true if the filter applies to the task. */
   enabled(task: Requirements): boolean;
   /**
    * Returns true if the node passes. `serviceTasks` counts the service's active tasks on the node. Call it only if the
@@ -186,7 +185,5 @@ export const filters: readonly Filter[] = [
   volumes,
 ];
 
-/** The filters that depend only on the node object. */
 export const fixedFilters = filters.filter((filter) => filter.fixed);
-/** The filters that depend on the tasks already on a node. */
 export const heldFilters = filters.filter((filter) => !filter.fixed);

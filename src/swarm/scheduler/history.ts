@@ -32,7 +32,6 @@ export class History {
   #nodes = new Int32Array(1024);
   #references: unknown[] = [];
   #dropped = 0;
-  /** The number of tasks that currently hold resources. */
   #holding = 0;
 
   constructor(least = 2 ** 16) {
@@ -44,7 +43,6 @@ export class History {
     return this.#dropped + this.#references.length;
   }
 
-  /** Returns true if the log still reaches back to `position`. */
   reaches(position: number): boolean {
     return position >= this.#dropped;
   }

@@ -15,7 +15,6 @@ export interface Level {
 export class LoadOrder {
   /** The non-empty levels, in ascending order of task count. */
   readonly #levels: Level[] = [];
-  /** Empty levels, kept for reuse. */
   readonly #spare: Level[] = [];
   #words = 4;
 

@@ -12,7 +12,6 @@ export interface NodeView {
   readonly usedGeneric: ReadonlyMap<string, number>;
   /** The number of tasks that hold each host port. It can exceed one for tasks placed by an earlier leader. */
   readonly hostPorts: ReadonlyMap<string, number>;
-  /** The swarm's cluster volumes in their current state. */
   readonly volumes: VolumeSet;
 }
 

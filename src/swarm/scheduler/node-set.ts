@@ -57,7 +57,6 @@ export class NodeSet {
     return this.history.position + this.#volumeChanges;
   }
 
-  /** The number of words in a bit set of all nodes. */
   get words(): number {
     return (this.nodes.length >>> 5) + 1;
   }
@@ -110,7 +109,6 @@ export class NodeSet {
     return true;
   }
 
-  /** Records that cluster volumes or their use changed. */
   volumesChanged(): void {
     this.#volumeChanges++;
   }

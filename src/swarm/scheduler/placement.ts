@@ -4,9 +4,7 @@ import type { NodeInfo } from './node-info';
 export interface Walk {
   /** Returns the next best node, each only once, or undefined at the end. */
   next(): NodeInfo | undefined;
-  /** Returns true if the node still passes the filters. */
   passes(info: NodeInfo): boolean;
-  /** Returns true if the first node currently ranks strictly better than the second. */
   better(a: NodeInfo, b: NodeInfo): boolean;
   /** Assigns the group's next task to the node. Returns false if no task is left. */
   assign(info: NodeInfo): boolean;

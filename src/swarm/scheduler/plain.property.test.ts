@@ -194,7 +194,6 @@ class Pair {
     this.cluster.start();
   }
 
-  /** Ends a task in both schedulers. */
   end(id: string, state: 'complete' | 'failed'): void {
     const { plain, cluster } = this;
     const task = plain.tasks.get(id)!;

@@ -20,7 +20,6 @@ export function compareRank(a: NodeInfo, b: NodeInfo, poor: ReadonlyMap<number, 
   return a.activeTasks - b.activeTasks;
 }
 
-/** Returns true if node `a` currently ranks strictly better than `b`. */
 export function isBetter(ranking: Ranking, a: NodeInfo, b: NodeInfo): boolean {
   return compareRank(a, b, ranking.poor, ranking.load) < 0;
 }

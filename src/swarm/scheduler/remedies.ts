@@ -102,7 +102,6 @@ function satisfyConstraint(task: Requirements, node: NodeView): string | undefin
   return `change the constraint ${key}${operator}${value}, or add a node that satisfies it`;
 }
 
-/** Returns true if the node would have enough resources if it were empty. */
 function isLargeEnough({ footprint }: Requirements, { node }: PastNode): boolean {
   const { NanoCPUs = 0, MemoryBytes = 0 } = node.Description?.Resources ?? {};
   return (

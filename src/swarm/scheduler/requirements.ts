@@ -27,7 +27,6 @@ export interface Footprint {
   readonly hostPorts: readonly string[];
 }
 
-/** The shared footprint of tasks that occupy nothing. */
 export const noFootprint: Footprint = { nanoCPUs: 0, memoryBytes: 0, generic: [], hostPorts: [] };
 
 /** The properties of a task that the filters and the ranking use. Tasks with equal requirements share one object. */
@@ -40,7 +39,6 @@ export interface Requirements {
   readonly constraints: readonly Constraint[];
   readonly platforms: readonly Platform[];
   readonly maxReplicas: number;
-  /** Mounts of cluster volumes. */
   readonly volumes: readonly ClusterMount[];
   /** Descriptors of the spread preferences, outermost first. */
   readonly preferences: readonly string[];
@@ -97,7 +95,6 @@ function isAlike(one: StoredTask, other: StoredTask): boolean {
   );
 }
 
-/** Returns a task's requirements on its node. */
 export function requirementsOf(task: StoredTask): Requirements {
   if (!task.Spec.Placement && !task.NetworksAttachments) return readRequirements(task);
   const last = lastRead.get(task.Spec);
@@ -156,7 +153,6 @@ const noAttachments: readonly NetworkAttachment[] = [];
 const noVolumes: readonly ClusterMount[] = [];
 const noPlugins: PluginNeeds = { needs: [], enabled: false };
 
-/** The requirements of a task that suits any node. */
 export const noRequirements: Requirements = {
   footprint: noFootprint,
   plugins: noPlugins.needs,

@@ -92,7 +92,6 @@ class Naive {
   place(wished: Wish, service: string, ids: readonly string[]): void {
     const all = this.nodes.map((_, index) => index);
     const suitable = all.filter((index) => this.active[index] && ['', this.nodes[index]!.zone].includes(wished.zone));
-    // The first node is the last to get a second task.
     const order = ids.length > suitable.length ? all.sort((a, b) => turnOf(a, suitable) - turnOf(b, suitable)) : all;
     const list = order
       .filter((index) => this.passes(wished, service, index))

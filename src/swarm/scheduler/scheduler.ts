@@ -64,11 +64,8 @@ export class Scheduler implements ControlLoop {
   #nodeWatch: Watch | undefined;
   /** The current run's time as an API timestamp. */
   #timestamp = '';
-  /** Nodes that changed since the last run. */
   readonly #changedNodes = new Set<string>();
-  /** The changed tasks that wait to be written. */
   #writes: StoredTask[] = [];
-  /** The store places of the tasks in `#writes`. */
   #places: number[] = [];
   /**
    * The tasks that the scheduler assigned, in order, so that it can skip its own changes when the watch reports them.

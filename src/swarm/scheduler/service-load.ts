@@ -26,7 +26,6 @@ export class ServiceLoad {
     this.id = id;
   }
 
-  /** Number of nodes with active tasks. */
   get size(): number {
     if (this.#counts) return this.#counts.size;
     return this.#tasks > 0 ? 1 : 0;
@@ -60,7 +59,6 @@ export class ServiceLoad {
     }
   }
 
-  /** Returns the indexes of the nodes that have the service's tasks. */
   indexes(): Iterable<number> {
     if (this.#counts) return this.#counts.keys();
     return this.#tasks > 0 ? [this.#node] : [];

@@ -44,7 +44,6 @@ interface Growing {
   readonly children: Map<string, Growing>;
 }
 
-/** Builds the spread tree of all nodes. */
 export function spreadTree(set: NodeSet, load: ServiceLoad, readers: ((node: StoredNode) => string)[]): Branch {
   const grow = (): Growing => ({ tasks: 0, nodes: new Uint32Array(set.words), children: new Map() });
   const root = grow();

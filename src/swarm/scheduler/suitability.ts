@@ -23,7 +23,6 @@ export class Suitability {
   /** The requirements of the last query, which the next query often repeats. */
   #last: Requirements | undefined;
   #lastKnown: Remembered | undefined;
-  /** Indexes of the nodes that changed, in order. */
   #changed: number[] = [];
 
   constructor(nodes: readonly NodeInfo[]) {

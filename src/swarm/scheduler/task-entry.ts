@@ -12,11 +12,9 @@ import type { WaitingGroup } from './task-queue';
  * cheaper than a map for each.
  */
 export class TaskEntry implements Holding {
-  /** The task's place in the store. */
   readonly place: number;
   /** The version of the task that the scheduler last processed. */
   seen: StoredTask;
-  /** The group in which the task waits for a node. */
   group: WaitingGroup | undefined = undefined;
 
   load: ServiceLoad | undefined = undefined;
@@ -46,7 +44,6 @@ export class TaskEntry implements Holding {
     this.#node = node;
   }
 
-  /** The scheduler's last decision for the task, if any. */
   get decision(): Decision | undefined {
     if (!this.#ruling) return undefined;
     return {

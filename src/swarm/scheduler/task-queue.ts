@@ -43,12 +43,10 @@ export class WaitingGroup implements Group {
     return !this.#first && !this.#others;
   }
 
-  /** True if any of the group's tasks is still waiting. */
   get isWaiting(): boolean {
     return this.entries().some(({ group }) => group === this);
   }
 
-  /** The group's task, if it has exactly one. */
   get only(): TaskEntry | undefined {
     return this.#others ? undefined : this.#first;
   }

@@ -8,7 +8,6 @@ export interface ClusterMount {
   readonly readOnly: boolean;
 }
 
-/** Returns a task's mounts that name cluster volumes. */
 export function clusterMounts(mounts: readonly Mount[] | undefined): readonly ClusterMount[] {
   return (mounts ?? [])
     .filter(({ Type }) => Type === 'cluster')
@@ -37,7 +36,6 @@ export class VolumeSet {
     this.#volumes.delete(id);
   }
 
-  /** Records that a task uses its volumes on its node. */
   reserve(task: StoredTask): void {
     const mounts = clusterMounts(task.Spec.ContainerSpec?.Mounts);
     for (const { ID, Target } of task.Volumes ?? []) {
@@ -77,7 +75,6 @@ export class VolumeSet {
     return undefined;
   }
 
-  /** Returns true if a volume with that name, or in that group, exists. */
   has(source: string): boolean {
     return this.#candidates(source).length > 0;
   }

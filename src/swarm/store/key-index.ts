@@ -1,7 +1,6 @@
 import type { Meta } from '../../api';
 import { Rings } from './rings';
 
-/** A key under which objects are found in an index. */
 export type Key = string | number;
 export type KeyOf<T> = (object: T) => Key | undefined;
 
@@ -56,7 +55,6 @@ export class KeyIndex<T extends Meta> {
     return firstOfPart === undefined ? nothing : new Found(this.#objects, this.#partRings, firstOfPart);
   }
 
-  /** Indexes an object that was added at a free place. */
   added(place: number, object: T): void {
     const key = this.#keyOf(object);
     if (key === undefined) return;
@@ -66,7 +64,6 @@ export class KeyIndex<T extends Meta> {
     if (parts) enter(parts, this.#partRings, this.#partOf!(object), place);
   }
 
-  /** Updates the index after the object at a place was replaced. */
   changed(place: number, object: T, before: T): void {
     const key = this.#keyOf(object);
     if (key !== this.#keyOf(before)) {
@@ -83,7 +80,6 @@ export class KeyIndex<T extends Meta> {
     }
   }
 
-  /** Removes a place's object from the index. */
   removed(place: number, object: T): void {
     const key = this.#keyOf(object);
     if (key === undefined) return;

@@ -9,7 +9,6 @@ export class Rings {
   /** Each list's length, stored at its first member. */
   #sizes = new Int32Array(64);
 
-  /** Starts a list with a single member. */
   begin(member: number): void {
     if (member >= this.#sizes.length) this.#grow(member);
     this.#before[member] = member;
@@ -17,7 +16,6 @@ export class Rings {
     this.#sizes[member] = 1;
   }
 
-  /** Appends a member to the list that begins with `first`. */
   append(first: number, member: number): void {
     if (member >= this.#sizes.length) this.#grow(member);
     const last = this.#before[first]!;

@@ -28,7 +28,6 @@ export type Change = {
 /** A change with its object's place: a small number that stays the same while the object exists. */
 export type Committed = Change & { readonly place: number };
 
-/** A subscription to committed changes. */
 export interface Watch {
   /** True if some changes haven't been delivered yet. */
   readonly behind: boolean;
@@ -58,7 +57,6 @@ interface OpenTransaction {
 }
 
 interface Watcher {
-  /** A bit mask of the watched object kinds. */
   readonly kinds: number;
   inbox: readonly Committed[];
   /** The number of the inbox's changes that were already delivered. */
@@ -172,7 +170,6 @@ export class Store {
     return this.#index;
   }
 
-  /** Sets the raft index when the store is restored. */
   set index(index: number) {
     this.#index = index;
   }
@@ -228,7 +225,6 @@ export class Store {
     return this.#byService.findPart(serviceID, slotOf({ Slot: slot, NodeID: nodeID }));
   }
 
-  /** The one cluster object, if a swarm exists. */
   get cluster(): StoredObjects['cluster'] | undefined {
     return this.#tables.cluster.first;
   }

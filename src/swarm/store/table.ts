@@ -24,7 +24,6 @@ export class Table<T extends Meta> {
     return this.#places.size;
   }
 
-  /** The oldest object. */
   get first(): T | undefined {
     for (const place of this.#places.values()) return this.#objects[place];
     return undefined;
@@ -69,14 +68,12 @@ export class Table<T extends Meta> {
     return place;
   }
 
-  /** Replaces the object at a place with a new version that has the same ID. */
   replace(place: number, object: T): void {
     const before = this.#objects[place]!;
     this.#objects[place] = object;
     for (const index of this.#indexes) index.changed(place, object, before);
   }
 
-  /** Removes and returns the object with this ID. */
   delete(id: string): T | undefined {
     const place = this.#places.get(id);
     if (place === undefined) return undefined;

@@ -35,7 +35,6 @@ export function copyOfTask(task: StoredTask): Writable<StoredTask> {
 
 type StoredStatus = StoredTask['Status'];
 
-/** Creates a task status on behalf of a manager. */
 export function newStatus(Timestamp: Timestamp, State: TaskState, Message: string | undefined): Writable<StoredStatus> {
   return {
     Timestamp,

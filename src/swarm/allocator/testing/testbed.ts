@@ -8,7 +8,6 @@ import type { AddressPoolsFactory } from '../address-pools';
 import { Allocator } from '../allocator';
 import { plainPools } from './plain-pools';
 
-/** A one-node swarm with a running allocator, and helpers that create objects. */
 export class Testbed {
   readonly sim = new Simulation({ seed: 7, start: Date.UTC(2026, 0, 1) * 1_000 });
   readonly store = new Store(this.sim, { freeze: true });
@@ -62,7 +61,6 @@ export class Testbed {
     return this.store.get('service', service.ID)!;
   }
 
-  /** Creates tasks for a service, as its orchestrator would. */
   tasks(service: StoredService, count: number, extra: Partial<StoredTask> = {}): StoredTask[] {
     const made = this.store.update((tx) =>
       Array.from({ length: count }, (_, index) =>
@@ -102,7 +100,6 @@ export class Testbed {
     return this.store.named('network', 'ingress')!;
   }
 
-  /** Returns every address in the stored objects, as `network address`. */
   addresses(): string[] {
     const all: string[] = [];
     for (const node of this.store.all('node')) {

@@ -16,7 +16,6 @@ export let members: Set<string>;
 let removable: boolean;
 export let manager: string;
 
-/** Creates a control API on a new store. Meant for `beforeEach`. */
 export function newControlAPI(): void {
   sim = new Simulation({ seed: 1, start: Date.UTC(2026, 0, 1) * 1_000 });
   store = new Store(sim, { freeze: true });
@@ -79,7 +78,6 @@ export function addNode(Role: 'worker' | 'manager', State: 'ready' | 'down'): st
   return ID;
 }
 
-/** Sets whether the fake raft allows a manager's removal. */
 export function setRemovable(value: boolean): void {
   removable = value;
 }

@@ -24,7 +24,6 @@ function enforcerAlone(profile: '20.10' | '28' = '28'): FakeSwarm {
   return new FakeSwarm({ profile, loops: (context) => [new ConstraintEnforcer(context)] });
 }
 
-/** Creates a standalone task on node n1, with the observed and desired state RUNNING. */
 function place(swarm: FakeSwarm, id: string, Spec: TaskSpec, generic: readonly GenericResource[] = []): void {
   swarm.store.update((tx) =>
     tx.create('task', {

@@ -17,7 +17,6 @@ export class ConstraintEnforcer implements ControlLoop {
    * Nodes whose tasks all comply. An entry is dropped when the node, or a task or service with requirements, changes.
    */
   readonly #settled = new Set<string>();
-  /** The IDs of services that currently have placement constraints. */
   readonly #choosy = new Set<string>();
 
   constructor(context: ControlContext) {

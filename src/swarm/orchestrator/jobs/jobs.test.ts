@@ -30,7 +30,6 @@ function count({ swarm, id }: World, state: string): number {
   return swarm.tasks(id).filter((task) => task.Status.State === state).length;
 }
 
-/** Runs the swarm and returns the highest number of a job's unfinished tasks at any step. */
 function mostAtOnce(w: World, steps: number): number {
   let most = 0;
   for (let step = 0; step < steps; step++) {

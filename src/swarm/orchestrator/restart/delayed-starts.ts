@@ -68,12 +68,10 @@ export class DelayedStarts {
     );
   }
 
-  /** Returns true if a start of this task is pending. */
   has(taskID: string): boolean {
     return this.#starts.has(taskID);
   }
 
-  /** Cancels a pending start, leaving the task unchanged. */
   cancel(taskID: string): void {
     const start = this.#starts.get(taskID);
     if (start) this.#end(start);

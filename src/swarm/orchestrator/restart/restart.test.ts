@@ -25,7 +25,6 @@ function world(RestartPolicy?: RestartPolicy, image: string = images.good, optio
   return { swarm, id };
 }
 
-/** Returns the only task that is meant to run. */
 function theTask({ swarm, id }: World): StoredTask {
   const live = swarm.live(id);
   expect(live).toHaveLength(1);

@@ -27,7 +27,6 @@ export class RestartSupervisor {
     );
   }
 
-  /** The number of pending delayed starts. */
   get pending(): number {
     return this.#starts.size;
   }

@@ -3,9 +3,7 @@ import type { StoredService, StoredTask } from '../../objects';
 import { restartPolicyOf } from '../restart/policy';
 import { isLive, isPast, statusTime } from '../slot';
 
-/** The task reaper's decision for one slot. */
 export interface HistoryVerdict {
-  /** IDs of tasks to delete. */
   readonly surplus: readonly string[];
   /** True if several tasks may still run in the slot, so it must be checked again later (ORCH-71). */
   readonly lookAgain: boolean;

@@ -11,7 +11,6 @@ interface World {
   readonly id: string;
 }
 
-/** Creates a service whose tasks crash repeatedly. */
 function failing(limit: number, RestartPolicy: RestartPolicy = {}): World {
   const swarm = new FakeSwarm();
   swarm.addNodes(1);
@@ -22,7 +21,6 @@ function failing(limit: number, RestartPolicy: RestartPolicy = {}): World {
   return { swarm, id };
 }
 
-/** Builds a minimal task for the reaper. */
 function task(id: string, state: StoredTask['Status']['State'], desired: StoredTask['DesiredState']): StoredTask {
   return {
     ID: id,

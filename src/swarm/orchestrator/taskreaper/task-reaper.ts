@@ -42,7 +42,6 @@ export class TaskReaper implements ControlLoop {
    * changes, so no change costs a scan of all.
    */
   readonly #kept = new Map<string, SlotMark>();
-  /** IDs of tasks to delete. */
   readonly #cleanup = new Set<string>();
 
   constructor(context: ControlContext) {

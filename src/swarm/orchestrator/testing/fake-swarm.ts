@@ -90,19 +90,16 @@ export class FakeSwarm {
     this.startLoops(options.loops);
   }
 
-  /** Stops the loops, as when the leader is lost with its memory. */
   stopLoops(): void {
     for (const loop of this.#loops) loop.stop();
     this.#loops = [];
   }
 
-  /** Starts new loops from the store's contents, as a new leader does. */
   startLoops(make: (context: ControlContext) => ControlLoop[] = createOrchestrators): void {
     this.#loops = make(this.context);
     for (const loop of this.#loops) loop.start();
   }
 
-  /** Simulates a change of leader, with `pause` between the two leaders. */
   changeLeader(pause: Micros = 0): void {
     this.stopLoops();
     this.run(pause);
@@ -158,7 +155,6 @@ export class FakeSwarm {
     this.changeNode(id, ({ Spec }) => ({ Spec: { ...Spec, Labels } }));
   }
 
-  /** Marks a node DOWN and stops its engine from acting. */
   powerOff(id: string): void {
     this.#silent.add(id);
     this.changeNode(id, ({ Status }) => ({ Status: { ...Status, State: 'down', Message: 'heartbeat failure' } }));
@@ -278,7 +274,6 @@ export class FakeSwarm {
     this.store.update((tx) => tx.update('task', { ...task, Status }));
   }
 
-  /** Makes a task's container fail. */
   fail(taskID: string): void {
     this.report(taskID, 'failed', 'task: non-zero exit (1)');
   }

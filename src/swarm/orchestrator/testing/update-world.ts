@@ -38,12 +38,10 @@ export function message({ swarm, id }: World): string | undefined {
   return swarm.service(id).UpdateStatus?.Message;
 }
 
-/** Returns the live tasks that have the given image. */
 export function withImage({ swarm, id }: World, image: string): StoredTask[] {
   return swarm.live(id).filter((task) => task.Spec.ContainerSpec?.Image === image);
 }
 
-/** Runs the swarm until a condition holds, and returns the elapsed time. */
 export function until({ swarm }: World, holds: () => boolean, atMost: Micros = 2 * minute): Micros {
   const from = swarm.sim.now;
   while (!holds()) {
@@ -53,7 +51,6 @@ export function until({ swarm }: World, holds: () => boolean, atMost: Micros = 2
   return swarm.sim.now - from;
 }
 
-/** Returns a list that collects the slot and time of each task that the service creates from now on. */
 export function creations({ swarm, id }: World): { slot: number; at: Micros }[] {
   const created: { slot: number; at: Micros }[] = [];
   swarm.store.observe(['task'], (changes) => {

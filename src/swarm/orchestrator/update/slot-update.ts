@@ -12,7 +12,6 @@ import type { Slot } from '../slot';
 import { isLive } from '../slot';
 import type { UpdateFailures } from './failures';
 
-/** The dependencies that the workers of one update share. */
 export interface UpdateTools {
   readonly context: ControlContext;
   readonly service: StoredService;
@@ -44,7 +43,6 @@ export class SlotUpdate {
     this.taskID = this.#begin();
   }
 
-  /** Handles a change of the created task. */
   observe(task: StoredTask): void {
     if (this.#ended || this.#cameUp || taskStateOrder[task.Status.State] < taskStateOrder.running) return;
     this.#cameUp = true;

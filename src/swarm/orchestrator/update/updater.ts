@@ -98,7 +98,6 @@ export class Updater {
     this.#byTask.clear();
   }
 
-  /** Handles a change of one of the service's tasks. */
   observe(task: StoredTask): void {
     if (this.#phase === 'over') return;
     const failed = isTerminal(task.Status.State) && this.#config.failureAction !== 'continue';
@@ -112,7 +111,6 @@ export class Updater {
     update?.observe(task);
   }
 
-  /** Handles the deletion of one of the service's tasks. */
   taskRemoved(taskID: string): void {
     this.#byTask.get(taskID)?.taskRemoved();
   }

@@ -1,4 +1,3 @@
-/** A small cluster for the scheduler's tests. */
 import type { NodeAvailability, PortConfig, TaskSpec, TaskState } from '../../../api';
 import { defaultProfile, profiles } from '../../../api';
 import { millisecond, Random, Simulation } from '../../../sim';
@@ -29,7 +28,6 @@ export class Cluster {
     this.scheduler = new Scheduler(context, options);
   }
 
-  /** Creates a node, ready and active unless overridden. */
   node(name: string, over: Partial<Omit<StoredNode, 'ID'>> = {}): void {
     this.store.update((tx) =>
       tx.create('node', {
@@ -118,7 +116,6 @@ export class Cluster {
     this.change(id, { Status: { ...this.task(id).Status, State } });
   }
 
-  /** Advances time until the scheduler has run. */
   settle(): void {
     this.sim.runFor(200 * millisecond);
   }
@@ -132,7 +129,6 @@ export class Cluster {
     return this.task(id).NodeID;
   }
 
-  /** Counts the given tasks per node. */
   spread(ids: readonly string[]): Record<string, number> {
     const counts: Record<string, number> = {};
     for (const id of ids) {
@@ -143,7 +139,6 @@ export class Cluster {
   }
 }
 
-/** Creates a cluster with these nodes and starts its scheduler. */
 export function started(...nodes: string[]): Cluster {
   const cluster = new Cluster();
   cluster.nodes(...nodes);
@@ -151,7 +146,6 @@ export function started(...nodes: string[]): Cluster {
   return cluster;
 }
 
-/** Returns the part of a task spec that reserves CPUs and bytes of memory. */
 export function reserve(
   cpus: number,
   memory = 0,
@@ -161,7 +155,6 @@ export function reserve(
 
 export const port80: PortConfig[] = [{ Protocol: 'tcp', TargetPort: 80, PublishedPort: 80, PublishMode: 'host' }];
 
-/** Lets the scheduler run, and returns the task's error message. */
 export function errOf(cluster: Cluster, id: string): string | undefined {
   cluster.settle();
   return cluster.task(id).Status.Err;
