@@ -36,6 +36,20 @@ async function problems(workbench) {
   return rows.allInnerTexts();
 }
 
+/** Opens the quick fixes at the cursor, and returns the one with this title. */
+async function offered(workbench, title) {
+  const fix = workbench.page.locator('.action-widget').getByText(title);
+  // On a busy machine the menu closes again when the editor hears of more problems.
+  await workbench.until(async () => {
+    await workbench.press('Control+.');
+    return fix.waitFor({ timeout: 3000 }).then(
+      () => true,
+      () => false,
+    );
+  }, 'the quick fixes');
+  return fix;
+}
+
 export default async function walk(workbench, step) {
   fs.writeFileSync(path.join(workbench.folder, 'faulty-stack.yml'), stack);
 
@@ -78,18 +92,9 @@ export default async function walk(workbench, step) {
     await workbench.press('Control+1');
     await workbench.activeTab('faulty-stack.yml');
     await workbench.goTo(6, 17);
-    const menu = workbench.page.locator('.action-widget');
-    const fix = menu.getByText('Join the network "back" with "web"');
-    // On a busy machine the menu closes again when the editor hears of more problems.
-    await workbench.until(async () => {
-      await workbench.press('Control+.');
-      return fix.waitFor({ timeout: 3000 }).then(
-        () => true,
-        () => false,
-      );
-    }, 'the quick fixes');
+    const fix = await offered(workbench, 'Join the network "back" with "web"');
     await workbench.shot('quick-fixes');
-    await menu.getByText('Join the network "back" with "web"').click();
+    await fix.click();
     await workbench.until(
       async () => (await workbench.lines()).some((line) => /networks: \[(front, back|back, front)\]/.test(line)),
       'the edit',
@@ -99,6 +104,32 @@ export default async function walk(workbench, step) {
       'the problem to go',
     );
   });
+
+  await step(
+    'an override file is checked with its base, and a repeated mistake has one message and one fix',
+    async () => {
+      const both = (entry) => `services:\n  web:\n    ${entry}\n  api:\n    ${entry}\n`;
+      fs.writeFileSync(path.join(workbench.folder, 'shop-stack.yml'), both('image: node:22-alpine'));
+      fs.writeFileSync(
+        path.join(workbench.folder, 'shop-stack.prod.yml'),
+        both('healthcheck: {test: wget -qO- localhost:3000}'),
+      );
+      await workbench.openFile('shop-stack.prod.yml');
+      const shown = async () => (await problems(workbench)).join(' ');
+      await workbench.until(async () => /Also in 1 more: api/.test(await shown()), 'the merged message');
+      assert.doesNotMatch(await shown(), /has no image/);
+      await workbench.goTo(3, 38);
+      const fix = await offered(workbench, 'Change to "127.0.0.1" in 2 places');
+      await workbench.shot('merged');
+      await fix.click();
+      await workbench.until(
+        async () => (await workbench.lines()).filter((line) => line.includes('127.0.0.1:3000')).length === 2,
+        'both edits',
+      );
+      await workbench.until(async () => /overrides "shop-stack.yml"/.test(await shown()), 'the note of the base');
+      await workbench.openFile('faulty-stack.yml');
+    },
+  );
 
   await step('light theme and hover', async () => {
     await workbench.theme('light');

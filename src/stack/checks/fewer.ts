@@ -1,5 +1,5 @@
 import { groupBy } from '../../formats/collections';
-import type { Diagnostic, Fix, MessageValue } from './diagnostic';
+import type { Diagnostic, Fix } from './diagnostic';
 import { english, say } from './diagnostic';
 import type { PageCode } from './pages';
 
@@ -60,16 +60,18 @@ function merged(first: Diagnostic, repeats: readonly Diagnostic[]): Merged {
   };
 }
 
-/** Names a repetition by its subject, and by the first value in which its message differs: `api (./api.env)`. */
+/** Names a repetition by its subject, and by the first word in which its message differs: `api (./api.env)`. */
 function placeOf({ subject, message, file }: Diagnostic, first: Diagnostic): string {
   const detail = message.values.find(
-    (value) => value !== subject && !first.message.values.includes(value) && /^\S{1,60}$/.test(plain(value)),
+    (value): value is string =>
+      typeof value === 'string' &&
+      value !== subject &&
+      !first.message.values.includes(value) &&
+      /^\S{1,60}$/.test(value),
   );
-  if (detail === undefined) return subject ?? file.replace(/^.*[/\\]/, '');
-  return subject === undefined ? plain(detail) : `${subject} (${plain(detail)})`;
+  if (subject === undefined) return detail ?? file.replace(/^.*[/\\]/, '');
+  return detail === undefined ? subject : `${subject} (${detail})`;
 }
-
-const plain = (value: MessageValue): string => (typeof value === 'object' ? '' : String(value));
 
 /** Joins the fixes of one title. Returns none if only one place has the fix, or if two of the edits touch each other. */
 function fixForAll(fix: Fix, all: readonly Diagnostic[]): Fix[] {
