@@ -1,2 +1,20 @@
+import type { Task } from '../api';
+import { namesDebian } from '../daemon/images/assumed-image';
+import { officialImages } from '../daemon/images/catalogue/official';
+import type { Message } from '../formats/message';
+import { say } from '../formats/message';
+
 /** Matches a command that gives `localhost` to wget. Alpine's wget then asks `::1`, and tries no other address. */
 export const wgetOfLocalhost = /\bwget\s(?:[^|&;]*(?:[\s"'@]|\/\/))?localhost(?![\w.-])/;
+
+/** Advice for a failing health check that may ask `::1`. A task shows neither its image's system nor its server's addresses. */
+export function localhostAdvice({ Spec }: Task): Message | undefined {
+  const { Image = '', Healthcheck } = Spec.ContainerSpec ?? {};
+  if (!wgetOfLocalhost.test(Healthcheck?.Test?.join(' ') ?? '')) return undefined;
+  // Official images say in their names when they are built on Alpine.
+  const isOther = officialImages.has(Image.replace(/[:@].*/, '')) || namesDebian(Image);
+  if (isOther && !Image.includes('alpine')) return undefined;
+  return say(
+    "On Alpine, wget asks ::1 for localhost, and a server that listens on IPv4 only refuses that. Use 127.0.0.1 in the check. If it still fails, read its output on the task's node.",
+  );
+}

@@ -132,8 +132,13 @@ export interface Process {
   guesses?(source: string, programs?: boolean): void;
   /** Installs programs, as `apk add` does. */
   addTools(names: readonly string[]): void;
-  /** Answers what comes to a TCP port of the container, until the returned function is called. */
-  listen?(this: Process, port: number, answer: (request: HttpRequest) => HttpAnswer): () => void;
+  /** Answers what comes to a TCP port of the container, until the returned function is called. `isOpenTo` may refuse a client. */
+  listen?(
+    this: Process,
+    port: number,
+    answer: (request: HttpRequest) => HttpAnswer,
+    isOpenTo?: (client: string) => boolean,
+  ): () => void;
   /** The packets on its node's card, where it is in the node's own network. */
   readonly nodeTap?: Tap | undefined;
   /** It is in an overlay's namespace, and `nodeTap` has the packets of that overlay without their VXLAN. */

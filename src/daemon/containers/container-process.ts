@@ -9,7 +9,7 @@ import type { Ping, Tap } from '../../unix/capture';
 import type { FileSystem } from '../../unix/files/file-system';
 import { ofMachineMark } from '../../unix/gnu';
 import type { Link } from '../../unix/machine';
-import type { Echo, HttpAnswer } from '../../unix/process';
+import type { Echo } from '../../unix/process';
 import { OutOfMemoryKill, ofLibraries, ofPackages, unlisted } from '../../unix/process';
 import { namedEngine, ownEnginePort } from '../../unix/remote-commands';
 import { call, derive } from '../../unix/run-command';
@@ -18,7 +18,7 @@ import { contentsOf, placeOf } from '../images/contents';
 import { applications } from '../installed-guests';
 import { hasCapability } from './capabilities';
 import { asksServer, commandProgram } from './commands';
-import type { Container } from './container';
+import type { Container, Listener } from './container';
 import { environmentOf } from './environment';
 import { commandPid, firstProcesses } from './first-processes';
 import { freezes } from './freezer';
@@ -380,13 +380,13 @@ export class ContainerProcess implements Process {
     for (const name of names) this.container.extraTools.add(name);
   }
 
-  listen(port: number, answer: (request: HttpRequest) => HttpAnswer): () => void {
+  listen(port: number, answer: Listener['answer'], isOpenTo?: Listener['isOpenTo']): () => void {
     const { container } = this;
     container.listeners ??= new Map();
     const { listeners } = container;
-    listeners.set(port, answer);
+    listeners.set(port, { answer, isOpenTo });
     return () => {
-      if (listeners.get(port) === answer) listeners.delete(port);
+      if (listeners.get(port)?.answer === answer) listeners.delete(port);
     };
   }
 

@@ -139,6 +139,12 @@ export interface StartedServer extends ShellServer {
   end?: (code: number) => void;
 }
 
+/** A program that answers on a port. */
+export interface Listener {
+  readonly answer: (request: HttpRequest) => HttpAnswer;
+  readonly isOpenTo?: ((client: string) => boolean) | undefined;
+}
+
 /** One container. Parts that most containers never need are made when they are first used. */
 export class Container {
   status: ContainerStateName = 'created';
@@ -155,7 +161,7 @@ export class Container {
   /** The traffic of its node: its server reaches and sees what is there, whoever asks it. */
   home: Traffic | undefined = undefined;
   /** What its programs answer that listen on ports. */
-  listeners: Map<number, (request: HttpRequest) => HttpAnswer> | undefined = undefined;
+  listeners: Map<number, Listener> | undefined = undefined;
   /** Its server waits for the lock on its data, and doesn't listen. */
   isLockedOut = false;
   startedAt: Micros = 0;

@@ -469,13 +469,14 @@ export class Traffic {
     const server = listener ? undefined : serverOn(container, port, request, this.#around);
     const refused = { kind: 'refused', hops: [...way, 'connection refused'] } as const;
     if (!server && !listener) return refused;
+    if (request.client !== undefined && listener?.isOpenTo?.(request.client) === false) return refused;
     const isOwn = request.client?.startsWith('127.') !== false;
     if (request.isOverIPv6 && isOwn && server?.site?.lacksIPv6?.(port)) return refused;
     const { hostname, wire } = this.context;
     const inner = port === 2_375 && !request.isProbe && innerEngine(container, hostname, wire);
     const proxy = inner || proxyOf(container, hostname);
     if (proxy) return proxyAnswer(proxy, request, way);
-    if (!server) return { kind: 'answer', ...listener!(request), hops: way };
+    if (!server) return { kind: 'answer', ...listener!.answer(request), hops: way };
     const { behaviour, site, assumed } = server;
     const certificate = container.config.Env?.find((pair) => pair.startsWith('REGISTRY_HTTP_TLS_CERTIFICATE='));
     const secure = assumed || certificate !== undefined || hasTls(site || undefined, port);

@@ -3,6 +3,7 @@ import { shownWords } from '../../formats/credentials';
 import { say } from '../../formats/message';
 import { outlivedHealthCheck, publishesPorts, restarts } from '../ends';
 import { evidenceOf, failuresBy } from '../failures';
+import { localhostAdvice } from '../localhost';
 import { isJob } from '../observation';
 import type { ServiceRule, ServiceView } from '../slots';
 
@@ -24,7 +25,9 @@ export const unhealthy: ServiceRule = (view) => {
       : say('The health check of {0} fails, so the engine stops its tasks.', view.name),
     evidence: [checkOf(last), ...evidence],
     task: last.ID,
-    fix: say("Read the check's output on the task's node. Correct the check, or give it a longer start period."),
+    fix:
+      localhostAdvice(last) ??
+      say("Read the check's output on the task's node. Correct the check, or give it a longer start period."),
     command: healthCommandOf(last),
   };
 };

@@ -44,6 +44,8 @@ it('refuses 127.0.0.1 when it listens on the address of its host name', async ()
   });
   expect(await served(server('process.env.HOSTNAME'), 'node server.js', ask)).toBe('7\nok ');
   expect(await served(server("'0.0.0.0'"), 'node server.js', ask)).toBe('ok ok ');
+  const started = `docker exec -d $(docker ps -q | head -1) node server.js; sleep 3; ${ask}`;
+  expect(await served(server('process.env.HOSTNAME'), 'sleep 9999', started)).toBe('7\nok ');
 });
 
 it('tells both ends of a connection, in the form of the address that it listens on', async () => {

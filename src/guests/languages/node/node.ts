@@ -8,6 +8,7 @@ import { either, forever, sleep } from '../../../unix/process';
 import type { HttpAnswer, HttpRequest } from '../../../unix/programs/http';
 import type { Run } from '../../../unix/run-command';
 import { finish } from '../../../unix/run-command';
+import { isOpenTo } from '../runtime/bound-address';
 import { ProgramError } from '../runtime/interpreter';
 import { interpreterLibrary } from '../runtime/library';
 import { forgiven } from '../runtime/missing-package';
@@ -57,7 +58,7 @@ function* run(process: Process, given: NodeCommand, otherwise?: Program): Run {
       if (status === undefined) said.push({ at: host.slept, stream: 'stderr', text: String(value) });
       status ??= 1;
     } else if (kind === 'exit') status ??= Number(value);
-    else if (kind === 'port') listen(Number(words[0]));
+    else if (kind === 'port') listen(Number(words[0]), String(words[1]));
     else if (kind === 'closes') close(Number(value));
     else if (kind === 'answer')
       reply ??= { status: Number(words.status), headers: Object(words.headers), body: String(words.body) };
@@ -89,7 +90,7 @@ function* run(process: Process, given: NodeCommand, otherwise?: Program): Run {
     };
   };
   host.subscribers.onMessage = () => wake();
-  function listen(port: number): void {
+  function listen(port: number, address: string): void {
     const answer = (question: HttpRequest): HttpAnswer => {
       asked = { client: '127.0.0.1', ...question, port };
       reply = undefined;
@@ -99,7 +100,10 @@ function* run(process: Process, given: NodeCommand, otherwise?: Program): Run {
       sim.after(0, () => wake());
       return reply ?? { status: 200, headers: {}, body: '', raw: '' };
     };
-    ports.set(port, process.listen?.(port, answer));
+    ports.set(
+      port,
+      process.listen?.(port, answer, (client) => isOpenTo(client, address, process)),
+    );
   }
   function close(port: number): void {
     ports.get(port)?.();

@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { english } from '../formats/message';
+import { diagnose } from './diagnose';
+import { read } from './read';
+import { testSwarm } from './testing/swarm';
+
+it('names ::1 as a cause only for wget of localhost on an image that may be Alpine', async () => {
+  const swarm = await testSwarm();
+  const probes = {
+    alpine: ['alpine', 'localhost'],
+    address: ['alpine', '127.0.0.1'],
+    debian: ['node:22', 'localhost'],
+  };
+  for (const [name, [Image, host]] of Object.entries(probes)) {
+    const Healthcheck = { Test: ['CMD-SHELL', `wget -qO- http://${host}:3000/`], Interval: 2e9, Retries: 2 };
+    await swarm.create(name, { script: 'sleep 9999', container: { Image, Healthcheck } });
+  }
+  await swarm.pass(120);
+  const unhealthy = diagnose(await read(swarm.client)).findings.filter(({ code }) => code === 'unhealthy');
+  expect(unhealthy).toHaveLength(3);
+  const advised = unhealthy.filter(({ fix }) => fix && /::1.*127\.0\.0\.1/.test(english(fix)));
+  expect(advised.map(({ message }) => english(message))).toEqual([expect.stringContaining('of alpine')]);
+});
