@@ -88,6 +88,7 @@ function showAskers(askers: readonly Asker[], selected: string): void {
     const nobody = make('option', '', say('noContainers'));
     nobody.value = '';
     from.append(nobody);
+    status.textContent = ''; // it may name a container that is gone
   }
   from.disabled = askers.length === 0;
   if (chosen) from.value = chosen;
