@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { EngineClient } from '../../client/engine-client';
 import { nodeTimers } from '../../engine/listeners/host-timers';
 import type { ClusterView } from '../checks';
-import { checkStacks } from '../checks';
+import { checkStacks, readCluster as readSnapshot } from '../checks';
 import { loadStack } from '../compose/load';
 import { deployStack } from '../deploy/deploy';
 import { readCluster } from '../snapshot/read-swarm';
@@ -223,10 +223,11 @@ describe('refusals', () => {
   it('needs an ingress network for a port, and says that a part may be deployed', async () => {
     const cluster = await swarmWith(web());
     const networks = cluster.networks!.filter(({ Ingress }) => !Ingress);
-    expect(planText(await plan(web({ ports: ['80:80'] }), { ...cluster, networks }))).toMatch(
+    const saved = readSnapshot(JSON.stringify({ snapshot: 1, ...cluster, networks }));
+    expect(planText(await plan(web({ ports: ['80:80'] }), saved))).toMatch(
       /no ingress network is present\n.*a part of the stack may already be deployed/,
     );
-    expect(isSound(await plan(web(changed), { ...cluster, networks }))).toBe(true);
+    expect(isSound(await plan(web(changed), saved))).toBe(true);
   });
 
   it('come by chance for a port that moves, and always for two that swap', async () => {

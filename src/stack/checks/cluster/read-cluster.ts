@@ -64,7 +64,8 @@ function readSections(root: Value): ClusterView {
   return {
     nodes: root.at('nodes').isPresent ? readNodes(root.at('nodes')) : read('nodes', () => []),
     services: read('services', readService),
-    networks: networks && withIngress(networks),
+    // A snapshot has all networks, so a swarm whose snapshot lacks the ingress network has none.
+    networks: networks && !root.at('tasks').isPresent ? withIngress(networks) : networks,
     secrets: read('secrets', readSecret),
     configs: read('configs', readSecret),
     ...(root.at('engine').isPresent ? { engine: root.at('engine').text() } : {}),
