@@ -1,4 +1,4 @@
-// The members that an engine's answers must have, by route.
+// The fields that an engine's responses must have, by route.
 import { isRecord } from '../formats/collections';
 
 type Check = (value: unknown) => boolean;
@@ -12,7 +12,7 @@ const optional =
   (value) =>
     value === undefined || value === null || check(value);
 const text: Check = (value) => typeof value === 'string';
-/** IDs, addresses and names of services go into commands that people copy, so a shell must take them as one word. */
+/** IDs, addresses and service names end up in commands that users copy, so each must be a single shell word. */
 const word: Check = (value) => typeof value === 'string' && /^[\w.:%[\]-]*$/.test(value);
 
 function having(members: Readonly<Record<string, Check>>): Check {
@@ -111,6 +111,8 @@ const shapes = Object.entries<Check>({
   'POST /services/[^/]+/update': having({ Warnings: texts }),
 }).map(([route, check]) => [new RegExp(`^${route}$`), check] as const);
 
-/** Whether a successful answer to a route, such as `GET /nodes`, has that route's shape. A route without a shape takes any answer. */
+/**
+ * Checks the shape of a successful response to a route such as `GET /nodes`. Routes without a known shape always pass.
+ */
 export const fitsRoute = (route: string, body: unknown): boolean =>
   shapes.find(([pattern]) => pattern.test(route))?.[1](body) ?? true;

@@ -2,7 +2,10 @@ import { fitsRoute } from './answer-shapes';
 import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 import { BrokenAnswer, routeOf } from './transport';
 
-/** Throws `BrokenAnswer` for a successful answer that no Docker engine gives, so that callers can trust the shape of the others. */
+/**
+ * Throws `BrokenAnswer` for a successful response that can't come from a Docker engine, so that callers can trust the
+ * shape of responses.
+ */
 export class CheckedTransport implements Transport {
   constructor(private readonly inner: Transport) {}
 
@@ -40,7 +43,7 @@ export class CheckedTransport implements Transport {
   }
 }
 
-/** The message never quotes the answer, which may have credentials. */
+/** The error never quotes the response, which may contain credentials. */
 const foreign = (request: TransportRequest, why: string): BrokenAnswer =>
   new BrokenAnswer(`the answer to ${routeOf(request)} isn't that of a Docker engine: ${why}`);
 

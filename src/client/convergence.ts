@@ -1,9 +1,9 @@
 import type { Service, Task } from '../api';
 import { compareTaskStates } from '../api';
 
-/** The tasks that stand for a service, and how many of them are where they shall be. */
+/** A service's current tasks, and how many of them have reached their desired state. */
 export interface TaskCount {
-  /** One for each slot, or for each node where a service has one there. */
+  /** One task per slot, or per node for global services and global jobs. */
   readonly tasks: ReadonlyMap<number | string, Task>;
   readonly done: number;
   readonly wanted: number;
@@ -15,8 +15,8 @@ const bySlot: KeyOf = (task) => task.Slot ?? 0;
 const byNode: KeyOf = (task) => task.NodeID ?? '';
 
 /**
- * Counts tasks as `docker service` does while it waits (API-111). `tasks` are those of the newest spec, `active` the nodes
- * that are not down.
+ * Counts tasks as `docker service` does while it waits (API-111). `tasks` are the tasks of the newest spec, and
+ * `active` the nodes that aren't down.
  */
 export function countTasks(service: Service, tasks: readonly Task[], active: ReadonlySet<string>): TaskCount {
   const { Replicated, Global, ReplicatedJob, GlobalJob } = service.Spec.Mode ?? {};
@@ -30,7 +30,7 @@ export function countTasks(service: Service, tasks: readonly Task[], active: Rea
   const found = newest(tasks, Global ? byNode : bySlot, (task) => Global !== undefined || isActive(task));
   const counted = new Map([...found].filter(([, task]) => isActive(task)));
   const done = [...counted.values()].filter(runs).length;
-  // The list of services says how many nodes fit; else those count that have got a task.
+  // The service list has the number of eligible nodes; without it, the nodes with a task are counted.
   const nodes = Math.max(found.size, service.ServiceStatus?.DesiredTasks ?? 0);
   return { tasks: counted, done, wanted: Global ? nodes : (Replicated?.Replicas ?? 1) };
 }
@@ -39,7 +39,7 @@ function runs({ DesiredState, Status }: Task): boolean {
   return compareTaskStates(DesiredState, 'running') <= 0 && Status.State === 'running';
 }
 
-/** One task for each key: the one that is to live longest, and of those the one that has come least far. */
+/** Picks one task per key: the task with the earliest desired state, then with the earliest actual state. */
 function newest(tasks: readonly Task[], keyOf: KeyOf, counts: (task: Task) => boolean) {
   const found = new Map<number | string, Task>();
   for (const task of tasks) {
@@ -54,7 +54,7 @@ function newest(tasks: readonly Task[], keyOf: KeyOf, counts: (task: Task) => bo
   return found;
 }
 
-/** Of tasks with one key the one that has come least far, among those of the job's present run. */
+/** Picks the least advanced task for each key, among the tasks of the job's current iteration. */
 function tasksOfRun(service: Service, tasks: readonly Task[], keyOf: KeyOf) {
   const found = new Map<number | string, Task>();
   for (const task of tasks) {
@@ -65,14 +65,14 @@ function tasksOfRun(service: Service, tasks: readonly Task[], keyOf: KeyOf) {
   return found;
 }
 
-/** How long tasks must run before they count as stable, in nanoseconds, when the service doesn't say. */
+/** The default time for which tasks must run to count as stable, in nanoseconds. */
 const usualMonitor = 5e9;
 
-/** Whether a service's tasks have run for as long as they are watched (API-110). Times are milliseconds of one clock. */
+/** Tracks whether a service's tasks have run for the whole monitor period (API-110). Times are in milliseconds. */
 export class Stability {
   #since: number | undefined;
 
-  /** Notes whether all tasks run now. `relapsed`: they did at the last look. */
+  /** Records whether all tasks are running. Returns `relapsed` if they were at the last poll, but no longer are. */
   note(allRun: boolean, now: number): 'moving' | 'relapsed' | 'stable' {
     const before = this.#since;
     this.#since = allRun ? (before ?? now) : undefined;
@@ -80,7 +80,7 @@ export class Stability {
     return before === undefined ? 'moving' : 'relapsed';
   }
 
-  /** Milliseconds until the service counts as converged; undefined while not all tasks run. */
+  /** Returns the milliseconds until the service counts as converged, or undefined unless all tasks are running. */
   left({ Spec: { UpdateConfig } }: Service, now: number): number | undefined {
     return this.#since === undefined ? undefined : (UpdateConfig?.Monitor || usualMonitor) / 1e6 - (now - this.#since);
   }

@@ -22,7 +22,7 @@ function engine(reply: (request: DialRequest) => Promise<Dialled>) {
   return { transport, isDropped: () => dial.mock.calls[0]![0].signal!.aborted };
 }
 
-/** The result or the error's message after some seconds. */
+/** Advances the clock, and returns the request's result or its error message. */
 async function outcome(request: Promise<unknown>, seconds: number): Promise<unknown> {
   const ended = request.catch((error: Error) => error.message);
   await vi.advanceTimersByTimeAsync(seconds * 1_000);

@@ -2,32 +2,32 @@ import { messageOf } from '../api/errors';
 import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 import { BrokenAnswer, refusalOf, routeOf } from './transport';
 
-/** A request as bytes. */
+/** An HTTP request whose body is bytes. */
 export interface DialRequest {
   readonly method: string;
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: Uint8Array;
   readonly signal?: AbortSignal;
-  /** Asks for a raw connection. */
+  /** True to request a raw connection. */
   readonly hijack: boolean;
-  /** The request may hold its connection for a long time. */
+  /** True if the request may hold its connection for a long time. */
   readonly lasting: boolean;
 }
 
-/** An answer as bytes; `write` and `end` are there when the connection turned raw. */
+/** An HTTP response whose body is bytes. `raw` is set if the connection was hijacked. */
 export interface Dialled {
   readonly status: number;
-  /** Names in lower case. */
+  /** Header names are in lower case. */
   readonly headers: Readonly<Record<string, string>>;
   readonly chunks: AsyncIterable<Uint8Array>;
   readonly raw?: { write(chunk: Uint8Array): void; end(): void };
   close(): void;
 }
 
-/** The way to an engine. A rejection means that it cannot be reached. */
+/** Sends HTTP requests to an engine. `dial` rejects if the engine is unreachable. */
 export interface Dialler {
-  /** As DOCKER_HOST has it, without a password. */
+  /** The address in the form of DOCKER_HOST, without a password. */
   readonly address: string;
   dial(request: DialRequest): Promise<Dialled>;
   close(): void;
@@ -35,18 +35,18 @@ export interface Dialler {
 
 const encoder = new TextEncoder();
 
-/** Seconds that an engine has for an answer. A manager without a leader takes 20 to say so. */
+/** The response timeout in seconds. A manager without a leader takes 20 seconds to report that. */
 const timeLimit = 25;
-/** Seconds between two pings while a slow request waits. */
+/** The seconds between pings while a slow request is pending. */
 const pingPause = 3;
 
-/** Requests that wait for a container, or whose time grows with the data on a disk. */
+/** Requests that wait for a container, or whose duration grows with the data on disk. */
 const slowRoutes =
   /^(?:POST .*\/(?:wait|stop|restart|prune|commit|build|push|images\/(?:load|create)|plugins\/pull|exec\/[^/]+\/start|swarm\/leave|lab\/.*)|PUT .*\/archive|GET .*\/system\/df)$/;
 
 const isSlow = (request: TransportRequest): boolean => slowRoutes.test(routeOf(request));
 
-/** A transport over bytes: what turns requests into them and answers back. */
+/** A transport that encodes requests as bytes for a `Dialler`, and decodes the responses. */
 export class DialTransport implements Transport {
   readonly #waiting = new Set<AbortController>();
 
@@ -94,7 +94,10 @@ export class DialTransport implements Transport {
     this.dialler.close();
   }
 
-  /** Sends a request and reads its answer within the time limit. A lasting request has time for as long as the engine answers pings. */
+  /**
+   * Sends a request and reads its response within the time limit. A long-lived request has no limit while the engine
+   * answers pings.
+   */
   async #exchange<T>(
     request: TransportRequest,
     kind: Pick<DialRequest, 'hijack' | 'lasting'>,
@@ -150,7 +153,7 @@ class TimedOut extends Error {
   }
 }
 
-/** The chunks as they come; that the client itself broke off is an end and no error. */
+/** Yields the response's chunks. An abort by the client ends the stream without an error. */
 async function* untilAborted(answer: Dialled, signal: AbortSignal | undefined): AsyncGenerator<Uint8Array> {
   try {
     yield* answer.chunks;
@@ -167,7 +170,7 @@ function bytesOf(body: unknown): Uint8Array | undefined {
   return encoder.encode(typeof body === 'string' ? body : JSON.stringify(body));
 }
 
-/** The whole body: its value when it was JSON, else its text. */
+/** Reads the whole body, and returns it parsed if it is JSON, or else as text. */
 async function bodyOf(answer: Dialled): Promise<unknown> {
   const decoder = new TextDecoder();
   let text = '';

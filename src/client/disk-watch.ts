@@ -2,10 +2,10 @@ import type { LabDiskMark, LabWrittenFiles } from '../api';
 import type { LabClient } from './lab-client';
 import { isRefusal } from './transport';
 
-/** A name that no other shell or disk has. */
+/** Returns a random, unique name for a shell or a disk. */
 export const newName = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
-/** Notices when a machine has another disk: after a reset or a step back in time, and in another swarm. */
+/** Detects that a machine's disk was replaced: by a reset, a rewind or a switch to another swarm. */
 export class DiskWatch {
   #mark: string | undefined;
 

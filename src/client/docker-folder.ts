@@ -6,7 +6,7 @@ import { keepFacts } from '../unix/files';
 import { FileSystem, normalizePath } from '../unix/files/file-system';
 import type { LabClient } from './lab-client';
 
-/** Where the simulation's folder is among its own files. */
+/** The path of the settings folder in the private in-memory file system. */
 const root = '/docker';
 
 type Entry = LabDockerFolder[string];
@@ -15,43 +15,52 @@ const isSame = (one: Entry | undefined, other: Entry | undefined): boolean =>
   one === other || (!!one && !!other && isLink(one) && isLink(other) && one.link === other.link);
 
 export interface DockerFolderOptions {
-  /** The files of this machine. */
+  /** The files of the user's machine. */
   readonly files: Files;
-  /** A path as the shell writes it: programs may give it in the machine's own form. */
+  /** Converts a path to the shell's form; programs may pass it in the host's native form. */
   shown?(path: string): string;
-  /** Folders with Docker's settings on this machine, in the shell's form. In a simulation all of them are the simulation's own. */
+  /**
+   * The folders with Docker's settings on the user's machine, in the shell's form. A simulation replaces them all with
+   * its own folder.
+   */
   readonly places: readonly string[];
-  /** The simulation; undefined while the terminal speaks with a real engine, which has the settings of this machine. */
+  /**
+   * Returns the simulation's client, or undefined while the terminal is connected to a real engine, which uses the real
+   * settings.
+   */
   simulation(): LabClient | undefined;
-  /** Milliseconds since the epoch. */
+  /** Returns the time in milliseconds since the epoch. */
   now(): number;
-  /** Files that every simulation shows until it has others: path in the folder -> text. */
+  /** The folder's default files in every simulation, as texts by relative path. */
   readonly initial?: ReadonlyMap<string, string>;
 }
 
 /**
- * Docker's settings in a simulation: `~/.docker` shows a folder that the simulation keeps, so that `docker login` and
- * `docker context use` change nothing of the user's.
+ * Redirects `~/.docker` to a folder that the simulation stores, so that `docker login` and `docker context use` don't
+ * change the user's real settings.
  */
 export class DockerFolder {
   readonly #options: DockerFolderOptions;
   readonly #own: FileSystem;
-  /** What the simulation has, as far as it is known here. */
+  /** The simulation's version of the folder at the last sync. */
   #kept: LabDockerFolder = {};
   #work: Promise<void> = Promise.resolve();
-  /** The machine's files with this folder in its places. */
+  /** The user's files, with the simulated folder mounted over the settings folders. */
   readonly files: Files;
 
   constructor(options: DockerFolderOptions) {
     this.#options = options;
     const base = new Map([...(options.initial ?? [])].map(([path, text]) => [`${root}/${path}`, text]));
     this.#own = new FileSystem({ base, now: () => options.now() * 1_000 });
-    // What cannot be kept now is tried again with the next command, which tells of it.
+    // A failed sync is retried by the next command, which reports the error.
     this.#own.onChange = () => void this.sync().catch(() => {});
     this.files = this.#laidOver(options.files);
   }
 
-  /** Brings changes to the simulation, and from it what others changed. Rejects when the changes cannot be kept. */
+  /**
+   * Sends local changes to the simulation, and fetches other clients' changes. Rejects if the local changes can't be
+   * stored.
+   */
   sync(): Promise<void> {
     this.#work = this.#work.catch(() => {}).then(() => this.#sync());
     return this.#work;
@@ -63,15 +72,15 @@ export class DockerFolder {
     const changes = this.#changes();
     const changed = Object.keys(changes).length > 0;
     const asked = changed ? simulation.changeDockerFolder(changes) : simulation.dockerFolder();
-    // An engine that doesn't answer is what the next command will tell of.
+    // An unreachable engine is ignored here; the next command reports it.
     const there = changed ? await asked : await asked.catch(() => this.#kept);
     const before = this.#kept;
     this.#kept = there;
     const here = this.#entries();
-    // Folders come before their files.
+    // Sorting puts folders before their files.
     for (const path of [...new Set([...Object.keys(before), ...Object.keys(there)])].sort()) {
       const [expected, file] = [path in changes ? changes[path] : before[path], there[path]];
-      // What was changed here meanwhile is newer.
+      // Local changes made during the request are newer, and win.
       if (!isSame(here.get(path) ?? null, expected ?? null) || isSame(file, expected)) continue;
       this.#put(`${root}/${path}`, file ?? null);
     }
@@ -86,7 +95,7 @@ export class DockerFolder {
     else if (file) own.link(path, file.link);
   }
 
-  /** The files, folders and links that were made here; null for a first file that was removed. */
+  /** Returns the files, folders and links that were created locally; null marks a removed default file. */
   #entries(): ReadonlyMap<string, Entry> {
     const own = this.#own;
     const all = [
@@ -108,7 +117,7 @@ export class DockerFolder {
     ]);
   }
 
-  /** The place in the folder that a path means, while there is a simulation. */
+  /** Maps a path into the simulated folder. Returns undefined for other paths, and without a simulation. */
   #inside(path: string): string | undefined {
     if (!this.#options.simulation()) return undefined;
     const shown = this.#options.shown?.(path) ?? path;
@@ -123,7 +132,7 @@ export class DockerFolder {
     };
     const change = <Result>(path: string, act: (files: Files, path: string) => Result): Result => {
       const parent = normalizePath(`${path}/..`);
-      // A link elsewhere may lead to the real settings.
+      // A link outside the settings folder may point into the real settings.
       if (this.#inside(path) === undefined && this.#isReal(files, `${files.resolve(parent)}/${path.split('/').pop()}`))
         throw new Error("Docker's settings of this machine can't be changed from a simulation");
       return at(path, act);
@@ -177,7 +186,7 @@ export class DockerFolder {
   }
 }
 
-/** Copies a file or a folder with all that is in it. */
+/** Copies a file, link or folder recursively. */
 export function copy(files: Files, from: string, to: string): void {
   const stat = files.stat(from, true);
   if (stat?.target !== undefined) {

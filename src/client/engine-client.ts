@@ -40,13 +40,13 @@ export interface LogOptions {
   readonly details?: boolean;
 }
 
-/** Answer of `GET /distribution/{name}/json`. */
+/** The response of `GET /distribution/{name}/json`. */
 export interface DistributionInspect {
   readonly Descriptor: { readonly digest: string };
   readonly Platforms?: readonly { readonly architecture?: string; readonly os?: string }[] | null;
 }
 
-/** One of `GET /volumes`: the fields that are read here. */
+/** An entry of `GET /volumes`, with only the fields that Swarmscope reads. */
 export interface VolumeSummary {
   readonly Name: string;
   readonly Driver: string;
@@ -68,8 +68,8 @@ export interface ExecConfig {
 const part = encodeURIComponent;
 
 /**
- * A typed client of the Engine API, the same for a simulated and a real engine. Every refusal is thrown as an
- * `EngineApiError` with Docker's own text. Objects come as the API sends them.
+ * A typed client of the Engine API, for simulated and real engines alike. Error responses are thrown as
+ * `EngineApiError` with Docker's own message. Objects are returned as the API sends them.
  */
 export class EngineClient {
   /** The `/lab` routes; only a simulation has them (`lab.available()`). */
@@ -101,7 +101,7 @@ export class EngineClient {
   readonly system = {
     info: () => this.#get<SystemInfo>('/info'),
     version: () => this.#get<SystemVersion>('/version'),
-    /** Events as they happen, until `signal` aborts (API-70). */
+    /** Streams events until `signal` aborts (API-70). */
     events: (options: { since?: string; until?: string; filters?: Filters; signal?: AbortSignal } = {}) =>
       jsonLines<EventMessage>(
         streamOf(this.transport, {
@@ -132,7 +132,7 @@ export class EngineClient {
       this.#get<Service[]>(`/services${queryString(options)}`),
     inspect: (id: string, options: { insertDefaults?: boolean } = {}) =>
       this.#get<Service>(`/services/${part(id)}${queryString(options)}`),
-    /** `registryAuth` is handed to the nodes that pull the image. */
+    /** `registryAuth` is passed to the nodes that pull the image. */
     create: (spec: ServiceSpec, registryAuth?: string) =>
       this.#post<{ ID: string; Warnings?: string[] | null }>('/services/create', spec, registryAuth),
     update: (
@@ -186,14 +186,14 @@ export class EngineClient {
   };
 
   readonly volumes = {
-    /** Volumes of the node at the other end, and those of the cluster. */
+    /** Lists the connected node's volumes and the cluster volumes. */
     list: async () => (await this.#get<{ Volumes: VolumeSummary[] | null }>('/volumes')).Volumes ?? [],
     inspect: (name: string) => this.#get<VolumeSummary>(`/volumes/${part(name)}`),
     create: (Name: string) => this.#post<VolumeSummary>('/volumes/create', { Name }),
     remove: (name: string) => this.#delete(`/volumes/${part(name)}`),
   };
 
-  /** Containers of the node at the other end only: swarm does not route these (API-62). */
+  /** The containers of the connected node only: a swarm doesn't forward these requests (API-62). */
   readonly containers = {
     list: (options: { all?: boolean; filters?: Filters } = {}) =>
       this.#get<ContainerSummary[]>(`/containers/json${queryString(options)}`),
@@ -206,7 +206,7 @@ export class EngineClient {
       this.#logs(`/containers/${part(id)}/logs`, options),
   };
 
-  /** Commands inside running containers of the node at the other end (API-60). */
+  /** Commands inside the running containers of the connected node (API-60). */
   readonly execs = {
     create: (containerID: string, config: ExecConfig) =>
       this.#post<{ Id: string }>(`/containers/${part(containerID)}/exec`, config),
@@ -226,7 +226,7 @@ export class EngineClient {
   readonly images = {
     list: () => this.#get<ImageSummary[]>('/images/json'),
     inspect: (name: string) => this.#get<{ readonly Config?: ContainerConfig }>(`/images/${name}/json`),
-    /** What a registry says about an image: its digest and platforms (API-100). */
+    /** Returns an image's digest and platforms from its registry (API-100). */
     distribution: (name: string, registryAuth?: string) =>
       this.#call<DistributionInspect>({
         method: 'GET',
@@ -235,7 +235,7 @@ export class EngineClient {
       }),
   };
 
-  /** Log frames as they come, still multiplexed (API-61): see `demultiplex`. */
+  /** Streams log frames, still multiplexed (API-61): see `logLines`. */
   #logs(path: string, options: LogOptions & { signal?: AbortSignal }): AsyncIterable<Uint8Array> {
     const { signal, ...rest } = options;
     return streamOf(this.transport, {

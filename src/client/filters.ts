@@ -1,10 +1,10 @@
-/** Filters of list requests: key -> values (API-11). */
+/** The filters of a list request: the values by key (API-11). */
 export type Filters = Readonly<Record<string, readonly string[]>>;
 
-/** Values of a query; a list gives its key once for each member. */
+/** Query parameters. An array repeats its key for each item. */
 export type QueryValues = Readonly<Record<string, string | number | boolean | readonly string[] | Filters | undefined>>;
 
-/** A query string with its question mark, or nothing. Undefined, false and empty values are left out. */
+/** Returns a query string with its `?`, or an empty string. Undefined, false and empty values are omitted. */
 export function queryString(values: QueryValues): string {
   const query = new URLSearchParams();
   for (const [key, value] of Object.entries(values)) {

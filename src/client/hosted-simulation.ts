@@ -2,32 +2,32 @@ import type { EngineRequest, EngineResponse } from '../engine/http';
 import type { OpenSimulation } from './make-simulation';
 import type { SimulationClock } from './simulation-clock';
 
-/** A simulation as the editor uses it, whether it lives in this thread or in another. */
+/** The editor's interface to a simulation, which runs in this thread or in a worker. */
 export interface HostedSimulation {
-  /** Host names of its machines, the first one first. */
+  /** The host names of the machines, in order. */
   readonly nodeNames: readonly string[];
   readonly clock: SimulationClock;
-  /** What was wrong with the journal that it came back from. */
+  /** The damage found in the journal that the simulation was restored from. */
   readonly damage?: string;
   /** Handles a request to a node's engine. Rejects with EngineUnreachable. */
   request(node: string, request: EngineRequest): Promise<EngineResponse>;
-  /** As `request`, for those who send the answer on: JSON may come as its bytes. */
+  /** Like `request`, for callers that forward the response: JSON may be returned as bytes. */
   relay(node: string, request: EngineRequest): Promise<EngineResponse>;
-  /** Puts the cluster of another journal in this one's place. */
+  /** Replaces the cluster with the cluster of another journal. */
   load(lines: readonly string[]): Promise<void>;
-  /** Does what further lines of a journal tell that another program keeps; rejects when they do not go on from here. */
+  /** Replays new lines of a journal that another program writes. Rejects if they don't continue the current history. */
   follow(lines: readonly string[]): Promise<void>;
-  /** Writes down how far time has come. */
+  /** Writes the current virtual time to the journal. */
   checkpoint(): Promise<void>;
-  /** Tries again to keep the journal; rejects when that is still not possible. */
+  /** Retries writing the journal, and rejects if that still fails. */
   settle(): Promise<void>;
-  /** Goes on without keeping the journal anywhere. */
+  /** Stops storing the journal; the simulation keeps running. */
   release(): Promise<void>;
-  /** Stops time and lets the journal go. */
+  /** Stops the clock and closes the journal. */
   close(): Promise<void>;
 }
 
-/** A simulation of this thread. */
+/** Wraps a simulation that runs in this thread. */
 export function hosted(simulation: OpenSimulation): HostedSimulation {
   const { live, clock, damage } = simulation;
   const request = (node: string, asked: EngineRequest) => live.request(node, asked);

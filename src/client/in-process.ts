@@ -4,12 +4,12 @@ import { lastingCopies } from './lasting-copies';
 import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 import { refusalOf } from './transport';
 
-/** Answers a request as an engine does; a rejection means that no engine can be reached. */
+/** Handles a request to an engine. Rejects if the engine is unreachable. */
 export type RequestHandler = (request: EngineRequest) => Promise<EngineResponse>;
 
 /**
- * A transport to a simulated engine in the same process: the same routes as over a socket, without bytes in between.
- * Answers are plain JSON values of their own, so that a client cannot change what the simulation holds.
+ * A transport to a simulated engine in the same process: the same routes as over a socket, without serialization.
+ * Responses are copies, so that a client can't change the simulation's state.
  */
 export class InProcessTransport implements Transport {
   readonly #handle: RequestHandler;
@@ -58,12 +58,12 @@ export class InProcessTransport implements Transport {
     };
   }
 
-  /** Ends all streams that are open on this transport. The simulation lives on. */
+  /** Ends all open streams of this transport. The simulation keeps running. */
   close(): void {
     this.#closed.abort();
   }
 
-  /** Who goes away while an engine is busy does not wait for its answer. */
+  /** Rejects as soon as the request is aborted, even while the engine is busy. */
   #ask(request: EngineRequest): Promise<EngineResponse> {
     const { signal } = request;
     return new Promise((resolve, reject) => {
@@ -86,7 +86,7 @@ export class InProcessTransport implements Transport {
   }
 
   #signal(request: TransportRequest): AbortSignal {
-    // One of its own for each request: who listens to it is let go with the request.
+    // Each request gets a new signal, so that its listeners are garbage-collected with it.
     return AbortSignal.any(request.signal ? [request.signal, this.#closed.signal] : [this.#closed.signal]);
   }
 }
@@ -96,7 +96,7 @@ async function* wholeOnce(response: EngineResponse): AsyncGenerator<Uint8Array> 
   if (bytes.length > 0) yield bytes;
 }
 
-/** What a client types on a raw connection, kept until the engine listens. */
+/** Buffers a client's input on a raw connection until the engine subscribes to it. */
 class TypedInput {
   readonly #data: ((chunk: Uint8Array) => void)[] = [];
   readonly #end: (() => void)[] = [];
@@ -126,7 +126,7 @@ class TypedInput {
   }
 }
 
-/** A copy as by way of JSON, in a quarter of the time. Bytes stay as they are. */
+/** Copies a value like a JSON round trip, in a quarter of the time. Byte arrays aren't copied. */
 function ownCopy(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
   if (Array.isArray(value)) return value.map((one) => ownCopy(one ?? null));
@@ -156,7 +156,7 @@ function wholeBytes(response: EngineResponse): Uint8Array {
   return new TextEncoder().encode(response.text ?? '');
 }
 
-/** One JSON value when the whole is one, else the text. */
+/** Returns the chunks as parsed JSON if they form one JSON value, or else as text. */
 function textOf(chunks: readonly Uint8Array[]): unknown {
   const decoder = new TextDecoder();
   const text = chunks.map((chunk) => decoder.decode(chunk, { stream: true })).join('') + decoder.decode();
@@ -168,8 +168,8 @@ function textOf(chunks: readonly Uint8Array[]): unknown {
 }
 
 /**
- * The chunks of a streaming answer as they come; ends with the stream, or when `signal` aborts. The stream is listened to
- * at once, so that nothing is missed before its reader begins.
+ * Iterates over a streaming response until it ends or `signal` aborts. Subscribes at once, so that no chunk is lost
+ * before the first read.
  */
 function chunksOf(response: EngineResponse, signal: AbortSignal): AsyncIterableIterator<Uint8Array> {
   const encoder = new TextEncoder();

@@ -3,7 +3,7 @@ export async function* jsonLines<T>(chunks: AsyncIterable<Uint8Array>): AsyncGen
   for await (const line of textLines(chunks)) yield JSON.parse(line) as T;
 }
 
-/** The lines of a stream of chunks that are not empty; a line may span chunks. */
+/** Yields the non-empty lines of a stream; a line may span chunks. */
 export async function* textLines(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   const decoder = new TextDecoder();
   let rest = '';

@@ -38,7 +38,10 @@ import { jsonLines } from './json-lines';
 import type { RawLine, Transport, TransportRequest } from './transport';
 import { streamOf } from './transport';
 
-/** What a reset leaves: no swarm, swarm-1 alone, all nodes in a swarm, or the same with managers only. */
+/**
+ * The state after a reset: no swarm, a swarm of swarm-1 alone, a swarm of all nodes, or a swarm in which all nodes are
+ * managers.
+ */
 export type LabResetKind = 'none' | 'swarm1' | 'swarm3' | 'managers3';
 
 const ofShell = (shell: string | undefined) => (shell === undefined ? {} : { headers: { [shellHeader]: shell } });
@@ -53,7 +56,7 @@ export class LabClient {
     this.#transport = transport;
   }
 
-  /** Whether the other end is a simulation. */
+  /** Returns true if the engine is a simulation. */
   async available(): Promise<boolean> {
     return this.clock().then(
       () => true,
@@ -61,7 +64,7 @@ export class LabClient {
     );
   }
 
-  /** With `at`, a moment as an event of the timeline names it: the clock there. */
+  /** Returns the virtual clock, now or at the moment `at` of a timeline event. */
   clock(options: { readonly at?: string; readonly signal?: AbortSignal } = {}): Promise<LabClock> {
     const { at, signal } = options;
     return this.#call({
@@ -72,25 +75,28 @@ export class LabClient {
     });
   }
 
-  /** What changes in the managers' store, tasks included, until `signal` aborts. */
+  /** Streams the changes of the managers' store, including tasks, until `signal` aborts. */
   changes(signal?: AbortSignal): AsyncGenerator<LabChanges> {
     return jsonLines<LabChanges>(streamOf(this.#transport, { method: 'GET', path: '/lab/changes', signal }));
   }
 
-  /** The packets of a node's overlay networks, until `signal` aborts. */
+  /** Streams the packets of a node's overlay networks until `signal` aborts. */
   packets(node: string, signal: AbortSignal): AsyncGenerator<readonly LabPacket[]> {
     const path = `/lab/nodes/${encodeURIComponent(node)}/packets`;
     return jsonLines(streamOf(this.#transport, { method: 'GET', path, signal }));
   }
 
-  /** Commands of containers that run outside of the simulation, until `signal` aborts. */
+  /** Streams the containers' commands that must run outside the simulation, until `signal` aborts. */
   remoteCommands(signal: AbortSignal): AsyncGenerator<LabRemoteCommand> {
     return jsonLines<LabRemoteCommand>(streamOf(this.#transport, { method: 'GET', path: '/lab/errands', signal }));
   }
 
-  /** Takes one of them on. Both sides then send lines of JSON. Throws EngineApiError when the command has ended, or another shell runs it. */
+  /**
+   * Claims a remote command; both sides then exchange JSON lines. Throws EngineApiError if the command has ended or
+   * another shell runs it.
+   */
   takeRemoteCommand({ id }: LabRemoteCommand): Promise<RawLine> {
-    // Without a body, Node would send the end of one where the raw lines begin.
+    // Without a body, Node would write an end-of-body marker into the raw stream.
     return this.#transport.hijack({ method: 'POST', path: `/lab/errands/${encodeURIComponent(id)}`, body: {} });
   }
 
@@ -107,7 +113,7 @@ export class LabClient {
     return this.#call({ method: 'POST', path: '/lab/dns', body: request });
   }
 
-  /** What a container would be answered, without leaving a mark. */
+  /** Resolves a name as a container would, without changing any state. */
   lookUp({ from, name, type = 'A' }: LabDnsRequest, explain = false): Promise<LabDnsLookup> {
     const query = new URLSearchParams({ from, name, type, ...(explain && { explain: 'true' }) });
     return this.#call({ method: 'GET', path: `/lab/dns?${query}` });
@@ -121,22 +127,22 @@ export class LabClient {
     return this.#call({ method: 'GET', path: `/lab/tasks/${encodeURIComponent(taskID)}/explain` });
   }
 
-  /** What the simulation knows of these images. */
+  /** Returns the simulation's information about these images. */
   images(names: readonly string[]): Promise<readonly LabImage[]> {
     return this.#call({ method: 'GET', path: `/lab/images${queryString({ name: names })}` });
   }
 
-  /** All machines of the simulation, whether they are in a swarm or not. */
+  /** Lists all simulated machines, whether or not they are in a swarm. */
   nodes(): Promise<readonly LabNode[]> {
     return this.#call({ method: 'GET', path: '/lab/nodes' });
   }
 
-  /** Adds a node that joins the swarm, if there is one; names follow the last one when none is given. */
+  /** Adds a machine, which joins the swarm if there is one. By default it gets the next name in sequence. */
   addNode(options: LabAddNode = {}): Promise<{ readonly ID: string; readonly Hostname: string }> {
     return this.#call({ method: 'POST', path: '/lab/nodes', body: options });
   }
 
-  /** Switches a machine off (as by its plug, unless `orderly`) or on again, or takes it out of the world. */
+  /** Powers a machine off (abruptly, unless `orderly`), powers it on, or removes it from the simulation. */
   power(node: string, power: 'off' | 'on' | 'remove', orderly = false): Promise<void> {
     return this.#call({
       method: 'POST',
@@ -151,7 +157,10 @@ export class LabClient {
     return this.#call({ method: 'PUT', path, body: files, ...ofShell(shell) });
   }
 
-  /** Files that containers wrote on a machine's disk since an earlier answer. `logs`: their log files count from now on. */
+  /**
+   * Returns the files that containers wrote on a machine's disk since an earlier response. With `logs`, their log files
+   * are included from now on.
+   */
   writtenFiles(node: string, since: number, logs?: true, shell?: string): Promise<LabWrittenFiles> {
     const path = `/lab/nodes/${encodeURIComponent(node)}/files${queryString({ since, logs })}`;
     return this.#call({ method: 'GET', path, ...ofShell(shell) });
@@ -166,28 +175,28 @@ export class LabClient {
     return this.#call({ method: 'GET', path: `/lab/nodes/${encodeURIComponent(node)}/raft` });
   }
 
-  /** The processes of a machine's containers. */
+  /** Lists the processes of a machine's containers. */
   processes(node: string): Promise<readonly LabProcess[]> {
     return this.#call({ method: 'GET', path: `/lab/nodes/${encodeURIComponent(node)}/processes` });
   }
 
-  /** Gives one of them a signal, past the engine. */
+  /** Sends a signal directly to a container's process, bypassing the engine. */
   signal(node: string, pid: number, signal: number): Promise<void> {
     const path = `/lab/nodes/${encodeURIComponent(node)}/processes/${pid}`;
     return this.#call({ method: 'POST', path, body: { signal } });
   }
 
-  /** What a node's gossip knows, as plain data. */
+  /** Returns a node's gossip state (NetworkDB) as plain data. */
   networkdb(node: string): Promise<unknown> {
     return this.#call({ method: 'GET', path: `/lab/nodes/${encodeURIComponent(node)}/networkdb` });
   }
 
-  /** The kernel's numbers of the interfaces on this engine's machine, by the IDs of their endpoints. */
+  /** Returns the kernel's interface indexes on this engine's machine, by endpoint ID. */
   interfaces(): Promise<Readonly<Record<string, number>>> {
     return this.#call({ method: 'GET', path: '/lab/interfaces' });
   }
 
-  /** The lines of an engine's log about present troubles. */
+  /** Returns the lines of an engine's log about current problems. */
   engineLog(node: string): Promise<readonly LabLogLine[]> {
     return this.#call({ method: 'GET', path: `/lab/nodes/${encodeURIComponent(node)}/log` });
   }
@@ -205,17 +214,20 @@ export class LabClient {
     return this.#call({ method: 'DELETE', path: `/lab/faults/${encodeURIComponent(id)}` });
   }
 
-  /** Starts over with a factory-new cluster. */
+  /** Replaces the cluster with a new one. */
   reset(kind: LabResetKind = 'swarm3'): Promise<void> {
     return this.#call({ method: 'POST', path: '/lab/reset', body: { kind } });
   }
 
-  /** What happened: who did it, and why. While the history is being read (`read` before `now`), what is known so far. */
+  /**
+   * Returns the cluster's events, with their actors and reasons. The result is partial while the history is being read
+   * (`read` is before `now`).
+   */
   timeline(
     options: {
       readonly since?: string;
       readonly until?: string;
-      /** The events nearest to a time, in place of the last ones. */
+      /** Selects the events nearest to this time instead of the latest events. */
       readonly around?: string;
       readonly limit?: number;
       readonly parts?: number;
@@ -226,22 +238,22 @@ export class LabClient {
     return this.#call({ method: 'GET', path: `/lab/timeline${queryString(options)}` });
   }
 
-  /** All that a service went through, by ID or name. */
+  /** Returns the whole history of a service, given by ID or name. */
   servicePast(service: string): Promise<LabServicePast> {
     return this.#call({ method: 'GET', path: `/lab/timeline/services/${encodeURIComponent(service)}` });
   }
 
-  /** Goes on from an earlier moment; the history so far is kept among the branches. */
+  /** Continues from an earlier moment, and saves the current history as a branch. */
   fork(to: string): Promise<LabFork> {
     return this.#call({ method: 'POST', path: '/lab/fork', body: { to } });
   }
 
-  /** Histories that were left. */
+  /** Lists the saved alternative histories. */
   branches(): Promise<readonly LabBranch[]> {
     return this.#call({ method: 'GET', path: '/lab/branches' });
   }
 
-  /** Returns to a history that was left; the present one takes its place. */
+  /** Switches to a saved branch; the current history becomes a branch in its place. */
   returnTo(branch: string): Promise<void> {
     return this.#call({ method: 'POST', path: `/lab/branches/${encodeURIComponent(branch)}/return` });
   }
@@ -250,29 +262,29 @@ export class LabClient {
     return this.#call({ method: 'DELETE', path: `/lab/branches/${encodeURIComponent(branch)}` });
   }
 
-  /** Goes back to a virtual time; everything after it is forgotten. */
+  /** Rewinds to a virtual time, and discards all later history. */
   rewind(to: string): Promise<LabClock> {
     return this.#call({ method: 'POST', path: '/lab/rewind', body: { to } });
   }
 
-  /** The journal, one JSON line an entry. */
+  /** Returns the journal, with one line of JSON per entry. */
   journal(): Promise<string> {
     return this.#call({ method: 'GET', path: '/lab/journal' });
   }
 
-  /** The cluster as it is at the moment on show, in lines of a journal without a past. */
+  /** Returns a snapshot of the cluster at the viewed moment, as journal lines without history. */
   async state(): Promise<readonly string[]> {
     const text = await this.#call<string>({ method: 'GET', path: '/lab/state' });
     return text.split('\n').filter((line) => line !== '');
   }
 
-  /** Puts the cluster that a journal tells of in place of this one; with `keep` this one is kept among the branches. */
+  /** Replaces the cluster with that of a journal. With `keep`, the current cluster is saved as a branch. */
   loadJournal(text: string, options: { readonly keep?: boolean } = {}): Promise<{ readonly branch?: string }> {
     const path = `/lab/journal${queryString({ keep: options.keep })}`;
     return this.#call({ method: 'PUT', path, body: text, headers: { 'Content-Type': 'text/plain' } });
   }
 
-  /** Containers' resolvers that are open to programs of the host. */
+  /** Lists the containers' resolvers that are open to programs on the host. */
   resolvers(): Promise<readonly LabResolver[]> {
     return this.#call({ method: 'GET', path: '/lab/resolvers' });
   }
@@ -286,27 +298,27 @@ export class LabClient {
     return this.#call({ method: 'DELETE', path: `/lab/resolvers/${encodeURIComponent(id)}` });
   }
 
-  /** The DNS servers outside of the cluster. */
+  /** Returns the DNS servers outside the cluster. */
   upstream(): Promise<LabUpstream> {
     return this.#call({ method: 'GET', path: '/lab/upstream' });
   }
 
-  /** The things that the simulation has only assumed or imitated since it was opened. */
+  /** Lists everything that the simulation has only assumed or imitated since it was opened. */
   unchecked(): Promise<readonly LabUnchecked[]> {
     return this.#call({ method: 'GET', path: '/lab/unchecked' });
   }
 
-  /** Docker's settings inside the simulation. */
+  /** Returns the simulation's version of `~/.docker`. */
   dockerFolder(): Promise<LabDockerFolder> {
     return this.#call({ method: 'GET', path: '/lab/docker' });
   }
 
-  /** Changes the files that are given; gives all. */
+  /** Changes the given files of the simulation's `~/.docker`, and returns all its files. */
   changeDockerFolder(change: LabDockerFolder): Promise<LabDockerFolder> {
     return this.#call({ method: 'PATCH', path: '/lab/docker', body: change });
   }
 
-  /** All containers of all nodes, for choosing who asks. */
+  /** Lists the containers of all nodes, so that the user can choose the source of a query. */
   containers(): Promise<readonly LabContainer[]> {
     return this.#call({ method: 'GET', path: '/lab/containers' });
   }

@@ -1,13 +1,10 @@
-/** How long lists are copied at a stretch, in milliseconds: whoever shares the thread goes on in between. */
+/** Copying yields to the event loop after this many milliseconds. */
 const stretch = 5;
 
-/** What was copied before, by what it was copied from. */
+/** The cached copies, by original. */
 const copies = new WeakMap<object, unknown>();
 
-/**
- * Copies of the members of a list that never change: each is copied once, however often it is listed, and frozen, because
- * all who list it get the same.
- */
+/** Copies a list of immutable items. Each item is copied only once, and frozen, because all callers share the copy. */
 export async function lastingCopies(members: readonly object[]): Promise<unknown[]> {
   const copier = new Copier();
   const list: unknown[] = [];
@@ -26,7 +23,10 @@ export async function lastingCopies(members: readonly object[]): Promise<unknown
   return list;
 }
 
-/** Copies as by way of JSON. Neighbours in a list share much: what is the same as just before is not copied again. */
+/**
+ * Copies values like a JSON round trip. Neighbours in a list share many objects, so the last copy of each field is
+ * reused.
+ */
 class Copier {
   readonly #last = new Map<string, { readonly from: object; readonly to: unknown }>();
 

@@ -1,6 +1,6 @@
 import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 
-/** A transport that is looked for with the first request: where an address leads may have to be asked. */
+/** A transport that is created on the first request, because resolving its address may be asynchronous. */
 export class LaterTransport implements Transport {
   readonly #find: () => Promise<Transport>;
   #found: Promise<Transport> | undefined;

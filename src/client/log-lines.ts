@@ -1,6 +1,6 @@
 import { joinBytes } from '../formats/octets';
 
-/** Turns the multiplexed frames of the logs routes (API-61) into lines. */
+/** A line from the multiplexed output of the logs routes (API-61). */
 
 export interface LogLine {
   readonly stream: 'stdout' | 'stderr';
@@ -9,7 +9,10 @@ export interface LogLine {
 
 const HEADER = 8;
 
-/** Lines as they come; a frame may span chunks, and a line frames of its stream. With `raw` there are no frames (TTY). */
+/**
+ * Splits multiplexed log frames into lines; a frame may span chunks, and a line may span frames. With `raw` (a TTY)
+ * there are no frames.
+ */
 export async function* logLines(chunks: AsyncIterable<Uint8Array>, raw = false): AsyncGenerator<LogLine> {
   const decoders = { stdout: new TextDecoder(), stderr: new TextDecoder() };
   const rests = { stdout: '', stderr: '' };

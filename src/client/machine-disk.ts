@@ -11,36 +11,45 @@ import { FileSystem, normalizePath } from '../unix/files/file-system';
 import { copy } from './docker-folder';
 import { fileOf } from './user-files';
 
-/** No request takes a longer file. The shell keeps such a file, as one to swap to, and the machine's containers find it empty. */
+/**
+ * The largest file that fits in a request. A larger file, such as a swap file, stays in the shell, and containers see
+ * it as empty.
+ */
 const longestTold = 32 * 2 ** 20;
 
-/** With a text, these files stand for the processes of one shell. Another shell would run their jobs twice, or end a process of its own. */
+/**
+ * When not empty, these files represent one shell's processes. Another shell would run their jobs twice, or kill a
+ * process of its own.
+ */
 const ofOneShell = /^\/(?:run\/systemd\/[^/]+\.(?:active|pid)$|var\/spool\/cron\/)/;
 
-/** The text that a machine's own `.bashrc` begins with. */
+/** The first line of a simulated machine's own `.bashrc`. */
 export const firstBashrc = '# ~/.bashrc of a simulated machine: bash reads it before its first prompt.\n';
 
-/** The disk of a simulated machine, over the files of the user's: what is written there stays there. */
+/** The disk of a simulated machine, as an overlay on the user's files. Writes never reach the user's files. */
 export class MachineDisk {
   readonly #own: FileSystem;
-  /** Paths at which nothing of here shows. */
+  /** Paths at which the user's files are hidden. */
   readonly #gone = new Set<string>();
   readonly #homes = new Set<string>();
   #written: Record<string, LabFiles[string]> = {};
-  /** Files that containers wrote, where the files below differ or are missing. */
+  /**
+   * Paths at which the machine has its own version, because a container wrote a file that differs from the user's or is
+   * new.
+   */
   readonly #taken = new Set<string>();
-  /** The folder of here that home folders there begin with. */
+  /** The user's folder whose files appear in the machine's home folders. */
   #shown = '/';
-  /** Owners and modes that were given to real files. */
+  /** Owners and modes that were set on real files. */
   readonly #granted = new Map<string, FileFacts>();
-  /** Those of them that the machine hasn't heard of. */
+  /** The paths in `#granted` that haven't been sent to the machine yet. */
   readonly #untold = new Set<string>();
-  /** Files that are longer than `longestTold`. */
+  /** Files that are larger than `maxSyncedSize`. */
   readonly #long = new Set<string>();
-  /** Its home folders never show a `.bashrc` of here, since a person's shell runs that file. */
+  /** True if the home folders hide the user's real `.bashrc`, because an interactive shell would run it. */
   hasOwnBashrc = false;
 
-  /** `now`: microseconds since the epoch, for what is written. */
+  /** `now` returns the timestamp for written files, in microseconds since the epoch. */
   constructor(
     private readonly below: Files,
     now?: () => number,
@@ -48,11 +57,11 @@ export class MachineDisk {
     this.#own = new FileSystem(now && { now, born: now() });
   }
 
-  /** Changes since this was last asked. */
+  /** Returns the changes since the last call. */
   written(): LabFiles {
     for (const path of this.#untold) {
       const { kind, size, mode = 0, modified = 0 } = this.below.stat(path, true) ?? {};
-      // Only mounts bring contents to the machine. A file that comes later belongs to the owner of its folder.
+      // Only mounts copy contents to the machine. A file that arrives later gets the owner of its folder.
       const isBare = !this.isTaken(path) && (kind === 'folder' || (kind === 'file' && size === 0));
       const file = isBare && granting({ mode, modified, ...this.#granted.get(path) }, kind === 'file' ? '' : undefined);
       if (file) this.#written[path] = file;
@@ -64,7 +73,10 @@ export class MachineDisk {
     return written;
   }
 
-  /** Shows the changes that the machine reports. `isAnother`: it has another disk, and reports all of that. */
+  /**
+   * Applies the changes that the machine reports. With `isAnother`, the disk was replaced, and the report covers all of
+   * it.
+   */
   update(
     { files, others = {}, isAnother }: LabWrittenFiles & { readonly isAnother?: boolean },
     isBelow?: (path: string) => boolean,
@@ -81,7 +93,10 @@ export class MachineDisk {
     return this.#own.exists(freshMark);
   }
 
-  /** Forgets all files. The result puts back those that are the same in `all`: only this shell knows their modes, and its crontab. */
+  /**
+   * Drops all files, and returns a function that restores the files that are unchanged in `all`: only this shell knows
+   * their modes and its crontab.
+   */
   #clear(all: LabFiles): () => void {
     const own = this.#own;
     const { files = {}, folders = [] } = own.state();
@@ -112,10 +127,12 @@ export class MachineDisk {
     };
   }
 
-  /** Shows what containers wrote on the machine. `isBelow`: the change at a path has reached the files below. */
+  /**
+   * Applies the files that containers wrote. `isBelow` returns true if a change has already reached the user's files.
+   */
   #take(files: LabFiles, isBelow?: (path: string) => boolean): void {
     for (const [path, file] of Object.entries(files)) {
-      // The machine sends this file again when it has got the new lines.
+      // The machine sends this file again once it has received the appended lines.
       if (isGrown(this.#written[path])) continue;
       const { below } = this;
       const near = this.#near(path);
@@ -140,11 +157,11 @@ export class MachineDisk {
         if (below.read(near) === text) continue;
         this.#own.write(path, text);
       }
-      // The machine has no time for what it had from the start.
+      // The machine's initial files have no modification time.
       const { modified = 0, ...facts } = owned?.facts ?? {};
       if (owned) this.#own.change(path, { ...facts, ...(modified > 0 && { modified }) });
       this.#taken.add(path);
-      // A file brings the folders that it is in.
+      // Claims the file's missing parent folders too.
       for (
         let at = folderOf(path);
         file !== null && at !== '/' && !this.#taken.has(at) && !below.exists(this.#near(at));
@@ -154,7 +171,10 @@ export class MachineDisk {
     }
   }
 
-  /** Shows what other shells wrote on the machine. `isCopy`: the machine's file at a path may be an old copy of a real one. */
+  /**
+   * Applies the files that other shells wrote. `isCopy` returns true if the machine's file may be a stale copy of a
+   * real file.
+   */
   #takeOthers(files: LabFiles, isCopy = (path: string): boolean => this.below.exists(path)): void {
     const isOwnBashrc = (path: string, file: LabFiles[string]): boolean =>
       this.hasOwnBashrc && isBashrc(path) && isOwned(file) && file.text?.startsWith(firstBashrc) === true;
@@ -164,7 +184,7 @@ export class MachineDisk {
     this.#take(Object.fromEntries(Object.entries(files).filter(isWanted)));
   }
 
-  /** Removes what containers wrote at and below a path, whose real files are gone. */
+  /** Removes the files that containers wrote at or below a path, after the real files were deleted. */
   forget(path: string): void {
     this.#granted.delete(path);
     const taken = [...this.#taken].filter((one) => isAtOrBelow(one, path));
@@ -174,10 +194,10 @@ export class MachineDisk {
     this.#written[path] = null;
   }
 
-  /** Notes an owner or a mode that lets others write to a real path, for the machine's copy of it. */
+  /** Records an owner or mode that lets other users write to a real path, for the machine's copy of that path. */
   grant(path: string, { uid, gid, mode }: FileFacts): void {
     const [stat, before] = [this.below.stat(path), this.#granted.get(path)];
-    // A copy that keeps its owner allows nothing new.
+    // An unchanged owner grants no new access.
     const owner = { ...(uid && uid !== stat?.uid && { uid }), ...(gid && gid !== stat?.gid && { gid }) };
     const facts = { ...before, ...owner, ...(mode && { mode }) };
     if (!stat || !(before || granting(facts)) || path.split('/').some((name) => skippedFolders.has(name))) return;
@@ -185,7 +205,7 @@ export class MachineDisk {
     this.#untold.add(path);
   }
 
-  /** Lets the files that containers wrote in a real folder follow it to its new name. */
+  /** Moves the files that containers wrote in a real folder when that folder is renamed. */
   move(from: string, to: string): void {
     const { files } = this;
     for (const path of [...this.#taken].filter((one) => isAtOrBelow(one, from)).sort()) {
@@ -198,26 +218,26 @@ export class MachineDisk {
     this.forget(from);
   }
 
-  /** Gives the machine its own version of what is at a path. */
+  /** Marks a path as having its own version on the machine. */
   claim(path: string): void {
     this.#taken.add(path);
   }
 
-  /** Shows the file below at a path again. */
+  /** Drops the machine's version of a path, so that the user's file is visible again. */
   release(path: string): void {
     for (const known of [this.#taken, this.#gone, this.#long]) known.delete(path);
     this.#own.remove(path);
     delete this.#written[path];
   }
 
-  /** Whether the machine has its own version of what is at a path, or of the folder that it is in. */
+  /** Returns true if the machine has its own version of the path or of a parent folder. */
   isTaken(path: string): boolean {
     if (this.#taken.size === 0) return false;
     for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/'))) if (this.#taken.has(at)) return true;
     return false;
   }
 
-  /** Somebody logs in from a folder: it is the home folder there, with what is written to it. Gives its path. */
+  /** Sets up a user's home folder for a login, and returns its path. The local folder `from` shows through it. */
   home(user: string, from: string): string {
     const home = homeOf(user);
     this.#homes.add(home);
@@ -226,7 +246,7 @@ export class MachineDisk {
     return home;
   }
 
-  /** The path of here that a path means where nothing was written. */
+  /** Maps a path on the machine to the local path that shows through there. */
   #near(path: string): string {
     if (this.hasOwnBashrc && isBashrc(path)) return '/nonexistent';
     for (const home of this.#homes) {
@@ -238,7 +258,7 @@ export class MachineDisk {
     return path;
   }
 
-  /** Whether the disk has something at a path that isn't of here, or nothing at all. */
+  /** Returns true if the machine has written or deleted the path, so that the user's files don't show through. */
   #isOwn(path: string): boolean {
     if (this.#own.exists(path) || this.#own.readLink(path) !== undefined) return true;
     for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/'))) if (this.#gone.has(at)) return true;
@@ -252,7 +272,10 @@ export class MachineDisk {
       const place = follows ? own.resolve(path) : path;
       return this.#isOwn(place) ? ask(own, place) : ask(below, this.#near(place));
     };
-    /** Owners and modes count in volumes. Elsewhere the machine doesn't know who writes, and takes only those that allow more. */
+    /**
+     * Volumes keep owners and modes. Elsewhere the machine doesn't know the writing user, and accepts only those that
+     * grant more access.
+     */
     const note = (path: string): void => {
       const { mode, uid, gid, modified } = own.stat(path)!;
       const text = this.#long.has(own.resolve(path)) ? '' : own.read(path);
@@ -284,7 +307,7 @@ export class MachineDisk {
         const place = own.resolve(path);
         const [old = '', untold] = [read(path), this.#written[place]];
         if (text !== '' && old.length + text.length > longestTold) throw new Error('No space left on device');
-        // The machine may lack the text of a file that only shows through.
+        // The machine may lack the content of a file that only shows through from the user's disk.
         const isKnown = untold === undefined && (old === '' || own.exists(place)) && !this.#long.has(place);
         write(path, old + text);
         if (isKnown || isGrown(untold))
@@ -309,7 +332,7 @@ export class MachineDisk {
       remove: (path) => {
         const isThere = at(path, (files, place) => files.exists(place) || files.readLink(place) !== undefined, false);
         if (isThere) checkWritable(path);
-        // The folder may be made again before the machine hears of its removal.
+        // The folder may be recreated before its removal is sent to the machine.
         if (own.stat(path, true)?.kind === 'folder')
           for (const name of own.list(path)) this.#written[`${path}/${name}`] = null;
         own.remove(path);
@@ -342,7 +365,7 @@ export class MachineDisk {
   }
 }
 
-/** A file or folder with its owner and mode, where these let others than root write. Everybody may read it. */
+/** Returns a world-readable entry with this owner and mode, if they let users other than root write. */
 function granting({ mode = 0, uid = 0, gid = 0, modified = 0 }: FileFacts, text?: string): LabOwned | undefined {
   if (uid === 0 && gid === 0 && (mode & (text === undefined ? 0o022 : 0o002)) === 0) return undefined;
   const usual = text === undefined || mode & 0o111 ? 0o755 : 0o644;
@@ -356,26 +379,26 @@ export const homeOf = (user: string): string => (user === 'root' ? '/root' : `/h
 
 const folderOf = (path: string): string => normalizePath('..', path);
 
-/** The user's files that stay as they are: changes to them are the machine's alone. */
+/** The user's files that must not be modified: changes to them apply only to the machine. */
 export interface KeptFiles {
   has(path: string): boolean;
-  /** Hears of each file that changes on the machine. */
+  /** Called for each protected file that changes on the machine. */
   changes(path: string): void;
 }
 
 interface BesideOptions {
   readonly kept?: KeptFiles | undefined;
-  /** Gets the paths of the user's files that change, and whether they only got appends. */
+  /** Collects the paths of the user's changed files; the value is true if a file was only appended to. */
   readonly changed: Map<string, boolean>;
-  /** Gets the paths of the user's files that a login has removed from the machine. */
+  /** Collects the paths of the user's files that a login session removed from the machine. */
   readonly removed: Set<string>;
-  /** Whether a path among the user's files is the simulation's own. */
+  /** Returns true if a path among the user's files belongs to the simulation. */
   isSimulated(path: string): boolean;
 }
 
 /**
- * The user's own files, with a machine's disk for all others and for what containers wrote among them. Files that were made through here
- * aren't `kept`.
+ * Combines the user's files with a machine's disk, which serves all other paths and the files that containers wrote.
+ * Files created through the result aren't protected by `kept`.
  */
 export function besideDisk(
   files: Files,
@@ -391,7 +414,7 @@ export function besideDisk(
   const isFixed = (path: string): boolean =>
     kept !== undefined && isOwn(path) && !isMade(path) && files.stat(path, true) !== undefined && kept.has(path);
   let isInLogin = false;
-  /** The user's paths at which a login gave the machine its own version. */
+  /** The user's paths of which a login session made a separate version on the machine. */
   const ofLogins = new Set<string>();
   const isSpared = (path: string): boolean =>
     isInLogin && isOwn(path) && !isSimulated(path) && !/^\/dev\/(?:null|zero)$/.test(path);
@@ -404,7 +427,7 @@ export function besideDisk(
     write(changing(path, appends));
     if (real) disk.change(path, { mode: real.mode });
   };
-  /** The files in which something may be written or removed at a path. */
+  /** Records a write or removal at a path, and returns the file system that receives it. */
   const changing = (path: string, appends = false): Files => {
     if (isSpared(path)) {
       machine.claim(firstMissing(path));
@@ -416,7 +439,7 @@ export function besideDisk(
     if (isOwn(path)) changed.set(path, appends && changed.get(path) !== false);
     return at(path);
   };
-  /** The file of the machine that one of the user's links leads to. */
+  /** Returns the target of a user's link, if the target is a file of the machine. */
   const behind = (path: string): string | undefined => {
     const link = isOwn(path) ? files.readLink(path) : undefined;
     const target = link && normalizePath(link, folderOf(path));
@@ -430,13 +453,13 @@ export function besideDisk(
   const all: Files = {
     read: (path) => following(path, (where, place) => where.read(place)),
     write: (path, text) => {
-      // A local command writes the real file again.
+      // Outside a login session, a write goes to the real file again.
       if (!isInLogin && ofLogins.has(path) && isOwn(folderOf(path)) && !disk.isFolder(path) && !disk.readLink(path)) {
         for (const known of [ofLogins, removed]) known.delete(path);
         machine.release(path);
       }
       writing(path, false, (where) => {
-        // A simulation doesn't fill the user's real disk.
+        // A simulation must not fill the user's real disk.
         if (where === files && typeof text !== 'string' && text.length > longestArchive)
           throw new Error('No space left on device');
         where.write(path, text);
@@ -449,7 +472,7 @@ export function besideDisk(
     isWritten: (path) => at(path).isWritten(path),
     stat: (path, link) => following(path, (where, place) => where.stat(place, link)),
     change: (path, facts) => {
-      // Real files stay the user's own.
+      // The owner of a real file is never changed.
       const { uid: _, gid: __, ...others } = facts;
       if (isSpared(path) && !files.isFolder(path) && Object.keys(others).length > 0)
         writing(path, false, (where) => where.change(path, {}));

@@ -26,37 +26,40 @@ export interface OpenSimulationOptions
     | 'progress'
     | 'signal'
   > {
-  /** Settings that differ from the default cluster, which has three nodes in a swarm. */
+  /** Overrides for the default cluster, which is a swarm of three nodes. */
   readonly config?: Partial<ClusterConfig>;
   readonly host: HostTimers;
-  /** Where the journal is kept; without one it is in memory only. */
+  /** The journal's storage. By default the journal stays in memory. */
   readonly sink?: JournalSink;
-  /** Lines of a journal to come back from. */
+  /** Journal lines to restore the cluster from. */
   readonly journal?: Lines;
-  /** Come back from what the sink holds, if it holds anything. Rejects with ForeignJournal when that isn't a stored swarm. */
+  /**
+   * True to restore from the sink, unless it is empty. Opening rejects with ForeignJournal if the content isn't a
+   * stored swarm.
+   */
   readonly reopen?: boolean;
-  /** Opens containers' resolvers on sockets; without it they cannot be opened. */
+  /** Opens containers' resolvers on sockets. Without this option, resolvers can't be opened. */
   readonly openDns?: DnsOpener;
   readonly speed?: number;
   readonly paused?: boolean;
-  /** The wall clock in microseconds since the epoch; a new or reset cluster begins at its time. */
+  /** Returns the wall time in microseconds since the epoch. A new or reset cluster starts at that time. */
   readonly wallClock?: () => number;
 }
 
 export interface OpenSimulation {
-  /** The cluster of now; another one after a reset or rewind. */
+  /** The current cluster. A reset or rewind replaces it. */
   readonly cluster: Cluster;
   readonly live: LiveCluster;
   readonly clock: SimulationClock;
-  /** What was wrong with the journal; the caller keeps the damaged text aside. */
+  /** The damage found in the journal. The caller saves the damaged text. */
   readonly damage?: string;
-  /** A client's way to the engine of a node, by host name. */
+  /** Returns a transport to the engine of the node with this host name. */
   transportFor(nodeName: string): Transport;
-  /** Stops time and lets the journal go. */
+  /** Stops the clock and closes the journal. */
   close(): Promise<void>;
 }
 
-/** Makes a simulated cluster that lives in this thread, new or from its journal. It needs nothing of Node. */
+/** Creates a simulated cluster in this thread, or restores it from a journal. Uses no Node APIs. */
 export async function makeSimulation(options: OpenSimulationOptions): Promise<OpenSimulation> {
   const start = options.wallClock ? { start: options.wallClock() } : {};
   const config = { ...defaultConfig, ...start, ...options.config };

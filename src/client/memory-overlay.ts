@@ -8,7 +8,9 @@ interface Entry {
   readonly stat: FileStat;
   /** The content of a file that was written. */
   readonly text?: string;
-  /** The path below that has its content, or its folder's other files. A move or a new mode copies nothing. */
+  /**
+   * The underlying path with the file's content or the folder's other entries, so that a move or chmod copies nothing.
+   */
   readonly source?: string | undefined;
   /** The entries of a folder that differ from those of its source; null for a removed one. */
   readonly children: Map<string, Entry | null>;
@@ -32,11 +34,11 @@ const failure = (code: keyof typeof reasons): Error => Object.assign(new Error(r
 
 const namesOf = (path: string): string[] => path.split('/').filter(Boolean);
 
-/** Shows other files, and keeps all changes to them in memory. It refuses the changes that a disk refuses. */
+/** A copy-on-write overlay that keeps all changes in memory. It rejects the same operations as a real disk. */
 export class MemoryOverlay {
   readonly #root: Entry;
 
-  /** `owner` gets the new files. */
+  /** New files belong to `owner`. */
   constructor(
     private readonly below: Files,
     private readonly owner: Pick<FileStat, 'uid' | 'gid'>,
@@ -90,7 +92,7 @@ export class MemoryOverlay {
     list: (path) => this.#names(this.#find(path)),
   };
 
-  /** The differences from the files below. A new or deleted folder counts where nothing in it does. */
+  /** Returns the differences from the underlying files. A new or deleted folder is listed only if no entry in it is. */
   changes(): readonly OverlayChange[] {
     const compare = (path: string, old: Entry | undefined, now: Entry | undefined): OverlayChange[] => {
       const names = new Set(
@@ -148,7 +150,7 @@ export class MemoryOverlay {
     return [...all].filter((name) => folder.children.get(name) !== null).sort();
   }
 
-  /** The entry at a path without links. */
+  /** Returns the entry at a path whose links are already resolved. */
   #at(place: string): Entry | undefined {
     return namesOf(place).reduce<Entry | undefined>((folder, name) => this.#child(folder, name), this.#root);
   }
@@ -161,11 +163,11 @@ export class MemoryOverlay {
     const plain = this.#at(normalizePath(path));
     if (plain && plain.stat.kind !== 'link') return plain;
     const entry = this.#at(this.#resolve(path, followsLast));
-    // Links may lead in a circle.
+    // An entry that is still a link belongs to a cycle of links.
     return followsLast && entry?.stat.kind === 'link' ? undefined : entry;
   }
 
-  /** The place of a name that is to come or go. */
+  /** Resolves a path that will be created or removed. Throws EACCES unless its folder is writable. */
   #changedName(path: string): string {
     const place = this.#resolve(path, false);
     if (this.#denies(normalizePath('..', place), 2)) throw failure('EACCES');

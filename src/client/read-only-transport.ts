@@ -1,8 +1,11 @@
 import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 
-/** A way to an engine that lets questions pass and nothing else: whoever has only this cannot change a real swarm. */
+/** A transport that passes only read requests, so that its users can't change a real swarm. */
 export class ReadOnlyTransport implements Transport {
-  /** `refuse` throws for a request that would change something. A connection that can be switched may let it pass. */
+  /**
+   * `refuse` is called for each write request, and throws. It may return instead if the connection has been switched to
+   * writable.
+   */
   constructor(
     private readonly inner: Transport,
     private readonly refuse: (request: TransportRequest) => void = refuseAlways,
@@ -20,7 +23,10 @@ export class ReadOnlyTransport implements Transport {
     return this.inner.open(this.#checked(request));
   }
 
-  /** Raw connections go both ways. After a switch to read only, the next input ends an open one with the refusal. */
+  /**
+   * Raw connections count as writes. After a switch to read-only, the next input closes an open connection with the
+   * error.
+   */
   async hijack(request: TransportRequest): Promise<RawLine> {
     this.refuse(request);
     const line = await this.inner.hijack(request);

@@ -1,34 +1,34 @@
-// Logins at registries, as the docker command keeps them in config.json and sends them to an engine.
+// Registry logins, as the docker command stores them in config.json and sends them to an engine.
 import { attempt } from '../api/errors';
 import { parseReference } from '../formats/reference';
 import { fromBase64, toBase64 } from '../sim/base64';
 
-/** The settings keep the login at Docker Hub under this name. */
+/** The key of the Docker Hub login in config.json. */
 export const hub = 'https://index.docker.io/v1/';
 
 export interface Credentials {
   readonly username: string;
   readonly password: string;
-  /** Some registries give it at a login, to be used in place of the password. */
+  /** A token that some registries issue at login, for use instead of the password. */
   readonly identitytoken?: string;
-  /** A bearer token that goes to the registry as it is. */
+  /** A bearer token that is sent to the registry unchanged. */
   readonly registrytoken?: string;
 }
 
 /** The user's login at one registry. */
 export interface Login {
-  /** The registry's name for people: `docker.io`, `ghcr.io`. */
+  /** The registry's display name, such as `docker.io` or `ghcr.io`. */
   readonly registry: string;
   /** The value of the header `X-Registry-Auth`. */
   readonly auth: string;
 }
 
-/** Gives the user's login at an image's registry. Rejects with the reason where a login can't be read. */
+/** Returns the user's login for an image's registry. Rejects with the reason if the login can't be read. */
 export type Logins = (image: string) => Promise<Login | undefined>;
 
 type Auths = Readonly<Record<string, Partial<Credentials> & { readonly auth?: string }>>;
 
-/** The login at a registry. Older settings name a registry by an address with a scheme and a path. */
+/** Returns the credentials for a registry. Older config files name a registry by a URL with a scheme and a path. */
 export function credentialsFor({ auths = {} }: { readonly auths?: Auths }, server: string): Credentials | undefined {
   const entry = auths[server] ?? Object.entries(auths).find(([name]) => hostOf(name) === server)?.[1];
   const { auth, username, password = '', identitytoken, registrytoken } = entry ?? {};
@@ -39,21 +39,24 @@ export function credentialsFor({ auths = {} }: { readonly auths?: Auths }, serve
   return { username: text.slice(0, colon), password: text.slice(colon + 1), ...tokens };
 }
 
-/** The members of a parsed value that are texts. */
+/** Returns only the string-valued fields of a parsed value. */
 export const textsOf = (value: unknown): Record<string, string> =>
   Object.fromEntries(Object.entries(value ?? {}).filter(([, member]) => typeof member === 'string'));
 
-/** The logins of parsed settings. */
+/** Returns the logins in a parsed config.json. */
 export const authsOf = ({ auths }: { readonly auths?: object }): Auths =>
   Object.fromEntries(Object.entries(auths ?? {}).map(([name, entry]) => [name, textsOf(entry)]));
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** The logins in DOCKER_AUTH_CONFIG, which come before the settings and their helpers. Docker ignores an invalid value, too. */
+/**
+ * Returns the logins in DOCKER_AUTH_CONFIG, which take priority over config.json and its helpers. An invalid value is
+ * ignored, as by Docker.
+ */
 export const authsOfEnvironment = ({ DOCKER_AUTH_CONFIG: text }: Environment): Auths =>
   (text && attempt(() => authsOf(JSON.parse(text)))) || {};
 
-/** The name of an image's registry in the settings. */
+/** Returns the key of an image's registry in config.json. */
 export const serverOf = (image: string): string =>
   /^([^/]*[.:][^/]*|localhost)\//.exec(parseReference(image).repository)?.[1] ?? hub;
 

@@ -1,4 +1,4 @@
-// Mounts of the user's files go on in a swarm that was stored and opened again.
+// Mounts of the user's files keep working after a swarm is stored and reopened.
 import fs from 'node:fs';
 import os from 'node:os';
 import { afterEach, expect, it } from 'vitest';
@@ -101,7 +101,7 @@ it("a later client's new container keeps containers' changes at files that the u
   await files.bring(new Map([['/me/d/taken', false]]));
   await post('/containers/create', { Image: 'alpine', HostConfig: { Binds: ['/me/d:/d'] } });
   expect(onMachine()).toBe('deleted:old. edited:old. log:new. out:(made:its.) taken:old. theirs:its.');
-  // A file that is newer than the client counts as written, also with its old text.
+  // A file modified after the client started counts as written, even if its content is the same.
   await client(['/me'], undefined, -1).post('/containers/create', {
     Image: 'alpine',
     HostConfig: { Binds: ['/me/d:/d'] },

@@ -9,18 +9,18 @@ import { looksInside, routeOf, startedBy, TooManyFiles, UserFiles } from './user
 type Entry = readonly [path: string, file: LabFiles[string]];
 
 /**
- * The user's files for a swarm that outlives its clients, or has several. Changes below the first folder also reach the mounts that
- * other clients have made, but only at files that no container has changed: this client can't know which change is the later one.
+ * The user's files for a swarm that outlives its clients or has several. Changes below the first folder also reach
+ * other clients' mounts, except for files that a container has changed: this client can't know which change is newer.
  */
 export class SharedUserFiles extends UserFiles {
   readonly #ask: Ask;
-  /** Reads the mounts of others. Its copies go through `#put`. */
+  /** Reads the sources of other clients' mounts, and sends the copies through `#put`. */
   readonly #reader: UserFiles;
-  /** The machine's prints, until a file was compared with its own. */
+  /** The fingerprints of the machine's copies. Each is dropped once the real file has been compared with it. */
   readonly #prints = new Map<string, string>();
   readonly #met = new Set<string>();
   readonly #tooLarge = new Set<string>();
-  /** Paths at which a shell has written, whatever times their files have. */
+  /** The paths that a shell has written, regardless of their modification times. */
   readonly #written = new Set<string>();
   readonly #began: number;
 
@@ -41,7 +41,7 @@ export class SharedUserFiles extends UserFiles {
 
   override async before(method: string, path: string, body: unknown): Promise<void> {
     const route = routeOf(path);
-    // A new container may make a mount this client's own, and mustn't find deleted files.
+    // Syncs first: a new container may turn a mount into this client's own, and must not see deleted files.
     if (route === '/containers/create') await this.#bringOthers();
     await super.before(method, path, body);
     if (looksInside(route) || startedBy(route)) await this.#bringOthers(startedBy(route));
@@ -54,7 +54,10 @@ export class SharedUserFiles extends UserFiles {
     await this.#bringOthers(undefined, (source) => !this.#met.has(source));
   }
 
-  /** Leaves out the files that an earlier client has brought and the user hasn't written since: containers may have changed their copies. */
+  /**
+   * Omits the files that an earlier client copied and the user hasn't written since, because containers may have
+   * changed the copies.
+   */
   async #withoutOld(given: LabFiles): Promise<LabFiles> {
     const isOld = (path: string): boolean => {
       for (let above = path; above !== ''; above = above.replace(/\/?[^/]*$/, ''))
@@ -74,13 +77,14 @@ export class SharedUserFiles extends UserFiles {
   }
 
   async #bringOthers(started?: string, isChosen = (_: string) => true): Promise<void> {
-    // A swarm from another person may name any folder. Files that containers write back have no prints.
+    // A swarm from another person may name any folder, so sources are restricted. Files that containers write back have
+    // no fingerprints.
     const isWanted = (source: string): boolean =>
       isAtOrBelow(normalizePath(source), this.folders[0]!) &&
       !this.options.writeBack?.allows(source) &&
       (this.#met.has(source) || !this.hasMounted(source)) &&
       !this.#tooLarge.has(source) &&
-      // A container keeps a source that was removed.
+      // A container keeps its mount after the source is removed.
       this.files.exists(source);
     const sources = await this.#read<string[]>(started ? `/mounts?with=${started}` : '/mounts');
     for (const source of sources?.filter(isChosen).filter(isWanted) ?? []) {
@@ -92,7 +96,7 @@ export class SharedUserFiles extends UserFiles {
     }
   }
 
-  /** Learns the prints of a mount, and removes the files that the user has deleted. */
+  /** Fetches the fingerprints of a mount, and removes the files that the user has deleted. */
   async #meet(source: string): Promise<void> {
     this.#met.add(source);
     const prints = await this.#read<LabPrints>(`/copies?path=${encodeURIComponent(source)}`);
@@ -112,7 +116,7 @@ export class SharedUserFiles extends UserFiles {
       this.#prints.delete(path);
       await this.options.rest?.();
     }
-    // A folder can go only after its files.
+    // A folder can be removed only after its files.
     if (changed.every(([, file]) => file === null)) changed.sort(([a], [b]) => b.length - a.length);
     if (changed.length > 0) await this.#ask('PUT', `${this.route}?copies=untouched`, Object.fromEntries(changed));
   }

@@ -1,15 +1,15 @@
 import type { LiveCluster } from '../engine/live-cluster';
 import { millisecond } from '../sim';
 
-/** The time of a simulation for programs beside it, such as those of the Swarm terminal. */
+/** A simulation's clock for programs outside it, such as those in the Swarm terminal. */
 export interface SimulationClock {
-  /** Milliseconds since the epoch. */
+  /** Returns the virtual time in milliseconds since the epoch. */
   now(): number;
-  /** Resolves after that many milliseconds of virtual time, however fast it passes, or when `signal` aborts. */
+  /** Resolves after this many milliseconds of virtual time, or when `signal` aborts. */
   sleep(milliseconds: number, signal?: AbortSignal): Promise<void>;
 }
 
-/** How often a sleeper looks whether its cluster is still the one, in wall milliseconds: after a reset no event comes. */
+/** The wall milliseconds between a sleep's checks for a replaced cluster, since a reset discards its timer. */
 const lookEvery = 500;
 
 export function simulationClock(live: LiveCluster): SimulationClock {

@@ -4,6 +4,6 @@ import { makeSimulation } from './make-simulation';
 
 export type { OpenSimulation, OpenSimulationOptions } from './make-simulation';
 
-/** Makes a simulated cluster that lives in this process, new or from its journal, also from one of the first format. */
+/** Creates a simulated cluster in this process, or restores it from a journal, including one in format 1. */
 export const openSimulation = (options: OpenSimulationOptions): Promise<OpenSimulation> =>
   makeSimulation({ openFormer, ...options });

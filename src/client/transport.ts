@@ -1,8 +1,8 @@
-/** How a client reaches an engine. In-process, socket, TCP, TLS and SSH transports implement it alike. */
+/** A request to an engine, the same for in-process, socket, TCP, TLS and SSH transports. */
 
 export interface TransportRequest {
   readonly method: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
-  /** Path with query, without the version prefix. */
+  /** The path and query, without the version prefix. */
   readonly path: string;
   readonly body?: unknown;
   readonly headers?: Readonly<Record<string, string>>;
@@ -12,41 +12,44 @@ export interface TransportRequest {
 export interface TransportResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
-  /** The parsed body when it was JSON, its text otherwise. */
+  /** The parsed body if it is JSON, or else its text. */
   readonly body: unknown;
 }
 
-/** A streaming answer that has begun. */
+/** A streaming response whose headers have arrived. */
 export interface StreamedAnswer {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
-  /** Ends when the engine ends or the request's signal aborts. */
+  /** The body, which ends when the engine closes it or the request's signal aborts. */
   readonly chunks: AsyncIterable<Uint8Array>;
 }
 
-/** A connection that turned raw, as exec and attach do (API-60): bytes both ways until one side is done. */
+/** A hijacked connection, as for exec and attach (API-60): bytes flow both ways until one side closes. */
 export interface RawLine {
-  /** What the engine sends, as it comes. */
+  /** The bytes that the engine sends. */
   readonly output: AsyncIterable<Uint8Array>;
   write(chunk: string | Uint8Array): void;
-  /** No more input follows; output may still come. */
+  /** Closes the input; output may still arrive. */
   end(): void;
   /** Drops the connection. */
   close(): void;
 }
 
 export interface Transport {
-  /** What is at the other end, for people: `swarm-1 (simulated)`, `ssh://...`. */
+  /** The engine's display name, such as `swarm-1 (simulated)` or `ssh://...`. */
   readonly label: string;
   request(request: TransportRequest): Promise<TransportResponse>;
-  /** For events and logs: resolves once the engine has answered. Throws EngineApiError on a refusal. */
+  /**
+   * Opens a stream, such as events or logs, and resolves once the engine responds. Throws EngineApiError for an error
+   * response.
+   */
   open(request: TransportRequest): Promise<StreamedAnswer>;
-  /** Asks for a raw connection. Throws EngineApiError on a refusal. */
+  /** Opens a raw connection. Throws EngineApiError for an error response. */
   hijack(request: TransportRequest): Promise<RawLine>;
   close(): void;
 }
 
-/** A refusal by the engine: its status and its own text (API-7). */
+/** An error response of an engine, with its status and message (API-7). */
 export class EngineApiError extends Error {
   constructor(
     readonly status: number,
@@ -57,11 +60,11 @@ export class EngineApiError extends Error {
   }
 }
 
-/** Whether an error is a refusal by an engine, whichever bundle made it: each has a class of its own. */
+/** Tests for an EngineApiError by name, because each bundle has its own copy of the class. */
 export const isRefusal = (error: unknown): error is EngineApiError =>
   error instanceof Error && error.name === 'EngineApiError';
 
-/** An answer that was cut off, or that isn't an engine's. */
+/** A response that was truncated, or that doesn't come from a Docker engine. */
 export class BrokenAnswer extends Error {
   override name = 'BrokenAnswer';
 }
@@ -69,20 +72,20 @@ export class BrokenAnswer extends Error {
 export const isBrokenAnswer = (error: unknown): error is BrokenAnswer =>
   error instanceof Error && error.name === 'BrokenAnswer';
 
-/** Method and path without version and query: `GET /nodes`. */
+/** Returns a request's method and path without version and query, such as `GET /nodes`. */
 export const routeOf = ({ method, path }: TransportRequest): string =>
   `${method} ${path.replace(/^\/v\d[\d.]*(?=\/)|\?.*/gs, '')}`;
 
-/** The refusal that an answer of 400 or more is: Docker's text from its body, or what can be said without one. */
+/** Creates the error for a status of 400 or above, with Docker's message from the body or else a generic message. */
 export function refusalOf(request: TransportRequest, status: number, body: unknown): EngineApiError {
   const message = (body as { message?: unknown } | undefined)?.message;
   if (typeof message === 'string') return new EngineApiError(status, message);
   const text = typeof body === 'string' ? body.trim() : '';
-  // A proxy's page or a part of JSON isn't a message.
+  // A proxy's HTML page or truncated JSON isn't used as the message.
   return new EngineApiError(status, /^[^<[{]/.test(text) ? text : `${routeOf(request)}: HTTP ${status}`);
 }
 
-/** The chunks of a streaming answer, asked for when they are first wanted. */
+/** Yields the chunks of a streaming response. The request is sent on the first read. */
 export async function* streamOf(transport: Transport, request: TransportRequest): AsyncGenerator<Uint8Array> {
   yield* (await transport.open(request)).chunks;
 }

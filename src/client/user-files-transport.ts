@@ -2,7 +2,7 @@ import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportRes
 import type { UserFiles } from './user-files';
 import { TooManyFiles } from './user-files';
 
-/** A way to a simulated machine that has the user's files. */
+/** A transport that copies the user's files to the simulated machine before the requests that need them. */
 export class UserFilesTransport implements Transport {
   constructor(
     private readonly inner: Transport,

@@ -5,7 +5,10 @@ import type { Files } from '../unix/files';
 import { FileSystem, normalizePath } from '../unix/files/file-system';
 import { DiskWatch, newName } from './disk-watch';
 
-/** A file of the user's for a machine's disk. Only of programs the mode matters. `age`: seconds since its last change. */
+/**
+ * Converts a user's file for a machine's disk. Only executables keep their mode. `age` is the seconds since the last
+ * change.
+ */
 export function fileOf(text: string, mode: number, age = 0): LabFile {
   const isProgram = (mode & 0o111) !== 0;
   return age > 0 ? { text, mode: isProgram ? mode : 0o644, age } : isProgram ? { text, mode } : text;
@@ -21,43 +24,45 @@ function isSame(one: LabFile | undefined, other: LabFile): boolean {
 const textOf = (file: LabFile | undefined): string | undefined =>
   typeof file === 'string' ? file : typeof file === 'object' && !isLink(file) ? file.text : undefined;
 
-/** What one mount may bring: more is a mistake, and would be copied at each start. */
+/** The limits of one mount. A larger mount is a mistake, and would be copied at each start. */
 const mostFiles = 5_000;
 const mostCharacters = 16 * 1024 ** 2;
-/** The folder that all programs share. A mount of it brings the newest files, if they aren't large, and nothing from its folders. */
+/** A mount of this folder, which all programs share, copies only the newest small files and no subfolders. */
 const shared = '/tmp';
 const mostShared = 500;
 
-/** Microseconds after which another change gives a file another time, on any disk. */
+/** After this many microseconds, another change gives a file a new modification time on any file system. */
 const settled = 2_000_000;
 
-/** Without a clock, a file of more bytes is read again only when its size or time has changed. */
+/** Without a clock, a file above this many bytes is read again only if its size or time has changed. */
 const large = 50_000;
 
-/** Brings the changes of containers to the real files, where the user allows that. */
+/** Writes containers' changes back to the real files, where the user allows it. */
 export interface WrittenBack {
-  /** A container is about to get a source. Writes the changes so far, and notes them in `copied`, now and later. */
+  /**
+   * Called before a container mounts a source. Writes the pending changes, and records them and later ones in `copied`.
+   */
   mounts(source: string, copied: Map<string, LabFile>): Promise<void>;
-  /** Whether the user allows that below a source. */
+  /** Returns true if the user allows write-back below a source. */
   allows(source: string): boolean;
-  /** Whether containers change the real files below a source. */
+  /** Returns true if write-back is active for a source. */
   writes(source: string): boolean;
 }
 
 export interface UserFilesOptions {
   readonly writeBack?: WrittenBack | undefined;
-  /** The machine that has the files. */
+  /** The simulated machine that receives the files. */
   readonly machine?: string;
-  /** Microseconds by the clock that dates the files: then only those that have changed are read again. */
+  /** Returns the time of the files' clock in microseconds. With it, only changed files are read again. */
   readonly now?: () => number;
-  /** Waited for between files, where others need their turn. */
+  /** Awaited between files, to yield to the event loop. */
   readonly rest?: () => Promise<void> | undefined;
 }
 
-/** A mount would bring more than it may. */
+/** A mount exceeds the limit on files or bytes. */
 export class TooManyFiles extends Error {}
 
-/** Asks the engine of the machine that has the user's files. */
+/** Sends a request to the engine of the machine that has the user's files. */
 export type Ask = (
   method: 'GET' | 'PUT' | 'POST',
   path: string,
@@ -69,21 +74,24 @@ interface Spec {
   readonly Mounts?: unknown;
 }
 
-/** The route of a request: its path without the API's version and the query. */
+/** Returns a request's path without the API version and the query. */
 export const routeOf = (path: string): string => path.replace(/^\/v\d+\.\d+/, '').replace(/\?.*$/, '');
 
-/** Whether requests of a route bring the specification of a service. */
+/** Returns true for the routes whose body is a service spec. */
 export const bringsService = (route: string): boolean => /^\/services\/(create|[^/]+\/update)$/.test(route);
 
-/** Whether requests of a route look into containers that run, or act on them: they show what the user has changed since they started. */
+/**
+ * Returns true for the routes that inspect or act on a running container, which must see the user's changes since its
+ * start.
+ */
 export const looksInside = (route: string): boolean =>
   /^\/(?:containers\/[^/]+\/(?:archive|exec|kill|logs|stop|wait)|lab\/http)$/.test(route);
 
-/** The container that requests of a route start. */
+/** Returns the container that a start or restart route names. */
 export const startedBy = (route: string): string | undefined =>
   /^\/containers\/([^/]+)\/(?:re)?start$/.exec(route)?.[1];
 
-/** Sources of bind mounts and of volumes that mount a folder, as `-v` and `--mount` give them. */
+/** Returns the host paths of the bind mounts and folder-backed volumes from `-v` and `--mount`. */
 function sourcesOf({ Binds, Mounts }: Spec, volumes: ReadonlyMap<string, string>): string[] {
   const binds = Array.isArray(Binds) ? Binds.map((bind) => String(bind).split(':')[0]!) : [];
   const mounts = Array.isArray(Mounts)
@@ -98,29 +106,29 @@ function sourcesOf({ Binds, Mounts }: Spec, volumes: ReadonlyMap<string, string>
 }
 
 /**
- * The user's folder on a simulated machine: what a container or service mounts from it is copied there before it is made or
- * started. What containers write stays in the simulation, where the shell finds it (`MachineDisk`), unless there is a `writeBack`.
+ * Copies the user's files to a simulated machine before a container or service that mounts them is created or started.
+ * Without a `writeBack`, containers' writes stay in the simulation, where the shell sees them (`MachineDisk`).
  */
 export class UserFiles {
-  /** What was copied, so that only changes are copied again. */
+  /** The files copied so far, so that only changes are copied again. */
   readonly #copied = new Map<string, LabFile>();
-  /** Size, time and mode of files when they were read. */
+  /** The size, time and mode of each file when it was last read. */
   readonly #marks = new Map<string, string>();
-  /** Folders and files that containers have mounted. */
+  /** The folders and files that containers have mounted. */
   readonly #mounted = new Set<string>();
-  /** Sources of mounts that aren't there yet. A service's tasks find them as soon as the user makes them. */
+  /** Mount sources that don't exist yet. A service's tasks see them as soon as the user creates them. */
   readonly #missing = new Set<string>();
-  /** Folders that volumes mount, by the volumes' names. */
+  /** The host folders behind volumes, by volume name. */
   readonly #volumes = new Map<string, string>();
-  /** Links that were put on the machine: a mount of one may lead to the user's files. */
+  /** The links created on the machine, since a mounted link may point to the user's files. */
   readonly #links = new FileSystem();
-  /** The user's files that a login has removed from the machine. They aren't copied again. */
+  /** The user's files that a login session removed from the machine. They aren't copied again. */
   readonly #removed = new Set<string>();
   readonly #disk = new DiskWatch();
   /** Paths that were copied to an earlier disk of the machine. The next new mount copies them again. */
   #doubted = new Set<string>();
 
-  /** `folders`: only what is below them is copied. */
+  /** Only files below `folders` are copied. */
   constructor(
     protected readonly files: Files,
     protected readonly folders: readonly string[],
@@ -128,38 +136,40 @@ export class UserFiles {
     protected readonly options: UserFilesOptions = {},
   ) {}
 
-  /** Copies what a request needs. Rejects when that is too much. */
+  /** Copies the files that a request needs. Rejects with TooManyFiles if a mount is too large. */
   async before(method: string, path: string, body: unknown): Promise<void> {
     if (method === 'PUT' && routeOf(path) === this.route) {
       await this.#checkDisk();
       for (const [place, file] of Object.entries((parsed(body) ?? {}) as LabFiles)) {
         if (isLink(file)) this.#links.link(place, String(file.link));
         else if (file !== null && file !== true) this.#keep(place);
-        // The machine loses its copies there.
+        // A removal also deletes the machine's copies below that path.
         for (const copy of file === null ? this.#copied.keys() : [])
           if (isAtOrBelow(copy, place)) this.#copied.delete(copy);
       }
     }
     for (const source of this.#missing) if (this.files.exists(source)) await this.copy(source);
-    // `docker run` waits with a condition, and its own mounts are copied already.
+    // Skips the wait of `docker run`, which has a condition: its mounts are already copied.
     const route = routeOf(path);
     if ((method !== 'POST' && !looksInside(route)) || path.includes('/wait?condition=')) return;
     const sources = (await this.#wanted(route, body)).map((source) => this.#links.resolve(source));
     if (sources.length > 0 && !looksInside(route)) await this.#forgetDoubted(sources);
     for (const source of sources)
       await this.copy(source).catch((error) => {
-        // A folder that has grown doesn't hinder the end of a container, or a look at it.
+        // A mount that has grown too large must not prevent stopping or inspecting a container.
         if (!(error instanceof TooManyFiles && /\/(?:archive|kill|logs|stop|wait)$/.test(route))) throw error;
       });
   }
 
-  /** Copies the mounts in which a shell has changed files. `changes`: whether it has only appended at a path. */
+  /**
+   * Copies the mounts in which a shell has changed files. In `changes`, true marks a file that was only appended to.
+   */
   async bring(changes: ReadonlyMap<string, boolean>, removed: readonly string[] = []): Promise<void> {
     for (const path of changes.keys()) this.#removed.delete(path);
     for (const path of removed) this.#removed.add(path);
     for (const source of [...this.#mounted]) {
       const within = [...changes].filter(([path]) => isAtOrBelow(path, source));
-      // A container can't write over a real file whose new text it doesn't have.
+      // Without the copy, a container can't overwrite the real file that the shell has just rewritten.
       const isGuarded = this.options.writeBack?.writes(source) && within.some(([, isAppended]) => !isAppended);
       if (within.length === 0 || isGuarded || !this.files.exists(source)) continue;
       const paths = within.map(([path]) => path);
@@ -188,7 +198,7 @@ export class UserFiles {
       }
   }
 
-  /** Copies some files of a mount, without a look at all its others. */
+  /** Copies some files of a mount without scanning the rest. */
   async #copyAgain(source: string, paths: readonly string[], appended: ReadonlyMap<string, boolean>): Promise<void> {
     await this.options.writeBack?.mounts(source, this.#copied);
     const found = new Map<string, LabFile>();
@@ -196,7 +206,10 @@ export class UserFiles {
     await this.#putChanged(found, appended);
   }
 
-  /** A shell has given the machine its own version of a file. The user's replaces it only after another change. */
+  /**
+   * Records that a shell wrote the machine's own version of a file. The user's file replaces it only after it changes
+   * again.
+   */
   #keep(path: string): void {
     const stat = this.folders.some((folder) => isAtOrBelow(path, folder)) ? this.files.stat(path) : undefined;
     if (stat?.kind === 'folder') this.#copied.set(path, true);
@@ -213,7 +226,7 @@ export class UserFiles {
   }
 
   async #wanted(route: string, body: unknown): Promise<readonly string[]> {
-    // A container that runs keeps a source that was removed or renamed.
+    // A running container keeps its mount after the source is removed or renamed.
     if (looksInside(route)) return [...this.#mounted].filter((source) => this.files.exists(source));
     if (route === '/containers/create')
       return sourcesOf((parsed(body) as { HostConfig?: Spec })?.HostConfig ?? {}, this.#volumes);
@@ -233,24 +246,24 @@ export class UserFiles {
     return answer.status === 200 ? sourcesOf(answer.body as Spec, this.#volumes) : [];
   }
 
-  /** Copies the changes at and below a path. Rejects when that is too much. */
+  /** Copies the changes at and below a path. Rejects with TooManyFiles if the path is too large. */
   async copy(source: string, appended?: ReadonlyMap<string, boolean>): Promise<void> {
     if (!this.folders.some((folder) => isAtOrBelow(source, folder))) return;
     await this.options.writeBack?.mounts(source, this.#copied);
     if (!this.files.exists(source) && this.files.readLink(source) === undefined) {
       this.#missing.add(source);
-      // The user has removed it since it was copied.
+      // Removes any copies of a source that the user has deleted.
       return this.#put(
         [...this.#copied.keys()].filter((path) => isAtOrBelow(path, source)).map((path) => [path, null]),
       );
     }
     this.#missing.delete(source);
     const found = new Map<string, LabFile>();
-    // A folder that is too large doesn't hinder later requests.
+    // Unregisters the mount during the scan, so that a folder that is too large doesn't block later requests.
     this.#mounted.delete(source);
     await this.#collect(source, found);
     this.#mounted.add(source);
-    // Removals come first: the machine would follow a link that is there, or that has just come.
+    // Removals are sent first, because the machine would follow an old link or a newly created one.
     const isGone = ([path, old]: [string, LabFile]) =>
       isAtOrBelow(path, source) && (!found.has(path) || isLink(old) !== isLink(found.get(path)!));
     await this.#put([...this.#copied].filter(isGone).map(([path]) => [path, null]));
@@ -283,20 +296,20 @@ export class UserFiles {
     }
   }
 
-  /** Marks a file that got an append. Where that isn't known, new text behind whole lines counts as one. */
+  /** Marks a file as appended to. If `isAppended` is unknown, new text after complete lines counts as an append. */
   #grown(path: string, file: LabFile, isAppended?: boolean): LabFiles[string] {
     const [old = '', text = ''] = [textOf(this.#copied.get(path)), textOf(file)];
     const hasGrown = (isAppended ?? old.endsWith('\n')) && text.length > old.length && text.startsWith(old);
     return hasGrown ? grown(file, old.length) : file;
   }
 
-  /** A folder that everybody may write keeps its mode: servers with users of their own need that. */
+  /** A world-writable folder keeps its mode, which servers with their own users need. */
   #folder(path: string): LabFiles[string] {
     const { mode = 0 } = this.files.stat(path) ?? {};
     return mode & 0o002 ? { facts: { mode, uid: 0, gid: 0, modified: 0 } } : true;
   }
 
-  /** A file's age in seconds. It counts whole hours, so that two runs of a script give the same. */
+  /** Returns a file's age in seconds, rounded down to whole hours so that script runs are reproducible. */
   #ageOf(modified: number): number {
     return Math.floor(((this.options.now?.() ?? modified) - modified) / 3_600e6) * 3_600;
   }
@@ -322,14 +335,15 @@ export class UserFiles {
     const visit = async (path: string): Promise<void> => {
       const rest = this.options.rest?.();
       if (rest) await rest;
-      // Links within a mount stay links, so they bring no real files from elsewhere, unless they lead to another mount.
+      // Links inside a mount are copied as links, so that they expose no outside files, unless they lead to another
+      // mount.
       const isFollowed = sources.has(path);
       const { kind, mode = 0, size = 0, modified = 0 } = this.files.stat(path, !isFollowed) ?? {};
       if (kind === 'folder') {
         found.set(path, true);
         const names = path === shared ? this.#sharedNames() : this.files.list(path);
         for (const name of names) if (!skippedFolders.has(name)) await visit(`${path}/${name}`);
-        // An empty folder shows that the packages are installed.
+        // An empty `node_modules` signals that the packages are installed.
         if (names.includes('node_modules')) found.set(`${path}/node_modules`, true);
       } else if (kind === 'file') {
         const mark = `${size} ${modified} ${mode}`;
@@ -338,11 +352,11 @@ export class UserFiles {
         const file = known ?? fileOf(this.files.read(path) ?? '', mode, this.#ageOf(modified));
         characters += typeof file === 'object' && !isLink(file) ? file.text.length : String(file).length;
         found.set(path, file);
-        // A file that was just written may change again without another time.
+        // A file that was just written may change again without getting a new timestamp.
         const { now } = this.options;
         if (now ? modified < now() - settled : size > large) this.#marks.set(path, mark);
       } else {
-        // A source that leads nowhere here may lead to a folder of the machine.
+        // A link that is dangling on the host may point to a folder of the simulated machine.
         const link = this.files.readLink(path);
         if (link !== undefined) found.set(path, { link });
       }

@@ -1,9 +1,12 @@
 import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 
-/** The minor number of the newest API whose shapes are known here. */
+/** The minor number of the newest API version that this client supports. */
 const newestApi = 55;
 
-/** Asks once for the newest version that both sides speak. It is empty where a proxy doesn't pass the engine's version on. */
+/**
+ * Returns a function that negotiates the newest common API version once. The version is empty if a proxy drops the
+ * engine's version header.
+ */
 export function negotiatedVersion(transport: Transport): () => Promise<string> {
   let known: Promise<string> | undefined;
   return () => {
@@ -21,11 +24,11 @@ export function negotiatedVersion(transport: Transport): () => Promise<string> {
   };
 }
 
-/** A way to an engine that puts a version of the API into each path, as `/v1.50/info`. What asks for the version has none. */
+/** A transport that prefixes paths with the API version, as in `/v1.50/info`. `/_ping` and `/lab` get no prefix. */
 export class VersionedTransport implements Transport {
   constructor(
     private readonly inner: Transport,
-    /** The version, such as `1.50`; empty for none. */
+    /** Returns the version, such as `1.50`, or an empty string for no prefix. */
     private readonly version: () => Promise<string>,
   ) {}
 

@@ -17,7 +17,7 @@ afterEach(async () => {
   for (const close of closers.splice(0)) await close();
 });
 
-/** A simulation with a line to it as between threads: all that is said is copied. */
+/** Opens a simulation behind a message channel, which copies all messages as it does between threads. */
 async function open() {
   const direct = await openSimulation({ host: nodeTimers, paused: true });
   const { port1, port2 } = new MessageChannel();

@@ -1,2 +1,5 @@
-/** The editor in a browser says here how to load what a simulation needs: bundles there can't load files by themselves. */
+/**
+ * The web extension sets `load` to load the simulation's dependencies, because bundles in a browser can't load files
+ * themselves.
+ */
 export const browser: { load?: () => Promise<void> } = {};

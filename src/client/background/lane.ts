@@ -2,14 +2,14 @@ import type { MessagePort } from 'node:worker_threads';
 import { receiveMessageOnPort } from 'node:worker_threads';
 import type { FromSimulation } from './messages';
 
-/** Messages that may be on their way at a time: half a second of reading. */
+/** The limit of unread messages: about half a second of reading. */
 const mostAhead = 256;
-/** So long a reader takes one message after another, in wall milliseconds, before others have their turn. */
+/** The reader yields to the event loop after this many wall milliseconds. */
 const longestTurn = 1;
 
 /**
- * The way for what is long, beside the line between two threads: who writes need not wait for who reads, and who reads takes
- * little in each turn of its event loop, however much there is.
+ * A second channel between two threads, for long lists. The writer needn't wait for the reader, and the reader takes
+ * only a few messages in each turn of its event loop.
  */
 export class LaneWriter {
   readonly #port: Pick<MessagePort, 'postMessage'>;
@@ -17,7 +17,7 @@ export class LaneWriter {
   #ahead = 0;
   readonly #waiting: (() => void)[] = [];
 
-  /** `tell` says on the line that there is a message here. */
+  /** `tell` announces each message on the main channel. */
   constructor(port: Pick<MessagePort, 'postMessage'>, tell: () => void) {
     this.#port = port;
     this.#tell = tell;
@@ -29,33 +29,32 @@ export class LaneWriter {
     this.#tell();
   }
 
-  /** Resolves when another message may go. */
+  /** Resolves when another message may be sent. */
   async room(): Promise<void> {
     while (this.#ahead >= mostAhead) await new Promise<void>((resolve) => this.#waiting.push(resolve));
   }
 
-  /** The reader has taken so many messages. */
+  /** Records that the reader has processed `count` messages. */
   taken(count: number): void {
     this.#ahead -= count;
     for (const resolve of this.#waiting.splice(0)) resolve();
   }
 }
 
-/** The other end of a lane. */
 export class LaneReader {
   readonly #port: MessagePort;
   readonly #take: (message: FromSimulation) => void;
   readonly #taken: (count: number) => void;
   #reading = false;
 
-  /** `taken` tells the writer of messages that were taken. */
+  /** `taken` acknowledges processed messages to the writer. */
   constructor(port: MessagePort, take: (message: FromSimulation) => void, taken: (count: number) => void) {
     this.#port = port;
     this.#take = take;
     this.#taken = taken;
   }
 
-  /** There is a message. */
+  /** Starts to read the waiting messages, unless a read is in progress. */
   read(): void {
     if (this.#reading) return;
     this.#reading = true;

@@ -57,7 +57,7 @@ it('members are forgotten together with those that were sent with them, when non
       else if (message.kind === 'forget') taker.forget(message.batches);
     }
   };
-  // In a function of its own: nothing holds the list after it.
+  // A separate function, so that the list can be garbage-collected afterwards.
   const sendOthers = () =>
     sender.send(
       2,
@@ -77,7 +77,7 @@ it('members are forgotten together with those that were sent with them, when non
       return taker.size;
     })
     .toBe(450);
-  // Those that are left are still known by their numbers.
+  // The surviving items are still referred to by number.
   await sender.send(3, members, true);
   expect(
     sent.flatMap((message) => (message.kind === 'part' && 'fresh' in message.part ? message.part.fresh : [])),

@@ -1,42 +1,40 @@
 import type { FromSimulation, Part } from './messages';
 import { batchSize } from './messages';
 
-/** Letters of JSON, and members that are new, in one part: each is read in a millisecond or two. */
+/** A part's limits for JSON characters and for new items, so that it is read in a millisecond or two. */
 const mostLetters = 50_000;
 const mostFresh = 200;
-/** Members in one part that are known already. */
+/** A part's limit for items that the receiver already has. */
 const mostNumbers = 10_000;
 
-/** Where the parts go. */
 export interface Lane {
   send(message: FromSimulation): void;
-  /** Resolves when another message may go. */
+  /** Resolves when another message may be sent. */
   room(): Promise<void>;
 }
 
-/** Members that were new in one part. It is there as long as one of them is. */
+/** The items first sent in one part. A batch stays in memory as long as any of its items does. */
 interface Batch {
   readonly number: number;
 }
 
-/** A member's place in its batch. */
 interface Place {
   readonly batch: Batch;
   readonly index: number;
 }
 
 /**
- * Sends lists in parts, so that whoever reads them is never held up. Members that never change are sent once; later lists name
- * them by their numbers.
+ * Sends lists in parts, so that the receiving thread never blocks. Immutable items are sent once; later lists refer to
+ * them by number.
  */
 export class ListSender {
   readonly #lane: Lane;
   /**
-   * Members bear their places themselves, which nobody else sees. In a weak map of some hundred thousand members they kept the
-   * garbage collector busy for seconds, in one piece.
+   * Each item stores its batch position under this private symbol. A WeakMap of some 100,000 items paused the garbage
+   * collector for seconds.
    */
   readonly #place = Symbol('place');
-  /** Of batches and not of members: hundreds of thousands of these may go at a time. */
+  /** Tracks batches instead of items, because hundreds of thousands of items may be collected at once. */
   readonly #gone = new FinalizationRegistry<number>((batch) => this.#forget(batch));
   #forgotten: number[] = [];
   #last = 0;
@@ -45,7 +43,6 @@ export class ListSender {
     this.#lane = lane;
   }
 
-  /** Resolves when all parts were sent. */
   async send(id: number, list: readonly unknown[], lasting: boolean): Promise<void> {
     let at = 0;
     while (at < list.length) {
@@ -81,11 +78,11 @@ export class ListSender {
     return batch;
   }
 
-  /** Many go at a time: they are told of together. */
+  /** Reports garbage-collected batches in one message, since many are collected at once. */
   #forget(batch: number): void {
     if (this.#forgotten.push(batch) > 1) return;
     setImmediate(() => {
-      // In the lane as well: parts that name their members may still be there.
+      // Uses the side channel to stay behind queued parts that still refer to these batches.
       this.#lane.send({ kind: 'forget', batches: this.#forgotten });
       this.#forgotten = [];
     });

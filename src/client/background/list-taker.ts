@@ -2,20 +2,20 @@ import { deepFreeze } from '../../sim/freeze';
 import type { Part } from './messages';
 import { batchSize } from './messages';
 
-/** Puts lists together from the parts that a `ListSender` sends. */
+/** Reassembles lists from the parts that a `ListSender` sends. */
 export class ListTaker {
-  /** Members that may be named again, by batch. */
+  /** Cached items that later lists may refer to, by batch. */
   readonly #known = new Map<number, object[]>();
   readonly #lists = new Map<number, unknown[]>();
 
-  /** Members that are known: they live as long as the simulation can name them. */
+  /** The number of cached items. An item is cached as long as the simulation can refer to it. */
   get size(): number {
     let size = 0;
     for (const batch of this.#known.values()) size += batch.length;
     return size;
   }
 
-  /** Takes a part of a request's list. */
+  /** Appends a part to the list of request `id`. */
   take(id: number, part: Part): void {
     const list = this.#lists.get(id) ?? [];
     this.#lists.set(id, list);
@@ -25,14 +25,14 @@ export class ListTaker {
       let next = 0;
       for (const number of part.numbers) {
         const batch = this.#batch(Math.floor(number / batchSize));
-        // All who list it get the same object, so nobody may change it.
+        // All callers share the same object, so it is frozen.
         batch[number % batchSize] ??= deepFreeze(part.fresh[next++]!);
         list.push(batch[number % batchSize]);
       }
     }
   }
 
-  /** The whole list of a request. */
+  /** Returns the complete list of request `id`, and forgets it. */
   finish(id: number): unknown[] {
     const list = this.#lists.get(id) ?? [];
     this.#lists.delete(id);

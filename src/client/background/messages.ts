@@ -1,21 +1,21 @@
 import type { MessagePort, Transferable } from 'node:worker_threads';
 import type { Micros } from '../../sim';
 
-/** What two threads say to each other: a simulation in one, those who use it in the other. Each request has a number. */
+/** Messages between the simulation's thread and its clients. Each request has a number. */
 
-/** One end of a line between threads: a `MessagePort`, a `Worker`, or a worker's own port. */
+/** One end of a channel between threads: a `MessagePort`, a `Worker`, or a worker's own port. */
 export interface Port {
   postMessage(message: unknown, transfer?: readonly Transferable[]): void;
   on(event: 'message', listener: (message: unknown) => void): unknown;
 }
 
-/** How virtual time goes: what it is now, and virtual seconds a wall second. */
+/** The current virtual time, and its speed in virtual seconds per wall second. */
 export interface Reading {
   readonly now: Micros;
   readonly speed: number;
 }
 
-/** What can be asked of a simulation as a whole. */
+/** An operation on the whole simulation. */
 export type Deed = 'load' | 'follow' | 'checkpoint' | 'settle' | 'release' | 'sleep' | 'close';
 
 export type ToSimulation =
@@ -27,12 +27,12 @@ export type ToSimulation =
       readonly path: string;
       readonly headers: Readonly<Record<string, string>>;
       readonly body: unknown;
-      /** The client may say more. */
+      /** True if the client may send input after the request. */
       readonly input: boolean;
-      /** The answer's JSON is wanted as bytes. */
+      /** True if the response's JSON is wanted as bytes. */
       readonly bytes: boolean;
     }
-  /** `lines` for `load` and `follow`, `milliseconds` of virtual time for `sleep`. */
+  /** `load` and `follow` take `lines`; `sleep` takes `milliseconds` of virtual time. */
   | {
       readonly kind: 'do';
       readonly id: number;
@@ -40,22 +40,22 @@ export type ToSimulation =
       readonly lines?: readonly string[];
       readonly milliseconds?: number;
     }
-  /** The answer's stream may begin. */
+  /** The client is ready for the response's stream. */
   | { readonly kind: 'begin'; readonly id: number }
   | { readonly kind: 'input'; readonly id: number; readonly chunk: Uint8Array }
   | { readonly kind: 'end'; readonly id: number }
-  /** Nobody waits for this any more. */
+  /** The client cancelled the request. */
   | { readonly kind: 'gone'; readonly id: number }
-  /** So many messages of the lane were taken. */
+  /** Acknowledges `count` messages of the side channel. */
   | { readonly kind: 'taken'; readonly count: number };
 
-/** Members that never change are numbered in batches of up to so many: a member's number is its batch's times this, and its place there. */
+/** The most immutable items in a batch. An item's number is `batch * batchSize + index`. */
 export const batchSize = 256;
 
-/** A part of a list: its JSON, or members that never change, by their numbers. */
+/** A part of a list: either JSON text or the numbers of immutable items. */
 export type Part =
   | { readonly text: string }
-  /** `fresh` has the members whose numbers are new, in their order. */
+  /** `fresh` holds the items that are sent for the first time, in order. */
   | { readonly numbers: readonly number[]; readonly fresh: readonly object[] };
 
 export type FromSimulation =
@@ -63,13 +63,12 @@ export type FromSimulation =
       readonly kind: 'answer';
       readonly id: number;
       readonly reading: Reading;
-      /** When they are others than before. */
+      /** The machines' names, sent only when they have changed. */
       readonly names?: readonly string[];
       readonly status: number;
       readonly headers: Readonly<Record<string, string>>;
-      /** JSON as text. */
       readonly json?: string;
-      /** The JSON is the list whose parts came before. */
+      /** True if the body is the list whose parts were sent before this message. */
       readonly list?: boolean;
       readonly text?: string;
       readonly bytes?: Uint8Array;
@@ -78,18 +77,18 @@ export type FromSimulation =
       readonly bare?: boolean;
     }
   | { readonly kind: 'part'; readonly id: number; readonly part: Part }
-  /** The members of these batches will never be named again. */
+  /** The receiver may drop the items of these batches. */
   | { readonly kind: 'forget'; readonly batches: readonly number[] }
-  /** Somebody listens to what the client says. */
+  /** The engine has started to read the client's input. */
   | { readonly kind: 'listen'; readonly id: number }
   | { readonly kind: 'chunk'; readonly id: number; readonly chunk: string | Uint8Array }
   | { readonly kind: 'end'; readonly id: number }
   | { readonly kind: 'done'; readonly id: number; readonly reading: Reading; readonly names: readonly string[] }
-  /** `node`: no engine answers there. */
+  /** The request failed. `node` is set if that node's engine is unreachable. */
   | { readonly kind: 'refused'; readonly id: number; readonly message: string; readonly node?: string }
-  /** The journal cannot be kept (why), or it can again. */
+  /** `message` is the reason why the journal can't be written; without it, writing works again. */
   | { readonly kind: 'trouble'; readonly message?: string }
-  /** The file was damaged, and is kept under this name; `whole`: nothing of it could be read. */
+  /** The journal file was damaged, and is saved under the name `aside`. `whole` is true if nothing could be read. */
   | { readonly kind: 'damaged'; readonly aside: string; readonly whole: boolean }
   | { readonly kind: 'unrepeated'; readonly requests: readonly string[] }
   | { readonly kind: 'progress'; readonly share: number }
@@ -98,10 +97,13 @@ export type FromSimulation =
       readonly reading: Reading;
       readonly names: readonly string[];
       readonly damage?: string;
-      /** Lists come here: see `LaneReader`. */
+      /** The port on which lists arrive: see `SideChannelReader`. */
       readonly lane: MessagePort;
     }
-  /** There is a message in the lane. */
+  /** A message is waiting in the side channel. */
   | { readonly kind: 'more' }
-  /** `foreign`: the file isn't a stored swarm of this release or an earlier one, and stays as it is. */
+  /**
+   * Opening failed. `foreign` is true if the file isn't a swarm stored by this or an earlier release; it is left
+   * unchanged.
+   */
   | { readonly kind: 'closed'; readonly message: string; readonly foreign?: boolean };

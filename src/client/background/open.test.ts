@@ -22,7 +22,7 @@ afterAll(() => fs.rmSync(folder, { recursive: true }));
 
 const open = (options: BackgroundOptions, listeners?: BackgroundListeners) =>
   openInBackground(options, listeners, program);
-/** The whole lines of a file, as they are when nobody closed it. */
+/** Returns the complete lines of a file that may still be open for writing. */
 const linesOf = (file: string) =>
   fs.existsSync(file) ? fs.readFileSync(file, 'utf8').split('\n').slice(0, -1) : undefined;
 const clientOf = (simulation: HostedSimulation) =>

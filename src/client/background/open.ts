@@ -8,54 +8,52 @@ import type { FromSimulation } from './messages';
 import { RemoteSimulation } from './remote-simulation';
 import { endOf, SimulationEnded } from './simulation-ended';
 
-/** What a simulation in a thread of its own is made from. */
 export interface BackgroundOptions {
-  /** Settings that differ from the default cluster, which has three nodes in a swarm. */
+  /** Overrides for the default cluster, which is a swarm of three nodes. */
   readonly config?: Partial<ClusterConfig>;
-  /** Lines of a journal to come back from. */
+  /** Journal lines to restore the cluster from. */
   readonly journal?: readonly string[];
-  /** Where the journal is kept, and beside it the histories that were left; in memory without it. */
+  /** The journal's file; branches are stored beside it. By default, both stay in memory. */
   readonly file?: string;
-  /** Come back from what the file holds, if it holds anything. */
+  /** True to restore the cluster from `file`, unless that is empty. */
   readonly reopen?: boolean;
-  /** A file to come back from, without writing to it. */
+  /** A journal file to restore from, which is never written. */
   readonly from?: string;
-  /** The file that `journal` was read from, where another program keeps it: what lies beside it is read, too. */
+  /** The file that `journal` was read from, if another program owns it. Its companion files are read too. */
   readonly beside?: string;
-  /** Proves that the file is ours: without it another program may write there, too. */
+  /** Proves that this process owns the file. Without a fence, another program may write to it too. */
   readonly fence?: Fence;
   readonly speed?: number;
   readonly paused?: boolean;
-  /** Most memory for objects that live long, in MB; by the machine's without it. */
+  /** The limit of the old-generation heap in MB. The default depends on the machine's memory. */
   readonly memory?: number;
 }
 
-/** What the opener hears. */
 export interface BackgroundListeners {
-  /** Gives up while the simulation is being opened. */
+  /** Cancels the opening of the simulation. */
   readonly signal?: AbortSignal;
-  /** Hears that the file was damaged, and under which name it was kept; `whole`: nothing of it could be read. */
+  /** Called with the name under which a damaged journal was saved. `whole` is true if nothing could be read. */
   readonly damaged?: (aside: string, whole: boolean) => void;
-  /** Hears of requests that the replay could not repeat. */
+  /** Called with the requests that the replay couldn't repeat. */
   readonly unrepeated?: (requests: readonly string[]) => void;
-  /** Hears how much of a journal was played: a share of 1. */
+  /** Called with the fraction of the journal that has been replayed, from 0 to 1. */
   readonly progress?: (share: number) => void;
-  /** Hears when the journal cannot be kept any more (why), and when it can again. */
+  /** Called with the error when the journal can't be written, and with undefined when it can again. */
   readonly troubled?: (trouble: Error | undefined) => void;
-  /** Hears that the simulation ended by itself, why (no more memory, or a fault), and which changes it did not answer. */
+  /** Called when the simulation crashes or runs out of memory, with the write requests that it didn't answer. */
   readonly lost?: (error: SimulationEnded, unanswered: readonly string[]) => void;
 }
 
 /**
- * Most memory for objects that live long, in MB: half of the machine's, within reason. In Electron all threads of a process
- * share 4 GB, and where those are full the process ends, not the thread.
+ * Returns the default heap limit in MB: half of the machine's memory, within bounds. In Electron all threads share 4
+ * GB, and exceeding that ends the whole process.
  */
 export const usualMemory = (): number => {
   const most = process.versions.electron === undefined ? 4_096 : 3_072;
   return Math.min(most, Math.max(1_024, Math.floor(os.totalmem() / 2 ** 21)));
 };
 
-/** Opens a simulation in a thread of its own, whose program stands beside this one. */
+/** Opens a simulation in a worker thread, whose script lies beside this bundle. */
 export function openInBackground(
   options: BackgroundOptions,
   { signal, progress, damaged, unrepeated, troubled, lost }: BackgroundListeners = {},

@@ -6,7 +6,7 @@ import { makeSimulation } from '../make-simulation';
 import { browser } from './browser';
 import type { BackgroundOptions } from './open';
 
-/** In a browser a simulation lives in the thread of the extensions, in slices. */
+/** In a browser, the simulation runs in time slices on the extension host's thread. */
 export async function openInBackground({
   journal,
   config,

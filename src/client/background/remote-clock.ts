@@ -1,9 +1,9 @@
 import type { Reading } from './messages';
 
-/** How far a clock that ran ahead may stand still, in wall milliseconds; more than that is another time. */
+/** A clock that is ahead by up to this many wall milliseconds waits; a larger lead counts as a jump in time. */
 const patience = 1_000;
 
-/** The time of a simulation in another thread: read with each of its answers, and carried on from there. */
+/** The clock of a simulation in another thread. It is synchronized by each response, and extrapolated in between. */
 export class RemoteClock {
   #reading: Reading;
   #readAt: number;
@@ -19,7 +19,7 @@ export class RemoteClock {
     this.#readAt = performance.now();
   }
 
-  /** Milliseconds since the epoch. It does not go back by the little that an answer takes. */
+  /** Returns milliseconds since the epoch. A response's small latency never moves the clock backwards. */
   now(): number {
     const { now, speed } = this.#reading;
     const present = now / 1_000 + (performance.now() - this.#readAt) * speed;

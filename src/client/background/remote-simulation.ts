@@ -10,24 +10,23 @@ import { RemoteClock } from './remote-clock';
 
 type Answer = Extract<FromSimulation, { kind: 'answer' }>;
 
-/** What waits for the other thread. */
 interface Waiting {
   readonly answered?: (answer: Answer) => void;
   readonly done?: () => void;
   readonly failed: (error: Error) => void;
   readonly input?: EngineRequest['input'];
-  /** Method and path, where something is to be changed. */
+  /** The method and path, if this is a write request. */
   readonly change?: string;
 }
 
 export interface RemoteOptions {
-  /** Hears when the journal cannot be kept any more (why), and when it can again. */
+  /** Called with the error when the journal can't be written, and with undefined when it can again. */
   readonly troubled?: (trouble: Error | undefined) => void;
-  /** Ends the other thread. */
+  /** Terminates the simulation's thread. */
   readonly end: () => Promise<unknown>;
 }
 
-/** A simulation that lives in another thread: whatever it does there, this thread is not held up. */
+/** A proxy for a simulation in another thread, whose work never blocks this thread. */
 export class RemoteSimulation implements HostedSimulation {
   readonly clock: SimulationClock;
   readonly damage?: string;
@@ -42,7 +41,7 @@ export class RemoteSimulation implements HostedSimulation {
   #last = 0;
   #ended: Error | undefined;
 
-  /** `open` is what the other side said when it was ready. */
+  /** `open` is the message that the simulation's thread sent when it was ready. */
   constructor(port: Port, open: Extract<FromSimulation, { kind: 'open' }>, options: RemoteOptions) {
     this.#port = port;
     this.#options = options;
@@ -70,7 +69,7 @@ export class RemoteSimulation implements HostedSimulation {
     return this.#ask(node, request, true);
   }
 
-  /** Changes that were asked for and not answered yet: `POST /networks/create`. */
+  /** The write requests that still wait for a response, such as `POST /networks/create`. */
   get unanswered(): readonly string[] {
     return [...this.#waiting.values()].flatMap(({ change }) => change ?? []);
   }
@@ -101,13 +100,16 @@ export class RemoteSimulation implements HostedSimulation {
     await this.#options.end();
   }
 
-  /** Ends the other thread in the middle of whatever it does. What it answered is kept. */
+  /** Terminates the simulation's thread at once. Changes that it has confirmed are kept. */
   async end(): Promise<void> {
     this.lose(new Error('the simulation was ended'));
     await this.#options.end();
   }
 
-  /** The other thread is no more: nothing that waits for it will come. False when that was known. */
+  /**
+   * Fails all pending requests and ends all streams, because the thread is gone. Returns false if that was already
+   * done.
+   */
   lose(error: Error): boolean {
     if (this.#ended) return false;
     this.#ended = error;
@@ -126,7 +128,7 @@ export class RemoteSimulation implements HostedSimulation {
 
   #ask(node: string, request: EngineRequest, bytes: boolean): Promise<EngineResponse> {
     const { method, path, headers = {}, signal, input } = request;
-    // A file of this thread can't cross the line, but its bytes can.
+    // A lazily read file can't be posted to another thread, so its bytes are sent.
     const body = request.body instanceof FarBytes ? request.body.all() : request.body;
     const id = ++this.#last;
     return new Promise<EngineResponse>((resolve, reject) => {
@@ -142,7 +144,7 @@ export class RemoteSimulation implements HostedSimulation {
       this.#waiting.set(id, {
         ...(method !== 'GET' && { change: `${method} ${path}` }),
         answered: (answer) => {
-          // Who hears an answer that goes on may go away until its end.
+          // The abort listener stays, because the client may cancel a stream until it ends.
           if (answer.stream) this.#waiting.delete(id);
           else settle();
           resolve(this.#response(answer));
@@ -199,7 +201,7 @@ export class RemoteSimulation implements HostedSimulation {
     if (signal?.aborted || this.#ended) return;
     const slept = this.#do('sleep', { milliseconds });
     const id = this.#last;
-    // Who is woken does not wait for the other thread, which may be busy.
+    // An aborted sleep resolves without waiting for the simulation's thread, which may be busy.
     await new Promise<void>((resolve) => {
       const gone = (): void => {
         this.#send({ kind: 'gone', id });

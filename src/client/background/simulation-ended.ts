@@ -1,6 +1,6 @@
-/** The thread of a simulation ended by itself. What it had answered is in its file, if it has one. */
+/** The simulation's thread ended unexpectedly. Confirmed changes are in its journal file, if it has one. */
 export class SimulationEnded extends Error {
-  /** `kept`: there is a file; `limit`: it needed more memory than this, in MB. */
+  /** `kept` is true if there is a journal file. `limit` is the memory limit that was exceeded, in MB. */
   constructor(
     message: string,
     readonly kept: boolean,
@@ -11,7 +11,7 @@ export class SimulationEnded extends Error {
   }
 }
 
-/** The end that Node tells of. */
+/** Converts the error of a Node worker into a `SimulationEnded`. */
 export function endOf(error: NodeJS.ErrnoException, kept: boolean, limit: number): SimulationEnded {
   if (error.code !== 'ERR_WORKER_OUT_OF_MEMORY') return new SimulationEnded(error.message, kept);
   return new SimulationEnded(`the simulation needs more than the ${limit} MB of memory that it may take`, kept, limit);

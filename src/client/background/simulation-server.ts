@@ -11,21 +11,20 @@ import { LaneWriter } from './lane';
 import { ListSender } from './list-sender';
 import type { FromSimulation, Port, Reading, ToSimulation } from './messages';
 
-/** Lists with more members than this go in parts. */
+/** Lists with more items than this are sent in parts. */
 const short = 20;
 
 type Ask = Extract<ToSimulation, { kind: 'ask' }>;
 type Do = Extract<ToSimulation, { kind: 'do' }>;
 
-/** What is open between a client and the simulation. */
 interface Open {
   readonly line: ClientLine;
-  /** Lets the answer's stream begin. */
+  /** Starts the response's stream. */
   begin?: () => void;
   readonly closers: (() => void)[];
 }
 
-/** Answers for a simulation to another thread. */
+/** Serves a simulation to clients in another thread. */
 export class SimulationServer {
   readonly #port: Port;
   readonly #simulation: OpenSimulation;
@@ -47,7 +46,7 @@ export class SimulationServer {
     this.#send({ ...open, ...(damage !== undefined && { damage }) }, [lane]);
   }
 
-  /** How many requests are not answered to their end. */
+  /** The number of requests whose responses aren't complete. */
   get open(): number {
     return this.#asked.size;
   }
@@ -77,7 +76,7 @@ export class SimulationServer {
     else this.#close(message.id);
   }
 
-  /** The client is gone, or has all that it wanted. */
+  /** Cleans up a request that is complete or cancelled. */
   #close(id: number): void {
     const open = this.#asked.get(id);
     if (!open) return;
@@ -107,7 +106,7 @@ export class SimulationServer {
     }
   }
 
-  /** What the client says is fetched once somebody listens. */
+  /** Asks the client's thread for its input only when the engine first subscribes to it. */
   #inputOf(id: number, line: ClientLine): NonNullable<EngineRequest['input']> {
     let asked = false;
     return {
@@ -142,7 +141,7 @@ export class SimulationServer {
       ...(hijack && { hijack }),
       ...(bare && { bare }),
     } as const;
-    // After the parts of its list.
+    // The response must follow the parts of its list, so it uses the same channel.
     if (list) this.#lane.send(told);
     else this.#send(told, own && [own.buffer]);
   }
@@ -196,7 +195,7 @@ export class SimulationServer {
     return { now, speed: pacer.paused ? 0 : pacer.speed };
   }
 
-  /** The names of the machines, when there are others than were told. */
+  /** Returns the machines' names if they have changed since they were last sent. */
   #newNames(): readonly string[] | undefined {
     const { cluster } = this.#simulation;
     const { engines } = cluster;

@@ -15,7 +15,7 @@ import type { FromSimulation } from './messages';
 import type { BackgroundOptions } from './open';
 import { SimulationServer } from './simulation-server';
 
-/** The program of a thread in which one simulation lives. */
+/** The entry point of a worker thread that runs one simulation. */
 async function main(options: BackgroundOptions): Promise<void> {
   const port = parentPort!;
   const say = (message: FromSimulation): void => port.postMessage(message);
@@ -54,7 +54,10 @@ async function main(options: BackgroundOptions): Promise<void> {
   }
 }
 
-/** Keeps a damaged file as `cluster.damaged-1.jsonl` and so on; where nothing can be written, it stays as it is. */
+/**
+ * Saves a damaged journal as `cluster.damaged-1.jsonl` and so on, and returns that name. If writing fails, the file
+ * stays in place.
+ */
 function keep(file: string): string {
   try {
     return path.basename(setAside(file, (number) => file.replace(/(\.[^.]*)?$/, `.damaged-${number}$1`)));
@@ -63,5 +66,5 @@ function keep(file: string): string {
   }
 }
 
-// Without options the thread is for something else that shares this program.
+// A thread without options loads this bundle for another job.
 if (workerData) void main(workerData as BackgroundOptions);

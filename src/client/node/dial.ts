@@ -5,12 +5,12 @@ import type { ParsedHost } from './endpoint';
 
 function placeOf(to: ParsedHost): http.RequestOptions {
   if (to.kind === 'socket') return { socketPath: to.path };
-  // The docker command sends the same name through SSH. It is never looked up.
+  // The docker command sends this placeholder host through SSH too. It is never resolved.
   if (to.kind === 'ssh') return { host: 'docker.example.com' };
   return { protocol: to.secure ? 'https:' : 'http:', host: to.host.replace(/^\[|\]$/g, ''), port: to.port };
 }
 
-/** Sends a request over a connection of the agent. */
+/** Sends an HTTP request over one of the agent's connections. */
 export function dial(to: ParsedHost, agent: http.Agent, request: DialRequest): Promise<Dialled> {
   const { method, path, headers, body, signal, hijack } = request;
   return new Promise((resolve, reject) => {
@@ -33,7 +33,6 @@ export function dial(to: ParsedHost, agent: http.Agent, request: DialRequest): P
   });
 }
 
-/** An HTTP answer as a dialler gives it. */
 function answered(response: http.IncomingMessage): Dialled {
   const headers: Record<string, string> = {};
   for (const [name, value] of Object.entries(response.headers)) {
@@ -47,10 +46,10 @@ function answered(response: http.IncomingMessage): Dialled {
   };
 }
 
-/** A connection that turned raw; `head` came with the answer. */
+/** Wraps a hijacked connection. `head` holds the bytes that arrived with the response headers. */
 function upgraded(socket: Duplex, head: Buffer): Dialled {
   if (head.length > 0) socket.unshift(head);
-  socket.on('error', () => {}); // the end of the output tells it
+  socket.on('error', () => {}); // the output stream reports it
   return {
     status: 101,
     headers: {},

@@ -9,7 +9,7 @@ import { bytesOf, contentOf } from '../../formats/octets';
 import { fromWindows, toWindows } from '../../formats/windows-paths';
 import type { Files } from '../../unix/files';
 
-/** What the programs of the shell say for Node's codes. */
+/** The messages that shell programs print for Node's error codes. */
 const reasons: Readonly<Record<string, string>> = {
   EACCES: 'Permission denied',
   EBUSY: 'Device or resource busy',
@@ -37,20 +37,20 @@ function changed<Result>(change: () => Result): Result {
   }
 }
 
-/** An error for each missing file would cost more than the look itself. */
+/** Stats a path without throwing for a missing file, since creating an error costs more than the call. */
 const factsAt = (place: fs.PathLike, link = false): fs.Stats | undefined =>
   attempt(() => (link ? fs.lstatSync : fs.statSync)(place, { throwIfNoEntry: false }));
 
 const windows = process.platform === 'win32';
 
-/** A path of the simulation as this machine writes it. */
+/** Converts a simulation's path to the host's native form. */
 export const nativePath = (shown: string): string =>
   windows ? toWindows(shown.replace(/^\/tmp(?=\/|$)/, () => os.tmpdir())) : shown;
 
-/** A path of this machine as the simulation writes it. */
+/** Converts a native path of the host to the simulation's form. */
 export const shownPath = (native: string): string => (windows ? fromWindows(native) : native);
 
-/** A path for the system. The name of a file needn't be UTF-8. */
+/** Converts a path for Node's `fs`: to a Buffer if the name isn't valid UTF-8. */
 export const placeOf = (shown: string): string | Buffer =>
   !windows && /[\udc80-\udcff]/u.test(shown) ? Buffer.from(bytesOf(shown)) : nativePath(shown);
 
@@ -63,15 +63,15 @@ function denies(shown: string, bit: number): boolean {
   }
 }
 
-/** The system's own function is several times as fast. Elsewhere it changes the case of names, and drives. */
+/** The native function is several times faster, but outside Linux it changes drives and the case of names. */
 const realPath = process.platform === 'linux' ? fs.realpathSync.native : fs.realpathSync;
 
-/** Larger files are not read whole into the editor's memory. */
+/** Larger files aren't read into the editor's memory at once. */
 const largest = 256 * 1024 ** 2;
 
 /**
- * The files of this machine for the shell and its programs. Only plain files are read: a pipe or device that nobody feeds
- * would hold the whole process still.
+ * The host's files, for the shell and its programs. Only regular files are read, because a pipe or device without data
+ * would block the whole process.
  */
 export const disk: Files = {
   read(shown) {
@@ -98,7 +98,7 @@ export const disk: Files = {
     return {
       kind,
       size: facts.size,
-      // Windows has no bits for execution, so each folder can be entered and each script run.
+      // Windows has no execute bits, so every folder can be entered and every script can be run.
       mode: windows ? (facts.mode & 0o222) | 0o555 : facts.mode & 0o7777,
       uid: facts.uid,
       gid: facts.gid,
@@ -124,7 +124,7 @@ export const disk: Files = {
     const place = placeOf(shown);
     if (!factsAt(place, true)) return false;
     if (path.parse(nativePath(shown)).root === place) throw new Error('Operation not permitted');
-    // A link is taken away, never what it leads to.
+    // Removing a link never removes its target.
     changed(() => fs.rmSync(place, { recursive: true }));
     return true;
   },
@@ -135,7 +135,7 @@ export const disk: Files = {
         fs.renameSync(placeOf(from), placeOf(to));
       } catch (error) {
         if ((error as { code?: string }).code !== 'EXDEV') throw error;
-        // Another disk: nothing is taken away before its copy is there.
+        // Across file systems, the source is removed only after the copy is complete.
         fs.cpSync(source, target, { recursive: true, preserveTimestamps: true, verbatimSymlinks: true });
         fs.rmSync(source, { recursive: true });
       }

@@ -5,7 +5,10 @@ import { homeFolder } from './home';
 const own = new FileSystem({ now: () => Date.now() * 1_000 });
 for (const folder of [homeFolder(), '/tmp']) own.makeFolder(folder);
 
-/** A page in a browser has no disk: these files live as long as the window. Wrappers copy these functions, and would lose methods. */
+/**
+ * A browser has no disk, so these files last as long as the window. This is a plain object, because wrappers spread it
+ * and would lose class methods.
+ */
 export const disk: Files = {
   read: (path) => own.read(path),
   write: (path, content) => own.write(path, content),
@@ -23,5 +26,5 @@ export const disk: Files = {
 };
 
 export const nativePath = (shown: string): string => shown;
-/** The editor writes paths as the system of the browser does. */
+/** The editor writes paths in the style of the browser's operating system. */
 export const shownPath = (native: string): string => native.replaceAll('\\', '/');

@@ -8,7 +8,7 @@ import { textsOf } from '../registry-login';
 import type { EngineEndpoint, EngineTls } from './endpoint';
 import { homeFolder } from './home';
 
-/** Where the docker command keeps its settings, and what of its environment counts. */
+/** The environment, home folder and platform that determine where the docker command finds its settings. */
 export interface DockerPlace {
   readonly env?: Readonly<Record<string, string | undefined>>;
   readonly home?: string;
@@ -19,13 +19,13 @@ export interface DockerContext {
   readonly name: string;
   readonly description: string;
   readonly endpoint: EngineEndpoint;
-  /** The one that the docker command uses when it is told nothing else. */
+  /** True for the context that the docker command uses by default. */
   readonly current: boolean;
-  /** Written by this extension. */
+  /** True if this extension wrote the context. */
   readonly ours: boolean;
 }
 
-/** What marks a context as ours; the docker command keeps fields that it does not know. */
+/** The metadata key that marks this extension's contexts. The docker command preserves unknown fields. */
 const MARK = 'Swarmscope';
 
 interface Meta {
@@ -34,7 +34,7 @@ interface Meta {
   readonly Endpoints?: { readonly docker?: { readonly Host?: unknown; readonly SkipTLSVerify?: unknown } };
 }
 
-/** The folder of the docker command's settings: DOCKER_CONFIG, or `.docker` at home. */
+/** Returns the docker command's settings folder: DOCKER_CONFIG or `~/.docker`. */
 export function dockerFolder({ env = process.env, home = homeFolder() }: DockerPlace = {}): string {
   return env.DOCKER_CONFIG || path.join(home, '.docker');
 }
@@ -48,8 +48,8 @@ function idOf(name: string): string {
 }
 
 /**
- * The contexts of the docker command, `default` first. Contexts that cannot be read are left out. Current is what the
- * command itself would take: DOCKER_HOST, then DOCKER_CONTEXT, then the settings.
+ * Lists the readable Docker contexts, `default` first. The current context is chosen as by the docker command:
+ * DOCKER_HOST, then DOCKER_CONTEXT, then config.json.
  */
 export async function listDockerContexts(place: DockerPlace = {}): Promise<DockerContext[]> {
   const current = await currentContext(place);
@@ -66,13 +66,13 @@ async function currentContext(place: DockerPlace): Promise<string> {
   return env.DOCKER_CONTEXT || (await configuredContext(place)) || 'default';
 }
 
-/** The context that `docker context use` chose. */
+/** Returns the context that `docker context use` selected. */
 export async function configuredContext(place: DockerPlace = {}): Promise<string | undefined> {
   const config = (await readJson(path.join(dockerFolder(place), 'config.json'))) as { currentContext?: unknown };
   return typeof config?.currentContext === 'string' ? config.currentContext : undefined;
 }
 
-/** The headers that the docker command adds to each request, such as a proxy's API key. */
+/** Returns the headers that the docker command adds to each request, such as a proxy's API key. */
 export async function configuredHeaders(place: DockerPlace = {}): Promise<Record<string, string>> {
   const config = (await readJson(path.join(dockerFolder(place), 'config.json'))) as { HttpHeaders?: unknown };
   return textsOf(config?.HttpHeaders);
@@ -111,7 +111,7 @@ async function readContext(file: string, current: string, place: DockerPlace): P
   };
 }
 
-/** Certificates in a folder; undefined when there are none and none are waived. */
+/** Reads the TLS files in a folder. Returns undefined if there are no certificates and verification isn't skipped. */
 async function readTls(folder: string, skipVerify: boolean): Promise<EngineTls | undefined> {
   const read = (name: string) => fs.readFile(path.join(folder, name), 'utf8').catch(() => undefined);
   const [ca, cert, key] = await Promise.all(['ca.pem', 'cert.pem', 'key.pem'].map(read));
@@ -127,7 +127,7 @@ async function readJson(file: string): Promise<unknown> {
   }
 }
 
-/** Who has the name of a context: nobody, this extension, or somebody else. */
+/** Returns whether the context with this name is missing, belongs to this extension, or belongs to another program. */
 export async function contextOwner(name: string, place: DockerPlace = {}): Promise<'nobody' | 'us' | 'other'> {
   const file = metaFile(name, place);
   const there = await fs.stat(file).catch(() => undefined);
@@ -136,7 +136,7 @@ export async function contextOwner(name: string, place: DockerPlace = {}): Promi
   return meta?.Metadata?.[MARK] === true ? 'us' : 'other';
 }
 
-/** The address in a context of ours. */
+/** Returns the address of a context that this extension wrote. */
 export async function ownContextHost(name: string, place: DockerPlace = {}): Promise<string | undefined> {
   const meta = (await readJson(metaFile(name, place))) as Meta | undefined;
   const host = meta?.Endpoints?.docker?.Host;
@@ -144,8 +144,8 @@ export async function ownContextHost(name: string, place: DockerPlace = {}): Pro
 }
 
 /**
- * Writes a context in the docker command's own form, in one step. Nothing else in its folder is touched. Throws when the
- * name is another's, unless `overwrite`.
+ * Atomically writes a context in the docker command's format, touching no other file. Throws if another program's
+ * context has the name, unless `overwrite` is set.
  */
 export async function writeContext(
   name: string,
@@ -168,7 +168,7 @@ export async function writeContext(
   await rename(fresh, file);
 }
 
-/** Removes a context that this extension wrote; false when there is none of ours. */
+/** Removes a context that this extension wrote. Returns false if there is no such context. */
 export async function removeContext(name: string, place: DockerPlace = {}): Promise<boolean> {
   if ((await contextOwner(name, place)) !== 'us') return false;
   await fs.rm(path.dirname(metaFile(name, place)), { recursive: true, force: true });

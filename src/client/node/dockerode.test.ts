@@ -43,7 +43,7 @@ const running = (name: string) =>
     return task?.Status?.State === 'running' && (task.Status.ContainerStatus?.ContainerID as string);
   });
 
-/** A service whose one task is on swarm-1, where the client is. */
+/** Creates a service with one task on swarm-1, the client's node, and returns its container. */
 async function containerHere(name: string): Promise<Docker.Container> {
   const whole = spec(name);
   const Placement = { Constraints: ['node.hostname==swarm-1'] };

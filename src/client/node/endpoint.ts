@@ -1,10 +1,11 @@
 import { hiddenValue } from '../../formats/credentials';
 
-/** Where an engine is, and what is needed to speak with it. */
+/** An engine's address and TLS settings. */
 export interface EngineEndpoint {
   /**
-   * `unix:///path`, `npipe:////./pipe/name`, `tcp://host:port[/base]`, `http(s)://host:port` or `ssh://[user@]host[:port][/socket]`.
-   * What is left out is as Docker has it: `host:2375`, `tcp://:2375` and `unix://` are addresses, too.
+   * The address: `unix:///path`, `npipe:////./pipe/name`, `tcp://host:port[/base]`, `http(s)://host:port` or
+   * `ssh://[user@]host[:port][/socket]`. Omitted parts have Docker's defaults, so `host:2375`, `tcp://:2375` and
+   * `unix://` are valid too.
    */
   readonly host: string;
   readonly tls?: EngineTls;
@@ -14,15 +15,15 @@ export interface EngineTls {
   readonly ca?: string;
   readonly cert?: string;
   readonly key?: string;
-  /** The engine's certificate is not checked. */
+  /** True to skip the verification of the engine's certificate. */
   readonly skipVerify?: boolean;
-  /** The file of the authority that was asked for and isn't there: nothing is sent to the engine without it. */
+  /** The path of a required CA file that doesn't exist. If set, no request is sent to the engine. */
   readonly missing?: string;
 }
 
 export type ParsedHost =
   | { readonly kind: 'socket'; readonly path: string }
-  /** `base` comes before the path of each request; it is empty or begins with a slash. */
+  /** `base` is the prefix of each request's path; it is empty or begins with a slash. */
   | {
       readonly kind: 'tcp';
       readonly host: string;
@@ -38,11 +39,11 @@ export type ParsedHost =
       readonly path?: string;
     };
 
-/** Ports as Docker assumes them. */
+/** Docker's default ports. */
 const plainPort = 2375;
 const tlsPort = 2376;
 
-/** An address without the password or token in it, also where the address is invalid. An SSH user stays. */
+/** Hides the password or token in an address, even in an invalid address. An SSH user name stays visible. */
 export function shownHost(host: string): string {
   if (/^\s*(?:unix|npipe):/.test(host)) return host;
   return host
@@ -52,7 +53,7 @@ export function shownHost(host: string): string {
     .replace(/\?.*=.*/s, `?${hiddenValue}`);
 }
 
-/** Reads an engine's address as DOCKER_HOST has it. Throws a plain Error that says what is wrong. */
+/** Parses an engine's address in the form of DOCKER_HOST. Throws a plain Error that describes the problem. */
 export function parseHost({ host: text, tls }: EngineEndpoint): ParsedHost {
   if (tls?.missing)
     throw new Error(`unable to resolve docker endpoint: open ${tls.missing}: no such file or directory`);
@@ -68,7 +69,7 @@ export function parseHost({ host: text, tls }: EngineEndpoint): ParsedHost {
     return { kind: 'socket', path };
   }
   const [, scheme = '', rest = ''] = /^(tcp|http|https|ssh):\/\/(.+)$/.exec(host) ?? [];
-  // `URL` leaves out the port that a scheme has by itself, so one without such a port is read.
+  // `URL` drops a scheme's default port, so the address is parsed with a scheme that has none.
   const url = scheme === '' ? undefined : tryUrl(`x://${rest}`);
   if (!url?.hostname)
     throw new Error(`${shownHost(host)}: give unix:///path/docker.sock, tcp://HOST:PORT or ssh://USER@HOST`);
@@ -90,7 +91,7 @@ export function parseHost({ host: text, tls }: EngineEndpoint): ParsedHost {
   return { kind: 'tcp', host: url.hostname, port: port ?? (secure ? tlsPort : plainPort), secure, base };
 }
 
-/** An address with what Docker puts where something is left out. */
+/** Fills in Docker's defaults for the omitted parts of an address. */
 function completeHost(host: string): string {
   if (host === 'unix://') return 'unix:///var/run/docker.sock';
   if (host === 'npipe://') return 'npipe:////./pipe/docker_engine';

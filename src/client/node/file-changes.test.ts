@@ -18,7 +18,7 @@ END
 });
 
 it("programs replace the user's own read-only file", async () => {
-  // Root may write any file.
+  // The denial is mocked, because root may write any file.
   const spy = vi.spyOn(disk, 'denies').mockImplementation((path, bit) => bit === 2 && disk.stat(path)?.mode === 0o444);
   onTestFinished(() => spy.mockRestore());
   const lines =

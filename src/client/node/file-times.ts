@@ -1,23 +1,23 @@
 import type { Files } from '../../unix/files';
 import { keepFacts } from '../../unix/files';
 
-/** A moment on this machine's clock and on another one, in milliseconds. */
+/** One moment on the host's clock (`here`) and on the virtual clock (`there`), in milliseconds. */
 interface Moment {
   readonly here: number;
   readonly there: number;
 }
 
-/** A file system's clock is this much behind, at most. */
+/** A file system's clock lags by at most this many milliseconds. */
 const behind = 10;
-/** Clocks whose distance changes by no more than this go alike. */
+/** Two clocks count as in step if they drift by no more than this many milliseconds. */
 const alike = 20;
 
-/** How far two clocks went apart between two moments. */
+/** Returns how far the two clocks drifted apart between two moments. */
 const distance = (one: Moment, other: Moment): number => Math.abs(other.there - one.there - (other.here - one.here));
 
 /**
- * The same files with the times of another clock: what is written now is of that clock's present, and what is older keeps its age. So
- * `find -mtime +7` finds in a simulation what it finds on this machine.
+ * Wraps files so that their times follow another clock: new writes get that clock's current time, and older files keep
+ * their age. So `find -mtime +7` finds the same files in a simulation as on the host.
  */
 export function filesInTime(files: Files, now: () => number): Files {
   const moments: Moment[] = [];
@@ -34,7 +34,7 @@ export function filesInTime(files: Files, now: () => number): Files {
     const { [from]: own, [to]: other } = moments.findLast((moment) => moment[from] <= time) ?? moments[0]!;
     return other + time - own;
   };
-  /** The file system's own time of a change is what is found later. */
+  /** Wraps a write to record the file system's own timestamp, since a later `stat` returns that. */
   const noted =
     <Values extends unknown[]>(work: (path: string, ...values: Values) => void) =>
     (path: string, ...values: Values): void => {
@@ -43,7 +43,7 @@ export function filesInTime(files: Files, now: () => number): Files {
       const facts = files.stat(path);
       if (!facts) return;
       let moment: Moment = { here: facts.modified / 1_000, there: now() };
-      // Its clock has steps of some milliseconds, in which an hour of the other one may pass.
+      // The file system's clock ticks every few milliseconds, in which an hour of virtual time may pass.
       if (written && moment.here <= written.here && distance(written, moment) > alike) {
         moment = { here: written.here + 1, there: moment.there };
         keepFacts(files, path, { modified: moment.here * 1_000 });

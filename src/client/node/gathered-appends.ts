@@ -1,19 +1,19 @@
 import { longestArchive } from '../../formats/far-bytes';
 import type { Files } from '../../unix/files';
 
-/** Characters that wait at most. */
+/** The buffer's limit in characters. */
 const most = 2 ** 20;
 
 /**
- * The same files, in which a run of appends to one file is written together: a program prints line by line, and each write to a real
- * disk takes many calls of the system. The text is written before any other use of these files, and before a promise goes on.
- * A file stops growing at about 256 MB: a simulation doesn't fill the user's real disk.
+ * Buffers consecutive appends to one file, since programs print line by line and each real write takes many system
+ * calls. The buffer is flushed before any other file operation, and in a microtask. Files are capped at about 256 MB,
+ * so that a simulation can't fill the user's disk.
  */
 export function withGatheredAppends(files: Files): Files {
   let run: { readonly path: string; text: string } | undefined;
-  /** A late write has failed. The next append to its file reports that. */
+  /** The errors of deferred writes, by path. The next append to the file throws its error. */
   const failures = new Map<string, unknown>();
-  /** Characters since the last look at a file's size. */
+  /** The number of characters written since the last check of a file's size. */
   let unchecked = 0;
   const write = (path: string, text: string): void => {
     unchecked += text.length;
@@ -55,7 +55,7 @@ export function withGatheredAppends(files: Files): Files {
       flush();
       const failure = failures.get(path);
       if (failures.delete(path)) throw failure;
-      // The first write of a run shows whether the file takes any.
+      // The first append is written at once, so that an unwritable file fails immediately.
       write(path, text);
       if (text === '') return;
       run = { path, text: '' };

@@ -1,7 +1,7 @@
 import os from 'node:os';
 import path from 'node:path';
 
-/** The user's home; the folder for temporary files for a user who is a mere number, as in many containers. */
+/** Returns the user's home folder, or the temporary folder if the user has only a numeric ID, as in many containers. */
 export function homeFolder(): string {
   try {
     return os.homedir();
@@ -10,14 +10,13 @@ export function homeFolder(): string {
   }
 }
 
-/** The folder in which Swarmscope keeps a user's history and backups. */
+/** Returns the folder in which Swarmscope keeps a user's history and backups. */
 export const stateFolder = (): string =>
   path.resolve(process.env.XDG_STATE_HOME || path.join(homeFolder(), '.local/state'), 'swarmscope');
 
-/** The folder for temporary files, which all programs share. */
 export const temporaryFolder = (): string => os.tmpdir();
 
-/** The user's name, or number. */
+/** Returns the user's name, or the numeric ID if there is no name. */
 export function userName(): string {
   try {
     return os.userInfo().username;

@@ -5,8 +5,8 @@ import { dial } from './dial';
 import { parseHost, shownHost } from './endpoint';
 
 /**
- * A transport over plain HTTP on a unix socket, named pipe or TCP port, with nothing but Node: for the programs of this
- * project on its own sockets. What real engines need besides is in `realEngine`.
+ * A plain HTTP transport over a unix socket, named pipe or TCP port, for Swarmscope's own sockets. It uses only Node's
+ * modules. For real engines, see `realEngine`.
  */
 export class HttpTransport extends DialTransport {
   constructor(host: string, label = shownHost(host)) {

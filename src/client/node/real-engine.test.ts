@@ -21,7 +21,7 @@ afterEach(async () => {
   await fs.rm(folder, { recursive: true, force: true });
 });
 
-/** An engine that says what it was asked, refuses /no, and echoes on raw connections. */
+/** Starts a mock engine that echoes requests and raw input, and rejects /no. */
 async function listen(): Promise<string> {
   const socket = path.join(folder, 'd.sock');
   listener = await listenHttp({ kind: 'unix', path: socket }, async (request) => {
@@ -132,7 +132,7 @@ describe('real engines', () => {
     transport.close();
   });
 
-  /** A stand-in for ssh that notes its logins. It never answers /silent, and ends at /drop. */
+  /** Creates a fake ssh that logs its logins. It never answers /silent, and exits at /drop. */
   async function countingSsh() {
     const [ssh, log] = [path.join(folder, 'ssh'), path.join(folder, 'logins')];
     const script = String.raw`while read method url rest; do

@@ -8,8 +8,8 @@ import { parseHost, shownHost } from './endpoint';
 import { sshConnections } from './ssh-pool';
 
 /**
- * The way to a real engine over a unix socket, a named pipe, TCP, TLS or SSH. DOCKER_HOST and its relatives in the
- * environment change nothing. Each request has the `HttpHeaders` of Docker's config.json. Throws for an invalid address.
+ * Connects to a real engine over a unix socket, named pipe, TCP, TLS or SSH, ignoring DOCKER_HOST and related
+ * variables. Each request gets the `HttpHeaders` of Docker's config.json. Throws for an invalid address.
  */
 export function realEngine(endpoint: EngineEndpoint, options: { readonly ssh?: string } = {}): Dialler {
   const to = parseHost(endpoint);
@@ -42,7 +42,7 @@ function agentFor({ tls }: EngineEndpoint, to: Exclude<ParsedHost, { kind: 'ssh'
   });
 }
 
-/** The command line's words for an engine that cannot be reached. */
+/** Words a connection error as the docker command does. */
 function said(host: string, error: NodeJS.ErrnoException): Error {
   if (error.name === 'AbortError') return error;
   const why = error.message || error.code || 'unknown';

@@ -83,7 +83,7 @@ it('gzip unpacks all parts of a file, and finds damage', async () => {
 
 it('a file or folder that the user may not read fails its command, and the script goes on', async () => {
   await run("mkdir -p app/closed; touch app/closed/data app/open closed; echo 'FROM alpine' > app/Dockerfile");
-  // Tests may run as root, whom the system refuses nothing.
+  // The denial is mocked, because tests may run as root.
   vi.spyOn(fs, 'accessSync').mockImplementation((place) => {
     if (String(place).endsWith('closed')) throw Object.assign(new Error('denied'), { code: 'EACCES' });
   });
@@ -159,7 +159,7 @@ it.skipIf(process.platform === 'win32')(
   'sed -i shows a read-only key to no other user, even for a moment',
   async () => {
     fs.writeFileSync(path.join(cwd, 'key'), 'old\n', { mode: 0o400 });
-    // Tests may run as root, whom the system refuses nothing.
+    // The denial is mocked, because tests may run as root.
     vi.spyOn(fs, 'accessSync').mockImplementation((_, bit) => {
       if (bit === fs.constants.W_OK) throw Object.assign(new Error('denied'), { code: 'EACCES' });
     });

@@ -12,7 +12,7 @@ const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'real-network-'));
 const servers: http.Server[] = [];
 let env = '';
 let plain = 0;
-/** Requests that wait for an answer, as long as their client does. */
+/** The number of open requests that the server hasn't answered. */
 let waiting = 0;
 
 const answer: http.RequestListener = (request, response) => {

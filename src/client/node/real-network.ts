@@ -1,4 +1,4 @@
-// `curl` and `wget` use the real network beside a real engine.
+// With a real engine, `curl` and `wget` use the real network.
 import dns from 'node:dns/promises';
 import http from 'node:http';
 import https from 'node:https';
@@ -12,7 +12,7 @@ const mostMegabytes = 256;
 const nothing: Answer = { kind: 'answer', status: 0, headers: {}, body: '', hops: [], secure: true };
 const failed = (code: number, text: string): Answer => ({ ...nothing, failure: { code, text } });
 
-/** The address of a host. Names below `localhost` mean this machine, as in curl. */
+/** Resolves a host name. Names below `localhost` resolve to the loopback address, as in curl. */
 export async function addressOf(name: string): Promise<string | undefined> {
   if (/\.localhost\.?$/i.test(name)) return '127.0.0.1';
   const all = await dns.lookup(name, { all: true }).catch(() => []);
@@ -34,7 +34,7 @@ function brokenBy({ code = '', message }: NodeJS.ErrnoException, request: HttpRe
   return { ...nothing, raw: '' };
 }
 
-/** Asks a real server. `authorities` has the certificates that the client trusts in place of the usual ones. */
+/** Sends an HTTP request to a real server. `authorities` has the certificates to trust instead of the default CAs. */
 export function ask(
   address: string,
   port: number,
@@ -113,7 +113,7 @@ export function ask(
       response.on('error', () => end(failed(18, 'transfer closed with outstanding read data remaining')));
     };
     asking.on('response', take);
-    // A server that changes the protocol has given its whole answer.
+    // A response that switches the protocol counts as complete.
     asking.on('upgrade', (response, socket) => {
       take(response);
       socket.destroy();

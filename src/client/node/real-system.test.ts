@@ -4,7 +4,7 @@ import { scriptFolder } from '../../swarmscope/sh/testing/run';
 import { FileSystem } from '../../unix/files/file-system';
 import { disk } from './disk';
 
-// The user's machine runs Fedora and a real engine.
+// The mocked user's machine runs Fedora and a real engine.
 beforeEach(() => {
   const system = new FileSystem();
   for (const file of ['os-release', 'fedora-release', 'docker/daemon.json', 'systemd/system/real.service', 'mine'])
@@ -79,7 +79,7 @@ it("the files of a machine's kernel follow the simulation", async () => {
   const { out } = await run(`sleep 90; cut -d. -f1 /proc/uptime; grep -c "$(uname -r)" /proc/version
     [ -f /proc/cpuinfo ] && grep -c ^processor /proc/cpuinfo; sort -u /proc/sys/kernel/random/uuid{,} | wc -lc | xargs
     sysctl -qw vm.swappiness=1; cat /proc/sys/vm/swappiness; ssh swarm-2 cat /proc/sys/vm/swappiness`);
-  // A script begins a second after its machines.
+  // A script starts one second after its machines boot.
   expect(out).toBe('91\n1\n2\n2 74\n1\n60\n');
 });
 

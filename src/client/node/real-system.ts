@@ -11,17 +11,20 @@ const ofSystem = String.raw`
   etc/(?:security|selinux|ssh|sysconfig|systemd|udev|ufw|\w+[-_](?:release|version))
   etc/(?:conf|init|logrotate|modprobe|modules-load|profile|rc\w?|rsyslog|sudoers|sysctl|yum\.repos)\.d`;
 
-/** The user's real files at these paths say nothing about a simulated machine, which has its own. */
+/** Matches system paths. A simulated machine has its own files there, so the user's real files don't apply. */
 export const systemPath = new RegExp(`^/(?:${ofSystem.trim().split(/\s+/).join('|')})(?:/|$)`);
 
-/** Whether a path is in a folder of a package, such as `/etc/nginx`: the machine has a program, documents or data of that folder's name. */
+/**
+ * Returns true if a path is in a package's folder, such as `/etc/nginx`: the machine has a program, documentation or
+ * data with that folder's name.
+ */
 export function isOfPackage(files: Files, path: string): boolean {
   const [folder, name] = /^\/(?:etc|usr\/(?:lib|share))\/([^/]+)/.exec(path) ?? [];
   const places = ['/usr/bin', '/usr/sbin', '/usr/share/doc', '/var/lib'];
   return folder !== undefined && places.some((place) => files.exists(`${place}/${name}`)) && files.isFolder(folder);
 }
 
-/** The same files, in which readers find nothing at the paths that `isHidden` takes. */
+/** Wraps files so that the paths that match `isHidden` appear not to exist. */
 export function withHidden(files: Files, isHidden: (path: string) => boolean): Files {
   const none = new FileSystem();
   const at = (path: string): Files => (isHidden(path) ? none : files);
@@ -39,17 +42,23 @@ export function withHidden(files: Files, isHidden: (path: string) => boolean): F
   };
 }
 
-/** The folders in which a machine's owner puts programs, settings and data, up to the name of one entry. */
+/** Matches the entries of the folders in which an administrator installs programs, settings and data. */
 const installed =
   /^\/(?:(?:etc|home|media|mnt|opt|srv|usr\/local|var(?:\/lib)?)\/|(?!(?:s?bin|dev|home|lib\d*|root|run|tmp|usr)(?:\/|$)))[^/]+/;
 
-/** Whether a path belongs to something that the user's machine alone has installed. An entry with one of `folders` in it doesn't. */
+/**
+ * Returns true if a path belongs to software installed on the user's machine only. An entry that contains one of
+ * `folders` doesn't count.
+ */
 export function isInstalled(path: string, folders: readonly string[]): boolean {
   const entry = installed.exec(path)?.[0];
   return entry !== undefined && !folders.some((folder) => isAtOrBelow(folder, entry));
 }
 
-/** The same files, of which those of the account that runs this program belong to a simulated machine's first user. */
+/**
+ * Wraps files so that, in a simulation, the current account's files appear to belong to the machine's first user
+ * (1000).
+ */
 export function withFirstUser(files: Files, isSimulated: () => boolean): Files {
   const own = process.getuid?.() ?? 0;
   if (own === 0) return files;
@@ -62,7 +71,7 @@ export function withFirstUser(files: Files, isSimulated: () => boolean): Files {
   };
 }
 
-/** The files of Windows, beside the empty folders that scripts expect of any machine with Linux. */
+/** Adds the empty folders that scripts expect on Linux to the files of Windows. */
 export function withLinuxFolders(files: Files): Files {
   const usual = new FileSystem();
   for (const folder of 'bin dev/shm etc home media mnt opt root run srv usr/bin usr/local/bin usr/share var/tmp'.split(

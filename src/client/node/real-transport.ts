@@ -6,13 +6,16 @@ import type { EngineTls } from './endpoint';
 import { shownHost } from './endpoint';
 
 export interface RealOptions {
-  /** The engine's name for people; by default its address. */
+  /** The engine's display name; by default its address. */
   readonly label?: string;
-  /** The API's version, instead of the newest that both sides speak. */
+  /** A fixed API version, instead of the newest that both sides support. */
   readonly version?: string | undefined;
 }
 
-/** Connects to a real engine, with the API's version in each path and a check of each answer. Rejects for an invalid address. */
+/**
+ * Connects to a real engine. The transport adds the API version to each path, and checks each response. Rejects for an
+ * invalid address.
+ */
 export async function realTransport(host: string, tls?: EngineTls, options: RealOptions = {}): Promise<Transport> {
   const { label = host, version } = options;
   const { realEngine } = await import('./real-engine');

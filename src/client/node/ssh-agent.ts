@@ -7,12 +7,12 @@ import type { ParsedHost } from './endpoint';
 
 export type SshHost = Extract<ParsedHost, { kind: 'ssh' }>;
 
-/** How much of what ssh complains is kept for the error. */
+/** The number of characters of ssh's stderr that are kept for the error message. */
 const complaintLimit = 2_000;
 
 /**
- * Connections over the user's own `ssh` program, as the docker command makes them: it knows their keys, their agent, their
- * configuration, and the hosts they trust. At the other end `docker system dial-stdio` speaks with the engine.
+ * An HTTP agent that connects through the user's `ssh` program, as the docker command does, so that the user's keys,
+ * agent, configuration and known hosts apply. The remote side runs `docker system dial-stdio`.
  */
 export class SshAgent extends http.Agent {
   readonly #args: readonly string[];
@@ -22,12 +22,12 @@ export class SshAgent extends http.Agent {
     super({ keepAlive: true, maxFreeSockets: 8 });
     this.#program = program;
     this.#args = [
-      // Nobody could answer a question.
+      // Batch mode, because there is no terminal for prompts.
       ...['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=30', '-T'],
       ...(host.user === undefined ? [] : ['-l', host.user]),
       ...(host.port === undefined ? [] : ['-p', String(host.port)]),
       ...['--', host.host, 'docker'],
-      // The remote shell reads this, so what it could take for more than a path is not sent.
+      // The remote shell parses this path, so special characters are stripped.
       ...(host.path === undefined ? [] : ['--host', `unix://${host.path.replace(/[^\w./-]/g, '')}`]),
       ...['system', 'dial-stdio'],
     ];
@@ -38,7 +38,7 @@ export class SshAgent extends http.Agent {
   }
 }
 
-/** Standard input and output of a process as one stream, with what `http.Agent` wants of a socket. */
+/** A child process's stdin and stdout as one stream, with the socket methods that `http.Agent` calls. */
 class ProcessStream extends Duplex {
   readonly #child: ChildProcessWithoutNullStreams;
 
@@ -52,7 +52,7 @@ class ProcessStream extends Duplex {
     child.stdout.on('data', (chunk: Buffer) => {
       if (!this.push(chunk)) child.stdout.pause();
     });
-    child.stdin.on('error', () => {}); // told by the end of the process
+    child.stdin.on('error', () => {}); // reported when the process exits
     child.on('error', (error) => this.destroy(new Error(`${program} cannot be run: ${error.message}`)));
     child.on('close', (code) => {
       if (code === 0 || this.destroyed) this.push(null);
@@ -96,7 +96,7 @@ class ProcessStream extends Duplex {
     return this;
   }
 
-  /** The agent calls it for an idle connection, which must not keep the process alive. */
+  /** Called by the agent for an idle connection, which must not keep the process alive. */
   unref(): this {
     for (const handle of this.#handles()) handle.unref();
     return this;

@@ -3,16 +3,18 @@ import { dial } from './dial';
 import type { SshHost } from './ssh-agent';
 import { SshAgent } from './ssh-agent';
 
-/** Short requests share this many connections. `ufw limit ssh` locks an address out at its sixth login in 30 seconds. */
+/** Short requests share this many connections. `ufw limit ssh` blocks an address at its sixth login in 30 seconds. */
 const connections = 3;
-/** Milliseconds until a new login replaces a connection that failed, or that still waits for an unwanted answer. */
+/**
+ * The milliseconds until a new login replaces a connection that failed, or that still waits for a cancelled request.
+ */
 const loginPause = 30_000;
-/** Milliseconds for which unused connections stay open. */
+/** Unused connections close after this many milliseconds. */
 const idleTime = 60_000;
 
 type Connections = Pick<Dialler, 'dial' | 'close'>;
 
-/** The last lines of a task's log end as soon as any other answer. */
+/** Returns true for a request that ends quickly, including a request for the tail of a task's log. */
 const isShort = ({ lasting, path }: DialRequest): boolean =>
   !lasting || (/\/tasks\/[^/]+\/logs\?.*\btail=\d/.test(path) && !/\bfollow=(?:1|true)/.test(path));
 
@@ -21,14 +23,17 @@ interface Waiting {
   fail(error: unknown): void;
 }
 
-/** Keeps the logins at a host few. Short requests take turns; a stream takes an idle connection, or else logs in for itself. */
+/**
+ * Limits the SSH logins to a host. Short requests queue for shared connections; a stream takes an idle connection or
+ * opens its own.
+ */
 class SshPool {
   readonly #agent: SshAgent;
   readonly #queue = new Set<Waiting>();
   #busy = 0;
   #shares = 0;
   #idle: NodeJS.Timeout | undefined;
-  /** The errors of the connections that failed within the last pause. */
+  /** The errors of the connections that failed within the last `loginPause`. */
   readonly #failures: Error[] = [];
 
   constructor(
@@ -38,7 +43,10 @@ class SshPool {
     this.#agent = new SshAgent(to, program);
   }
 
-  /** Closing the share ends its streams. Without any share, the connections let the process end, and go after a while. */
+  /**
+   * Returns a handle to the pool; closing it ends its streams. Without open handles, the connections don't keep the
+   * process alive, and time out.
+   */
   share(): Connections {
     const closed = new AbortController();
     this.#shares++;
@@ -86,7 +94,7 @@ class SshPool {
     }
   }
 
-  /** Reads the whole answer, also when the caller gives up: the only way to abort a request is to drop its connection. */
+  /** Reads the whole response even if the caller cancels, because aborting a request would drop its connection. */
   async #exchange(request: DialRequest): Promise<Dialled> {
     const drop = new AbortController();
     let timer: NodeJS.Timeout | undefined;
@@ -130,7 +138,10 @@ class SshPool {
 
 const pools = new Map<string, SshPool>();
 
-/** Takes a share of the connections to a host. The steps of a command, and an editor's plans, all use the same ones. */
+/**
+ * Returns a handle to the pooled SSH connections of a host. All steps of a command, and all plans of an editor, share
+ * one pool.
+ */
 export function sshConnections(to: SshHost, program?: string): Connections {
   const key = JSON.stringify([to, program]);
   if (pools.size === 0)

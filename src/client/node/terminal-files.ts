@@ -17,34 +17,34 @@ import { isInstalled, isOfPackage, systemPath, withFirstUser, withHidden, withLi
 import type { WriteBack } from './write-back';
 
 export interface TerminalFilesOptions {
-  /** The environment that the terminal begins with. */
+  /** The terminal's initial environment. */
   readonly env: Readonly<Record<string, string>>;
-  /** The user's files beside a simulation: with backups, or with their changes in memory. */
+  /** The user's files while a simulation is connected: either with backups, or with changes kept in memory. */
   readonly guarded?: Files;
-  /** Other machines don't show the user's files. */
+  /** True to hide the user's files from the other machines. */
   readonly isPrivate?: boolean;
-  /** See `DockerFolderOptions`. */
+  /** Returns the simulation's client, or undefined for a real engine. */
   simulation(): LabClient | undefined;
   now(): number;
-  /** A folder of ours, which earlier versions kept the terminal's settings in: what is there is still shown. */
+  /** The folder in which earlier releases stored the terminal's Docker settings. Its files are still visible. */
   readonly before?: string;
-  /** The text of `config.json` until the simulation has another. */
+  /** The initial text of the simulation's `config.json`. */
   readonly settings?: string;
-  /** Folders that count as the user's, with any owner. */
+  /** Folders that count as the user's, whatever their owner. */
   readonly folders: readonly string[];
-  /** The folder of a script. The user's files outside of it stay as they are, unless the script made them. */
+  /** The running script's folder. The user's files outside it are protected, unless the script created them. */
   readonly scriptFolder?: string;
-  /** Hears of each of those files that the script changes on the simulated machine. */
+  /** Called for each protected file that the script changes on the simulated machine. */
   readonly keeps?: (path: string) => void;
   /** The simulated machine that the terminal is on. */
   readonly machine: string;
-  /** Writes the changes of that machine's containers to the real files. */
+  /** Returns the `WriteBack` that writes containers' changes to the real files. */
   readonly writeBack?: () => Promise<WriteBack | undefined>;
-  /** Brings the terminal's changes of real files to the containers that mount them. */
+  /** Copies the terminal's changes of real files to the containers that mount them. */
   readonly bring?: UserFiles['bring'];
 }
 
-/** The files that a terminal sees, and what brings them and the simulation up to date with each other. */
+/** The files that a terminal sees, and the function that synchronizes them with the simulation. */
 export interface TerminalFiles {
   readonly files: Files;
   sync(): Promise<void>;
@@ -55,7 +55,7 @@ const isBelowOne = (path: string, folders: readonly string[]): boolean =>
 
 const isOfSystem = (path: string): boolean => systemPath.test(path) || isOfPackage(disk, path);
 
-/** Whether a path is the user's own: it is below their folders, or in a folder that isn't the system's. */
+/** Returns true if a path is the user's own: below their folders, or in a folder that isn't the system's. */
 export function isUsers(path: string, folders: readonly string[]): boolean {
   if (isBelowOne(path, folders)) return true;
   if (isOfSystem(path)) return false;
@@ -67,7 +67,10 @@ export function isUsers(path: string, folders: readonly string[]): boolean {
   }
 }
 
-/** Whether a path is outside of a script's folder. A home folder, or the one for temporary files, isn't a script's own. */
+/**
+ * Returns a test for paths outside a script's folder. For a script in a home or temporary folder, all paths are
+ * outside.
+ */
 function outsideOf(folder: string, homes: readonly string[]): (path: string) => boolean {
   const real = (path: string): string => disk.resolve(shownPath(path));
   const own = real(folder);
@@ -76,8 +79,8 @@ function outsideOf(folder: string, homes: readonly string[]): (path: string) => 
 }
 
 /**
- * The files of this machine for a terminal, in which a simulation has Docker settings of its own. What is written outside of the
- * user's folders, as `/etc` and `/data`, is on the simulated machine alone.
+ * Returns the host's files for a terminal, with separate Docker settings in a simulation. Writes outside the user's
+ * folders, such as in `/etc` or `/data`, reach only the simulated machine.
  */
 export function terminalFiles({
   env,
@@ -96,7 +99,7 @@ export function terminalFiles({
   const homes = [env.HOME, env.USERPROFILE, homeFolder()].filter((home) => home !== undefined && home !== '');
   const usual = homes.map((home) => `${shownPath(home!)}/.docker`);
   const named = env.DOCKER_CONFIG ? [shownPath(env.DOCKER_CONFIG)] : [];
-  // Real contexts are listed, so that a script that names one learns why it leads nowhere. Their keys aren't read.
+  // Real contexts are listed, so that a script that uses one gets an explanation. Their keys aren't read.
   const contexts = [...usual, ...named].flatMap((folder) => filesBelow(disk, folder, 'contexts/meta'));
   const earlier =
     before === undefined ? [] : ['config.json', 'contexts'].flatMap((path) => filesBelow(disk, before, path));
@@ -122,7 +125,7 @@ export function terminalFiles({
     (path) =>
       options.simulation() !== undefined &&
       !isBelowOne(path, shown) &&
-      // The user may work in such a place, as in /var/lib/jenkins.
+      // The user's own folders may be inside a system folder, such as /var/lib/jenkins.
       !shown.some((folder) => isAtOrBelow(folder, path)) &&
       isOfSystem(path),
   );
@@ -130,11 +133,11 @@ export function terminalFiles({
   const shell = newName();
   const reader = new DiskReader();
   const isOutside = scriptFolder === undefined ? undefined : outsideOf(scriptFolder, homes as readonly string[]);
-  // Docker's settings are the simulation's own.
+  // Docker's settings belong to the simulation.
   const isSetting = (path: string): boolean => places.some((place) => isAtOrBelow(path, place));
   const kept = isOutside && { has: (path: string) => !isSetting(path) && isOutside(path), changes: keeps };
   const isOwn = (path: string) => isUsers(shownPath(path), shown);
-  // The user's own read-only files refuse changes. The simulated machine takes those that the files of others refuse.
+  // The user's own read-only files reject writes. Writes to other users' read-only files go to the simulated machine.
   const isProtected = (path: string) => !own.isTaken(path) && guarded.stat(path)?.uid === process.getuid?.();
   const changed = new Map<string, boolean>();
   const removed = new Set<string>();
@@ -166,13 +169,13 @@ export function terminalFiles({
         const answer = await reader.read(simulation, machine, shell);
         const back = await writeBack?.();
         await back?.flush();
-        // The user may have changed a file of a synced folder since the machine got it, as while the window was closed.
+        // The user may have changed a synced file after the machine got it, for example while the window was closed.
         const { prints = {} } = answer;
         const isNewer = (path: string) =>
           path in prints && isOwn(path) && !hasPrint(real, path, prints[path] ?? undefined);
         own.update(answer, (path) => back?.has(path) || isNewer(path), isOwn);
       } catch (error) {
-        // The machine was removed: its terminal goes on with the files that it knows.
+        // If the machine was removed, its terminal continues with the files that it has.
         if (!isRefusal(error) || error.status !== 404) throw error;
       }
     },

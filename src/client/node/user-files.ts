@@ -5,7 +5,7 @@ import type { Ask, UserFilesOptions } from '../user-files';
 import { UserFiles } from '../user-files';
 import { disk, shownPath } from './disk';
 
-/** The files below some folders of this machine, for a simulated one. `isShared`: see `SharedUserFiles`. */
+/** Makes the files below some host folders available to a simulated machine. For `isShared`, see `SharedUserFiles`. */
 export function userFiles(
   folders: readonly string[],
   ask: Ask,

@@ -7,10 +7,13 @@ import { asHeader, authsOf, authsOfEnvironment, credentialsFor, hub, serverOf, t
 import type { DockerPlace } from './docker-contexts';
 import { dockerFolder } from './docker-contexts';
 
-/** A helper may ask the user to unlock a key ring. */
+/** The timeout is long, because a credential helper may ask the user to unlock a key ring. */
 const helperPatience = 60_000;
 
-/** Reads the user's logins as the docker command does: from DOCKER_AUTH_CONFIG, a credential helper or config.json. Asks once for each registry. */
+/**
+ * Reads the user's registry logins as the docker command does: from DOCKER_AUTH_CONFIG, a credential helper or
+ * config.json. Caches them by registry.
+ */
 export function userLogins(place: DockerPlace = {}): Logins {
   const known = new Map<string, Promise<Login | undefined>>();
   return async (image) => {
@@ -39,7 +42,7 @@ async function storedCredentials(server: string, place: DockerPlace): Promise<Cr
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') return undefined;
-    // The parser's own message quotes the file.
+    // The JSON parser's own message would quote the file's content.
     throw new Error(`${file} can't be read: ${code ?? "it isn't a valid settings file"}`);
   }
   return helper ? askHelper(`docker-credential-${helper}`, server, place) : found;

@@ -1,4 +1,4 @@
-/** The clock of this machine, for programs beside a real engine. */
+/** The host's real clock, for programs that work with a real engine. */
 export const wallTime = {
   now: () => Date.now(),
   sleep: (milliseconds: number, signal?: AbortSignal) =>

@@ -9,7 +9,7 @@ import { fileOf } from '../user-files';
 import { disk, shownPath } from './disk';
 import { homeFolder, temporaryFolder } from './home';
 
-/** The reasons for which a change stays in the simulation, apart from errors of the disk. */
+/** The reasons why a change isn't written to the real file, apart from disk errors. */
 const reasons = {
   standIn: "it comes from a container with a program that is only imitated, or it is such a program's stand-in",
   differs: "the real file isn't the one that the container had",
@@ -23,23 +23,25 @@ const reasons = {
 
 class Kept extends Error {}
 
-/** Whether a folder has more than one project: a home folder, the one for temporary files, or one above them. */
+/**
+ * Returns true if a folder holds more than one project: the home folder, the temporary folder, or a parent of either.
+ */
 export function isSharedFolder(folder: string): boolean {
   const real = (path: string): string => disk.resolve(shownPath(path));
   return [homeFolder(), temporaryFolder()].some((one) => isAtOrBelow(real(one), real(folder)));
 }
 
 export interface WriteBackOptions {
-  /** The folders that may be changed at present: absolute, as the shell shows them. */
+  /** Returns the folders that may currently be changed, as absolute paths in the shell's form. */
   folders(): readonly string[];
   readonly ask: Ask;
-  /** The real files, where their originals are to be kept. */
+  /** The real files; pass a wrapper to back up their originals. */
   readonly files?: Files;
-  /** The machine that has the user's files. */
+  /** The simulated machine that has the user's files. */
   readonly machine: string;
-  /** Changes are written at `flush` alone, and not every second: so each run of a script goes alike. */
+  /** True to write changes only at `flush` instead of every second, so that script runs are reproducible. */
   readonly onlyWhenAsked?: boolean;
-  /** Hears of changes that don't reach the real folder. */
+  /** Reports changes that aren't written to the real folder. */
   say(text: string): void;
 }
 
@@ -47,7 +49,9 @@ const textOf = (entry: LabEntry): string | undefined => (entry.kind === 'file' ?
 const modeOf = (entry: LabEntry): number | undefined => ('mode' in entry ? entry.mode : undefined);
 const isAlike = (one: LabEntry, other: LabEntry): boolean => one.kind === other.kind && textOf(one) === textOf(other);
 
-/** New files come first and deletions last, those of folders after their files: so a file that was moved is never lost. */
+/**
+ * Sorts new files first and deletions last, with folders deleted after their files, so that a moved file is never lost.
+ */
 function inOrder(changes: readonly LabMountChange[]): LabMountChange[] {
   const step = ({ before, after }: LabMountChange): number =>
     after.kind === 'none' ? 2 : before.kind === 'none' ? 0 : 1;
@@ -56,11 +60,11 @@ function inOrder(changes: readonly LabMountChange[]): LabMountChange[] {
 
 /** Writes the changes that containers make below bind mounts of the user's folders to the real files. */
 export class WriteBack implements WrittenBack {
-  /** Sources of the mounts that the user has made while writing was allowed, in the cluster that lives now. */
+  /** The sources of the mounts that the user created in the current cluster while write-back was allowed. */
   readonly #sources = new Set<string>();
   readonly #copies = new Set<Map<string, LabFile>>();
   readonly #written = new Set<string>();
-  /** The real files whose last write failed, as they were then. */
+  /** The real files whose last write failed, with their state at that time. */
   readonly #failed = new Map<string, LabEntry>();
   readonly #told = new Map<string, string>();
   #last = Promise.resolve();
@@ -84,22 +88,22 @@ export class WriteBack implements WrittenBack {
     return this.#sources.has(source);
   }
 
-  /** Whether the last change that a container made at a path has reached the real folder. */
+  /** Returns true if a container's last change at a path was written to the real folder. */
   readonly has = (path: string): boolean => this.#written.has(path);
 
-  /** Writes the changes so far. */
+  /** Writes all pending changes. */
   async flush(): Promise<void> {
     if (this.#sources.size > 0) await this.#inTurn();
   }
 
-  /** Writes the last changes. */
+  /** Writes the pending changes, and stops. */
   async close(): Promise<void> {
     await this.flush().catch(() => {});
     clearTimeout(this.#timer);
     this.#sources.clear();
   }
 
-  /** Writes the changes every second, as long as there are mounts and the simulation answers. */
+  /** Writes the changes every second, as long as there are mounts and the simulation responds. */
   #keepUp(): void {
     clearTimeout(this.#timer);
     if (this.#sources.size > 0 && !this.options.onlyWhenAsked)
@@ -126,14 +130,17 @@ export class WriteBack implements WrittenBack {
     const { isFirst, changes } = body as LabMountChanges;
     const allowed = folders();
     if (!isFirst && allowed.length > 0) return this.#writeAll(changes, allowed);
-    // Writing isn't allowed any more, or the cluster has another history, whose machine has other files.
+    // Write-back is no longer allowed, or the cluster has switched to a history with different files.
     if (isFirst) for (const copied of this.#copies) copied.clear();
     for (const known of [this.#sources, this.#written, this.#failed, this.#told]) known.clear();
   }
 
   #writeAll(changes: readonly LabMountChange[], folders: readonly string[]): void {
     const kept = new Map<string, { readonly first: string; readonly others: number }>();
-    /** Texts that have no real file, and whether there is any such besides stand-ins. */
+    /**
+     * The contents that weren't written to a real file. `any` is true if one of them isn't an imitated program's
+     * placeholder.
+     */
     const lost = { texts: new Set<string | undefined>(), any: false };
     for (const change of inOrder(changes)) {
       const { path, before, after } = change;
@@ -173,7 +180,7 @@ export class WriteBack implements WrittenBack {
     }
   }
 
-  /** Throws where the real file stays as it is. */
+  /** Writes one change to the real file, or throws with the reason for not writing it. */
   #write({ path, before, after, isStandIn }: LabMountChange, folder: string, mayBeMoved: boolean): void {
     const { files = disk } = this.options;
     checkWay(path, folder);
@@ -191,16 +198,16 @@ export class WriteBack implements WrittenBack {
       return;
     }
     if (real.kind !== 'none' && real.kind !== after.kind) throw new Kept(reasons.kind);
-    // The simulation doesn't know the modes of the user's files: they stay, unless a container changes them.
+    // The simulation doesn't know the modes of the user's files, so a mode stays unless a container changes it.
     const mode = (modeOf(before) === after.mode ? (modeOf(real) ?? after.mode) : after.mode) & 0o777;
     files.makeFolder(after.kind === 'folder' ? path : normalizePath('..', path));
     if (after.kind === 'file') replace(files, path, after.text, mode);
-    // The user can still go into a folder, and empty it.
+    // The user must still be able to enter and empty the folder.
     else files.change(path, { mode: mode | 0o700 });
   }
 }
 
-/** Throws unless real folders alone lead from a folder to a path. */
+/** Throws unless the path is reached from the folder through plain names and real folders, without links. */
 function checkWay(path: string, folder: string): void {
   let at = folder;
   for (const name of path.slice(folder.length + 1).split('/')) {
@@ -220,7 +227,7 @@ function entryAt(path: string): LabEntry {
   return kind === 'file' ? { kind, mode, text: disk.read(path) ?? '' } : { kind: 'other' };
 }
 
-/** Writes a file wholly or not at all. Other hard links of the old file keep its text. */
+/** Replaces a file atomically. Other hard links to the old file keep the old content. */
 function replace(files: Files, path: string, text: string, mode: number): void {
   const draft = normalizePath(`../.swarmscope-${crypto.randomUUID()}`, path);
   const old = disk.stat(path);

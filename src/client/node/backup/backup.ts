@@ -11,21 +11,21 @@ import { dropOldRuns, fileOfRun, hasEffect, keptBytes, removeRun, runsFolder, st
 const followed = (path: string): string => withoutLinks(disk, path);
 const unfollowed = (path: string): string => withoutLinks(disk, path, false);
 
-/** A path and all paths below it. */
+/** Lists a path and all paths below it. */
 const treeOf = (path: string): string[] =>
   disk.stat(path, true)?.kind === 'folder'
     ? [path, ...disk.list(path).flatMap((name) => treeOf(`${path}/${name}`))]
     : [path];
 
-/** The folders that `mkdir -p` makes. */
+/** Lists the folders that `mkdir -p` would create. */
 const missingFolders = (path: string): string[] =>
   path === '/' || disk.stat(path, true) ? [] : [...missingFolders(normalizePath('..', path)), path];
 
 const bytesOf = ({ kind, size = 0 }: FileState): number => (kind === 'file' ? size : 0);
 
 /**
- * Keeps the originals of the real files that a run changes. The journal names a change before it happens, so a run that was killed
- * can be undone, too.
+ * Backs up the real files that a script run changes. Each change is journaled before it happens, so that even a killed
+ * run can be undone.
  */
 export class Backup {
   readonly #changes = new Map<string, Change>();
@@ -34,7 +34,7 @@ export class Backup {
   #bytes = 0;
   readonly #store = followed(shownPath(runsFolder()));
 
-  /** The real files. A change throws where its original can't be kept. */
+  /** The real files. A change throws if the original can't be backed up. */
   readonly files: Files = {
     ...disk,
     write: (path, content) => this.#change([followed(path)], () => disk.write(path, content)),
@@ -45,19 +45,19 @@ export class Backup {
     remove: (path) => this.#change(this.#removed(path), () => disk.remove(path)),
     rename: (from, to) => {
       const [sources, target] = [this.#removed(from), unfollowed(to)];
-      // A folder can't take the place of a link, and the paths below that link are other files.
+      // A folder can't replace a link, and the paths below that link are different files.
       const targets = disk.readLink(target) ? [target] : sources.map((one) => target + one.slice(sources[0]!.length));
       this.#change([...sources, ...targets], () => disk.rename!(from, to), new Set(sources));
     },
   };
 
-  /** `folder`: the folder that runs begin in, as the shell shows it. */
+  /** `folder` is the starting folder of the runs, in the shell's form. */
   constructor(
     private readonly folder: string,
     private readonly name: string,
   ) {}
 
-  /** Ends the run, and gives the number of existing files that it changed. The next change begins another run. */
+  /** Ends the run, and returns the number of existing files that it changed. The next change starts a new run. */
   end(): number {
     const [journal, changes, bytes] = [this.#journal, [...this.#changes.values()], this.#bytes];
     this.#journal = undefined;
@@ -71,7 +71,7 @@ export class Backup {
         dropOldRuns(journal.id);
       } else removeRun(journal.id);
     } catch {
-      // The journal is whole. The next run tidies up.
+      // The journal is complete, and the next run cleans up.
     }
     return summaryOf(changes).changed.length;
   }
@@ -86,13 +86,13 @@ export class Backup {
     return new Error(`Operation not permitted: ${this.#store} keeps the originals of changed files`);
   }
 
-  /** A pipe or a device has no original to keep, so only its move is noted. */
+  /** Backs up the paths, then changes them. A pipe or device has no content to save, so only its move is recorded. */
   #change<Result>(paths: readonly string[], act: () => Result, moved?: ReadonlySet<string>): Result {
     if (paths.some((path) => isAtOrBelow(path, this.#store))) throw this.#storeError();
     const states = [...new Set(paths)]
       .map((path) => [path, stateOf(path)] as const)
       .filter(([path, { kind }]) => kind !== 'device' || moved?.has(path));
-    // Another program may have changed a file since this run did. Its version is the original then.
+    // If another program changed a file after this run did, that version becomes the original.
     const unknown = states.filter(([path, { fingerprint }]) => this.#changes.get(path)?.after !== fingerprint);
     let changes: readonly Change[];
     try {
@@ -128,10 +128,10 @@ export class Backup {
 
   #note({ before }: Change, line: Partial<Change>): void {
     try {
-      // The line end comes first: a full disk may have cut the line before.
+      // The newline comes first, because a full disk may have truncated the previous line.
       fs.appendFileSync(this.#open().descriptor, `\n${JSON.stringify(line)}`);
     } catch (error) {
-      // A new file destroys nothing, so it needs no state folder.
+      // Creating a file destroys nothing, so it may proceed without a journal.
       if (before.kind !== 'none') throw error;
     }
   }

@@ -1,4 +1,5 @@
-// A run has a folder in the user's state folder, with a journal of JSON lines and a numbered copy of each original.
+// The days for which a run's backup stays in the user's state folder. A backup has a journal of JSON lines and a
+// numbered copy of each original.
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -6,15 +7,15 @@ import { disk, placeOf } from '../disk';
 import { stateFolder } from '../home';
 
 export const keptDays = 14;
-/** The most bytes of originals, for one run and for all runs together. */
+/** The size limit of backups, both for one run and for all runs together. */
 export const keptBytes = 2 * 1024 ** 3;
 
-/** Larger files are compared by size and time. */
+/** Larger files are compared by size and modification time instead of a hash. */
 const largestHashed = 64 * 1024;
 
 export interface FileState {
   readonly kind: 'none' | 'file' | 'folder' | 'link' | 'device';
-  /** Differs when the content or the mode does. */
+  /** A value that changes whenever the content or the mode changes. */
   readonly fingerprint: string;
   readonly mode?: number;
   readonly size?: number;
@@ -22,7 +23,7 @@ export interface FileState {
   readonly uid?: number;
   readonly gid?: number;
   readonly target?: string;
-  /** Stays the same when a file or a pipe is moved. Journals of earlier releases lack it. */
+  /** The device and inode numbers, which identify a moved file or pipe. Journals of earlier releases lack them. */
   readonly inode?: string;
   /** The number of a file's hard links. */
   readonly links?: number;
@@ -30,7 +31,7 @@ export interface FileState {
 
 export const absent: FileState = { kind: 'none', fingerprint: 'none' };
 
-/** The state of a real path. It doesn't follow a link there. */
+/** Returns the state of a real path, without following a link at that path. */
 export function stateOf(file: string): FileState {
   const stat = disk.stat(file, true);
   if (!stat) return absent;
@@ -52,27 +53,27 @@ export function stateOf(file: string): FileState {
 
 /** A path that a run has changed. */
 export interface Change {
-  /** The name of the original's copy. */
+  /** The file name of the backup copy. */
   readonly number: number;
   readonly path: string;
   readonly before: FileState;
-  /** The fingerprint that the run left. Absent while a change is under way. */
+  /** The path's fingerprint after the change; undefined while the change is in progress. */
   after?: string | undefined;
 }
 
-/** The first line of a journal. */
+/** The first line of a run's journal. */
 export interface RunHead {
   readonly folder: string;
-  /** The script's name. Commands aren't kept, since they may have passwords. */
+  /** The script's name. Commands aren't stored, since they may contain passwords. */
   readonly name: string;
-  /** Milliseconds since the epoch. */
+  /** The start time in milliseconds since the epoch. */
   readonly started: number;
 }
 
 export interface Run extends RunHead {
   readonly id: string;
   readonly changes: readonly Change[];
-  /** It was undone, and stays for the originals of the files that were left alone. */
+  /** True if the run was undone. Its backup stays for the files that weren't restored. */
   readonly isRestored: boolean;
 }
 
@@ -83,7 +84,10 @@ export const removeRun = (id: string): void => fs.rmSync(fileOfRun(id, ''), { re
 
 export const hasEffect = ({ before, after }: Change): boolean => after !== before.fingerprint;
 
-/** The files that a run has changed or deleted, and those that it has created. A folder counts where nothing in it does. */
+/**
+ * Lists the files that a run changed or deleted, and the files that it created. A folder is listed only if no entry in
+ * it is.
+ */
 export function summaryOf(changes: readonly Change[]): Record<'changed' | 'created', readonly string[]> {
   const pathsOf = (areNew: boolean): string[] => {
     const all = changes.filter((one) => hasEffect(one) && (one.before.kind === 'none') === areNew);
@@ -93,7 +97,7 @@ export function summaryOf(changes: readonly Change[]): Record<'changed' | 'creat
   return { changed: pathsOf(false), created: pathsOf(true) };
 }
 
-/** IDs begin with their time. The newest comes first. */
+/** Lists the runs' IDs, newest first. An ID begins with its start time. */
 function runIds(): string[] {
   const names = fs.existsSync(runsFolder()) ? fs.readdirSync(runsFolder()) : [];
   return names
@@ -102,7 +106,7 @@ function runIds(): string[] {
     .reverse();
 }
 
-/** A killed run may leave half a line. */
+/** Parses a journal line, tolerating the partial line that a killed run may leave. */
 function parsed(line = ''): Partial<RunHead & Change> {
   try {
     return Object(JSON.parse(line));
@@ -133,20 +137,20 @@ function readRun(id: string, isWanted: (folder: string) => boolean): Run | undef
   return { id, folder, name, started, changes: [...byPath.values()], isRestored };
 }
 
-/** The runs that began in some folders, the newest first. */
+/** Lists the runs that started in the wanted folders, newest first. */
 export const listRuns = (isWanted: (folder: string) => boolean): readonly Run[] =>
   runIds()
     .flatMap((id) => readRun(id, isWanted) ?? [])
     .filter(({ changes }) => changes.some(hasEffect));
 
-/** A run notes its size when it ends. */
+/** Returns the size of a run's backup. A finished run has recorded it; otherwise the files are added up. */
 function sizeOf(id: string): number {
   if (fs.existsSync(fileOfRun(id, 'size'))) return Number(fs.readFileSync(fileOfRun(id, 'size'), 'utf8')) || 0;
   const folder = fileOfRun(id, '');
   return fs.readdirSync(folder).reduce((sum, name) => sum + fs.statSync(path.join(folder, name)).size, 0);
 }
 
-/** Drops the runs that are too old, and the oldest ones that don't fit beside the run `spared`. */
+/** Deletes expired backups, and the oldest backups above the size limit. Never deletes the run `spared`. */
 export function dropOldRuns(spared: string): void {
   let bytes = sizeOf(spared);
   for (const id of runIds().filter((one) => one !== spared)) {

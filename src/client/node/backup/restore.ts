@@ -7,12 +7,12 @@ import type { Change, FileState, Run } from './journal';
 import { absent, fileOfRun, hasEffect, removeRun, stateOf, summaryOf } from './journal';
 import { Transaction } from './transaction';
 
-/** A file that stays as it is. */
+/** A file that wasn't restored. */
 export interface LeftFile {
   readonly path: string;
-  /** The copy of its original. */
+  /** The path of the file's backup copy. */
   readonly original?: string;
-  /** The error that stopped the whole restore. Without one, the file has changed since the run. */
+  /** The error that stopped the whole restore. If absent, the file was skipped because it changed after the run. */
   readonly error?: string;
 }
 
@@ -22,13 +22,13 @@ export interface Restored {
   readonly left: readonly LeftFile[];
 }
 
-/** A change within so many milliseconds of a killed run's last line is that run's own. */
+/** A change within this many milliseconds after a killed run's last journal line is attributed to that run. */
 const lastWrite = 1_000;
 
 const isBehindLink = (path: string): boolean => withoutLinks(disk, path, false) !== path;
 const presentState = (path: string): FileState => (isBehindLink(path) ? absent : stateOf(path));
 
-/** Whether a path is as the run left it. */
+/** Returns true if a path hasn't changed since the run. */
 function isUntouched({ id }: Run, { path, after }: Change, now: FileState): boolean {
   if (after !== undefined) return now.fingerprint === after;
   const killed = fs.statSync(fileOfRun(id, 'journal')).mtimeMs;
@@ -37,22 +37,24 @@ function isUntouched({ id }: Run, { path, after }: Change, now: FileState): bool
 
 const parentOf = (path: string): string => normalizePath('..', path);
 
-/** Such a folder is opened for the restore. */
+/** Returns true for a folder to which its owner lacks full access. The restore grants it temporarily. */
 const isClosed = ({ kind, mode }: FileState): boolean => kind === 'folder' && (mode! & 0o700) !== 0o700;
 
-/** Whether a new file in the place of this one would lose its owner, or can't be made. */
+/** Returns true if replacing the file would change its owner, or if its folder isn't writable. */
 function isIrreplaceable(path: string, { uid }: FileState): boolean {
   const user = process.getuid?.();
   return (!!user && uid !== user) || disk.denies!(parentOf(path), 2);
 }
 
-/** One attempt to undo a run. It first copies the originals beside their places, and then renames. */
+/**
+ * One attempt to undo a run. It first copies the originals near their destinations, and then renames them into place.
+ */
 class Restoration {
   readonly #files = new Transaction();
-  /** The changes to undo by their paths, each folder before its content. */
+  /** The changes to undo, by path, with each folder before its content. */
   readonly #due = new Map<string, Change>();
   readonly #present = new Map<string, FileState>();
-  /** The present path of each file that comes back itself, and not as a copy. */
+  /** The current path of each file that is restored by reusing its inode instead of a copy. */
   readonly #kept = new Map<Change, string>();
   readonly #drafts = new Map<Change, string>();
   /** The temporary names of the paths that were set aside. */
@@ -73,7 +75,7 @@ class Restoration {
       await this.#each([...this.#due.values()], (change) => this.#bringBack(change));
     } catch (error) {
       this.#files.rollBack();
-      // Node's own message names the temporary files.
+      // Strips the temporary file names from Node's error message.
       const why = messageOf(error).replace(/^E[A-Z]+: |, \w+(?: '.*)?$/gs, '');
       return { restored: [], removed: [], left: [{ ...this.#leftFile(this.#current!), error: why }] };
     }
@@ -90,7 +92,7 @@ class Restoration {
     for (const change of changes) {
       this.#current = change;
       act(change);
-      // The editor goes on meanwhile.
+      // Yields to the event loop, so that the editor stays responsive.
       await new Promise(setImmediate);
     }
   }
@@ -114,18 +116,18 @@ class Restoration {
     else this.#leave(change);
   }
 
-  /** A folder of the run stays while it has other files. */
+  /** Skips a folder that the run created if it now contains other files. */
   #leaveFilledFolder(change: Change): void {
     const { path, before } = change;
     if (before.kind === 'folder' || this.#present.get(path)!.kind !== 'folder') return;
     if (disk.list(path).some((name) => !this.#due.has(`${path}/${name}`))) this.#leave(change);
   }
 
-  /** Finds the files that the run has moved or written through a hard link, and the pipes that it has moved. */
+  /** Finds the files that the run moved or wrote through a hard link, and the pipes that it moved. */
   #findKept(): void {
     const unclaimed = new Set(this.#due.keys());
     const pathByInode = new Map([...unclaimed].map((path) => [this.#present.get(path)!.inode, path]));
-    // Without inodes, a file counts as written in place only if the run has moved nothing.
+    // Without recorded inodes, a file counts as written in place only if the run moved nothing.
     const mayHaveMoved = this.run.changes.some((change) => change.after === absent.fingerprint && hasEffect(change));
     for (const change of this.#due.values()) {
       const { path, before } = change;
@@ -139,12 +141,12 @@ class Restoration {
       this.#kept.set(change, place);
       unclaimed.delete(place);
     }
-    // No copy can bring a pipe back, so none is deleted.
+    // Pipes are never deleted, because a copy can't restore them.
     for (const change of this.#due.values())
       if (unclaimed.has(change.path) && this.#present.get(change.path)!.kind === 'device') this.#leave(change);
   }
 
-  /** The nearest folder above a path that is there now and stays. */
+  /** Returns the nearest parent folder that exists now and survives the restore. */
   #lastingFolder(path: string): string {
     const folder = parentOf(path);
     const goes = this.#due.has(folder) && this.#due.get(folder)!.before.kind !== 'folder';
@@ -169,7 +171,7 @@ class Restoration {
       this.#files.overwrite(path, fileOfRun(this.run.id, number), before);
       this.#drafts.delete(change);
     }
-    // The path is empty only for a moment.
+    // Moves the original into place at once, so that the path is missing only for a moment.
     if (kind === 'file' && this.#drafts.has(change)) {
       this.#files.move(this.#drafts.get(change)!, path);
       this.#drafts.delete(change);
@@ -201,8 +203,8 @@ class Restoration {
 }
 
 /**
- * Undoes a run: brings its originals back, and removes the files that it created. Files that have changed since stay. After an
- * error nothing has changed, and the run can be restored again.
+ * Undoes a run: restores the originals and removes the files that it created. Files changed since the run are skipped.
+ * After an error nothing has changed, and the restore can be retried.
  */
 export async function restoreRun(run: Run): Promise<Restored> {
   const result = await new Restoration(run).attempt();

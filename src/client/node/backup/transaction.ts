@@ -4,7 +4,7 @@ import { keepFacts } from '../../../unix/files';
 import { disk, placeOf } from '../disk';
 import type { FileState } from './journal';
 
-/** Changes of real files that can be taken back. Nothing is deleted before `commit`. */
+/** Changes to real files that can be rolled back. Nothing is deleted before `commit`. */
 export class Transaction {
   readonly #undo: (() => void)[] = [];
   readonly #temporary: string[] = [];
@@ -30,7 +30,7 @@ export class Transaction {
     this.#undo.push(() => disk.rename!(to, from));
   }
 
-  /** Makes a folder or a link at a free path. */
+  /** Creates a folder or a link at an unused path. */
   create(path: string, make: () => void): void {
     make();
     this.#undo.push(() => (disk.readLink(path) ? disk.remove(path) : fs.rmdirSync(placeOf(path))));
@@ -42,7 +42,7 @@ export class Transaction {
     this.#undo.push(() => keepFacts(disk, path, { mode: old }));
   }
 
-  /** Writes an original into the file itself, which reaches its other hard links, too. */
+  /** Writes the original content into the existing file, so that its other hard links are restored too. */
   overwrite(path: string, original: string, facts: FileState): void {
     const { mode, modified, uid, gid } = disk.stat(path)!;
     this.setMode(path, mode | 0o600);
@@ -55,7 +55,7 @@ export class Transaction {
     for (const path of this.#temporary) attempt(() => disk.remove(path));
   }
 
-  /** A file that can't move back keeps its temporary name. */
+  /** Undoes all steps in reverse. A file that can't be moved back keeps its temporary name. */
   rollBack(): void {
     for (const step of this.#undo.toReversed()) attempt(step);
   }
@@ -67,7 +67,7 @@ export class Transaction {
   }
 }
 
-/** Shortens the file last: its old content still has its room if the disk fills up. */
+/** Overwrites a file and truncates it last, so that the old content still has its space if the disk fills up. */
 function writeInto(path: string, content: Uint8Array, facts: Parameters<typeof keepFacts>[2]): void {
   fs.writeFileSync(placeOf(path), content, { flag: 'r+' });
   const descriptor = fs.openSync(placeOf(path), 'r+');

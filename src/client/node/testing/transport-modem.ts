@@ -3,7 +3,9 @@ import Modem from 'docker-modem';
 import type { RawLine, Transport, TransportRequest } from '../../transport';
 import { EngineApiError } from '../../transport';
 
-/** The parts of docker-modem between which the connection lies; its types hide them. */
+/**
+ * The internal methods of docker-modem that send a request and handle its response. Its type declarations omit them.
+ */
 interface Inside {
   buildRequest(options: Built, context: Modem.DialOptions, data: Data, callback: Modem.RequestCallback): void;
   buildPayload(
@@ -28,12 +30,11 @@ interface Built {
 type Data = string | Buffer | NodeJS.ReadableStream | undefined;
 
 /**
- * docker-modem on any transport: with it dockerode speaks with a simulated engine in the same process,
- * `new Docker({ modem: modemOn(transport) })`. What a request looks like and what becomes of an answer is docker-modem's
- * own doing; only the connection between the two is ours.
+ * Returns a docker-modem that uses any transport, so that dockerode can reach a simulated engine in the same process:
+ * `new Docker({ modem: modemOn(transport) })`. docker-modem still builds the requests and interprets the responses.
  */
 export function modemOn(transport: Transport): Modem {
-  // A socket path keeps docker-modem from putting a host into addresses; nothing is opened there.
+  // A socket path stops docker-modem from adding a host to URLs. The socket is never opened.
   const modem = new Modem({ socketPath: 'in-process', host: undefined, port: undefined });
   const inside = modem as unknown as Inside;
   inside.buildRequest = (options, context, data, callback) => {
@@ -74,7 +75,7 @@ async function send(
   }
 }
 
-/** The body as a whole; a tar is read to its end, since a transport's request is one piece. */
+/** Reads a whole body, even a tar stream, because a transport can't stream requests. */
 async function wholeOf(data: Data): Promise<string | Buffer | undefined> {
   if (data === undefined || typeof data === 'string' || Buffer.isBuffer(data)) return data;
   const chunks: Buffer[] = [];
@@ -82,7 +83,7 @@ async function wholeOf(data: Data): Promise<string | Buffer | undefined> {
   return Buffer.concat(chunks);
 }
 
-/** A raw connection as a Node stream. */
+/** Wraps a raw connection in a Node stream. */
 function lineStream(line: RawLine): Duplex {
   const output = line.output[Symbol.asyncIterator]();
   return new Duplex({
