@@ -12,9 +12,9 @@ export interface Attachment {
 
 const attachLimit = 20 * second;
 
-/** Attaches plain containers to the swarm's networks, through its managers. */
+/** Attaches standalone containers to swarm networks through the managers. */
 export class Attachments {
-  /** Attachment tasks of plain containers, by container ID. */
+  /** The attachment tasks of standalone containers, by container ID. */
   readonly attached = new Map<string, readonly Attachment[]>();
 
   constructor(private readonly daemon: Daemon) {}
@@ -37,7 +37,7 @@ export class Attachments {
     this.#attach(container, wanted, then);
   }
 
-  /** Has the managers attach a running container to one of the swarm's networks (ALLOC-26); gives its address there. */
+  /** Asks the managers to attach a running container to a swarm network, and returns its address there (ALLOC-26). */
   attachTo(container: Container, network: string, settings: EndpointSettings): Promise<string | undefined> {
     return new Promise((resolve, reject) => {
       this.#attach(container, [[network, settings]], (error, addresses) => {
@@ -47,7 +47,7 @@ export class Attachments {
     });
   }
 
-  /** A container left a network of the swarm: its attachment is over. */
+  /** Ends the attachment of a container that left a swarm network. */
   detachFrom(container: Container, networkID: string): void {
     const attachments = this.attached.get(container.id) ?? [];
     for (const one of attachments) if (one.networkID === networkID) this.daemon.attacher?.detach(one.taskID);
@@ -101,7 +101,7 @@ export class Attachments {
     next(0);
   }
 
-  /** Ends the attachments of containers that ended while no manager could hear of it. */
+  /** Ends the attachments of containers that exited while no manager was reachable. */
   detachEnded(): void {
     for (const id of [...this.attached.keys()]) {
       const container = this.daemon.containers.find(id);
@@ -116,7 +116,7 @@ export class Attachments {
       for (const { taskID } of attachments) this.daemon.attacher?.detach(taskID);
       this.attached.delete(container.id);
     } catch {
-      // A container ends without its managers, too. They hear of it when the node is back.
+      // A container can exit while no manager is reachable. It is detached when the node reconnects.
     }
   }
 }

@@ -163,7 +163,7 @@ describe('the agent', () => {
     managers.agent!.nodeChanged(nodeOnFront);
     sim.runFor(2 * second);
     expect(managers.last('t1')?.State).toBe('running');
-    // Once for both of them.
+    // The node joins the network once for both tasks.
     expect(networks.log.filter((line) => line.startsWith('join'))).toEqual(['join front 10.0.1.5/24']);
     const { sim: other, managers: patient } = joined();
     patient.give([makeTask('t1', {}, {}, true)]);
@@ -385,7 +385,7 @@ describe('the agent', () => {
     const file = (Name: string) => ({ Name, UID: '0', GID: '0', Mode: 0o444 });
     const spec = {
       Secrets: [{ File: file('pw'), SecretID: 's', SecretName: 'pw' }],
-      // One may name another that comes after it.
+      // A templated file may refer to one that is listed after it.
       Configs: [
         { File: file('/etc/app.conf'), ConfigID: 'c', ConfigName: 'app' },
         { File: file('late'), ConfigID: 'l', ConfigName: 'late' },

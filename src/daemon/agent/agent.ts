@@ -23,12 +23,11 @@ const longestBackOff = 8 * second;
 
 const noAttachments: readonly NodeLoadBalancer[] = [];
 
-/** Whether two lists have the same address at these places. */
 function isSame(a: NodeLoadBalancer, b: NodeLoadBalancer): boolean {
   return a === b || (a.NetworkID === b.NetworkID && a.Address === b.Address);
 }
 
-/** What differs between two lists of addresses, without the same ones at their starts and ends. */
+/** Returns the addresses that were removed and added, ignoring the lists' common prefix and suffix. */
 function difference(a: readonly NodeLoadBalancer[], b: readonly NodeLoadBalancer[]) {
   const most = Math.min(a.length, b.length);
   let start = 0;
@@ -38,25 +37,25 @@ function difference(a: readonly NodeLoadBalancer[], b: readonly NodeLoadBalancer
   return { went: a.slice(start, a.length - end), came: b.slice(start, b.length - end) };
 }
 
-/** A node's side of its swarm as it is stored, without its tasks. */
+/** The stored state of a node's agent, without its tasks. */
 export interface StoredAgent {
   readonly nodeID: string;
-  /** It has a session with the dispatcher. */
+  /** True if the agent has a session with the dispatcher. */
   readonly connected: boolean;
-  /** The engine has started, and no manager has taken the node in since. */
+  /** True from the engine's start until the node has registered with a manager. */
   readonly pending?: true;
-  /** Packets to the managers don't get through. */
+  /** True if packets to the managers are dropped. */
   readonly cut: boolean;
-  /** The addresses of its load balancers, as it last heard of them. */
+  /** The node's load balancer addresses, as last received from the managers. */
   readonly attached: readonly NodeLoadBalancer[];
   /** IDs of the swarm's networks that are on the node. */
   readonly networks: readonly string[];
-  /** The secrets and configs that its tasks were given. */
+  /** The secrets and configs assigned to the node's tasks. */
   readonly secrets: readonly Secret[];
   readonly configs: readonly Config[];
 }
 
-/** What the agent needs of its daemon. */
+/** The parts of the daemon that the agent uses. */
 export interface AgentHost {
   readonly sim: Simulation;
   readonly profile: Profile;
@@ -67,53 +66,53 @@ export interface AgentHost {
   readonly events: EventLog;
   readonly address: string;
   describe(): NodeDescription;
-  /** A manager has taken the node in. */
+  /** Called when the node has registered with a manager. */
   registered(): void;
-  /** Something on the machine is about to change because the managers say so. */
+  /** Called before the managers' messages change anything on the machine. */
   changing(): void;
   after(delay: Micros, run: () => void): { cancel(): void };
-  /** As `after`, for work: a slow machine takes longer. */
+  /** Schedules work, which takes longer on a slow machine. */
   work(delay: Micros, run: () => void): { cancel(): void };
 }
 
 export interface JoinOptions {
   readonly dispatcher: DispatcherPort;
   readonly nodeID: string;
-  /** Where the node's swarm finds it, when that is not the machine's own address. */
+  /** The address that the node advertises, if it differs from the machine's own. */
   readonly address?: string;
-  /** Looks a swarm network up, for those that come to a node before any task does (ingress). */
+  /** Looks up a swarm network that reaches the node before any task does (ingress). */
   readonly network?: (networkID: string) => SwarmNetwork | undefined;
   readonly precedents?: (serviceID: string) => readonly Precedent[] | undefined;
-  /** Whether the node listens on a port for the others of its swarm. */
+  /** Returns true if the node listens on this port for swarm traffic. */
   readonly hasPort?: (protocol: string, port: number) => boolean;
 }
 
 /**
- * A node's side of the swarm: takes assignments, runs their tasks, reports what became of them (ORCH-106, ORCH-124).
- * While there is no session it goes on with what it has, and tells it later.
+ * A node's swarm agent: it receives assignments, runs their tasks and reports their status (ORCH-106, ORCH-124).
+ * Without a session it keeps its tasks running and reports later.
  */
 export class TaskAgent implements Agent, AgentContext {
   readonly #host: AgentHost;
   readonly random: Random;
   #join: JoinOptions | undefined;
   #session: Session | undefined;
-  /** The engine has started, and no manager has taken the node in since. */
+  /** True from the engine's start until the node has registered with a manager. */
   #pending = false;
   #tasks = new Map<string, TaskController>();
-  /** Latest status of each task that the managers have not heard. */
+  /** The latest status of each task that hasn't been reported to the managers yet. */
   readonly #unsaid = new Map<string, TaskStatus>();
   readonly #loadBalancers = new Map<string, string>();
-  /** The list of addresses that `#loadBalancers` was made of. */
+  /** The list from which `#loadBalancers` was built. */
   #attached: readonly NodeLoadBalancer[] = [];
   readonly #addressListeners = new Set<() => void>();
   /** Networks that are on this node, with the number of tasks that use them. */
   readonly #uses = new Map<string, number>();
-  /** What was last brought of them, with the load balancer's address: bringing the same again is nothing. */
+  /** The version and load balancer address with which each network was last joined, so that a repeat is skipped. */
   readonly #brought = new Map<string, { readonly network: SwarmNetwork; readonly loadBalancer: string }>();
   readonly #secrets = new Map<string, Secret>();
   readonly #configs = new Map<string, Config>();
   #backOff = firstBackOff;
-  /** Takes back the wish to hear of a manager. */
+  /** Cancels the wait for a manager. */
   #stopWaiting: (() => void) | undefined;
   #cut = false;
   readonly #attachments = new Map<string, (task: StoredTask) => void>();
@@ -139,7 +138,7 @@ export class TaskAgent implements Agent, AgentContext {
     return this.#host.sim.timestamp;
   }
 
-  /** Whether the managers hear this node now. */
+  /** True if the agent has a session with the dispatcher. */
   get connected(): boolean {
     return this.#session !== undefined;
   }
@@ -156,7 +155,7 @@ export class TaskAgent implements Agent, AgentContext {
     return this.#join?.hasPort?.(protocol, port) ?? false;
   }
 
-  /** The controllers by task ID. */
+  /** The task controllers, by task ID. */
   get tasks(): ReadonlyMap<string, TaskController> {
     return this.#tasks;
   }
@@ -183,7 +182,7 @@ export class TaskAgent implements Agent, AgentContext {
     };
   }
 
-  /** Is a node of its swarm again as it was stored, before its containers and tasks are there. */
+  /** Restores the node's stored membership. Call this before restoring its containers and tasks. */
   restore({ pending, cut, attached, networks, secrets, configs }: StoredAgent, join: JoinOptions): void {
     this.#join = join;
     this.#pending = pending ?? false;
@@ -195,7 +194,6 @@ export class TaskAgent implements Agent, AgentContext {
     for (const config of configs) this.#configs.set(config.ID, config);
   }
 
-  /** A task as it was stored. */
   restoreTask(task: StoredTask, stored: Omit<StoredAgentTask, 'Task'>): void {
     const controller = new TaskController(this, task);
     controller.restore(stored, stored.ContainerID === undefined ? undefined : this.containers.find(stored.ContainerID));
@@ -207,8 +205,8 @@ export class TaskAgent implements Agent, AgentContext {
   }
 
   /**
-   * Goes on with what was under way, once all is there. `session` is the one that it had; without one it looks for its
-   * managers. `gone` are tasks that were to be removed.
+   * Resumes pending work once everything is restored. Without a stored `session` the agent registers again. `gone`
+   * lists the tasks that were being removed.
    */
   resume(session: Session | undefined, gone: ReadonlySet<string>): void {
     this.#session = session;
@@ -222,7 +220,7 @@ export class TaskAgent implements Agent, AgentContext {
     if (!session) this.#again();
   }
 
-  /** What a task's container is made of. Throws as `containerRequest` does. */
+  /** Returns the request that creates a task's container. Throws the errors of `containerRequest`. */
   request(task: StoredTask): CreateRequest {
     const context = { task, nodeID: this.nodeID ?? '', description: this.#host.describe() };
     const request = containerRequest(context, this.#host.networks, this.#secrets, this.#configs, this.#host.profile);
@@ -233,14 +231,14 @@ export class TaskAgent implements Agent, AgentContext {
     return precedentFor(task, this.#join?.precedents?.(task.ServiceID ?? ''));
   }
 
-  /** Becomes a node of a swarm: begins a session. */
+  /** Joins a swarm and opens a session. */
   join(options: JoinOptions): void {
     this.#join = options;
     this.#backOff = firstBackOff;
     this.#register();
   }
 
-  /** Leaves the swarm: its containers and networks go (CTRL-24). */
+  /** Leaves the swarm and removes its containers and networks from the node (CTRL-24). */
   leave(): void {
     this.#stopWaiting?.();
     const session = this.#session;
@@ -256,7 +254,7 @@ export class TaskAgent implements Agent, AgentContext {
     this.#attached = [];
     this.#uses.clear();
     this.#brought.clear();
-    // The killed containers are off their networks in a moment.
+    // Killed containers need a moment to leave their networks.
     this.after(10 * millisecond, () => {
       for (const networkID of networkIDs) if (!this.#uses.has(networkID)) this.#leave(networkID);
     });
@@ -265,23 +263,23 @@ export class TaskAgent implements Agent, AgentContext {
     session?.close();
   }
 
-  /** The engine stops in an orderly way: tasks lose their containers (ORCH-109). */
+  /** Detaches all tasks from their containers when the engine shuts down cleanly (ORCH-109). */
   giveUpContainers(): void {
     for (const controller of this.#tasks.values()) controller.giveUpContainer();
   }
 
-  /** The node forces a new cluster: the containers of its tasks stop and go (CTRL-9). */
+  /** Stops and removes the tasks' containers when the node forces a new cluster (CTRL-9). */
   endContainers(): void {
     for (const controller of this.#tasks.values()) controller.endContainer();
   }
 
-  /** Packets to the managers do or do not get through; statuses wait (ORCH-106). */
+  /** Blocks or unblocks packets to the managers. Status reports are queued meanwhile (ORCH-106). */
   cutOff(cut: boolean): void {
     this.#cut = cut;
     if (!cut) this.#flush();
   }
 
-  /** Without power the session is gone, and nothing is said. */
+  /** Drops the session after a power cut, without notifying the managers. */
   powerCut(): void {
     this.#stopWaiting?.();
     this.#pending = true;
@@ -290,7 +288,7 @@ export class TaskAgent implements Agent, AgentContext {
     for (const controller of this.#tasks.values()) controller.forgetOperations();
   }
 
-  /** After the containers are back: tells what became of the tasks, registers again. */
+  /** Reports the tasks' status and registers again. Call this once the containers are restored after a power cut. */
   powerBack(): void {
     for (const container of this.containers.list()) {
       if (container.task && this.#tasks.get(container.task.taskID)?.container !== container)
@@ -301,7 +299,7 @@ export class TaskAgent implements Agent, AgentContext {
     if (this.#join) this.after(this.random.integer(1_000, 3_000) * millisecond, () => this.#register());
   }
 
-  /** The node's description is another one: the agent looks every 20 seconds. */
+  /** Sends the node's changed description at the agent's next poll, which is every 20 seconds. */
   describeAgain(): void {
     this.after(this.random.integer(0, 20_000) * millisecond, () => {
       if (this.#session) this.#join?.dispatcher.describe(this.#join.nodeID, this.#host.describe());
@@ -319,28 +317,31 @@ export class TaskAgent implements Agent, AgentContext {
         this,
       );
     } catch {
-      // No leader, rate limit, not reachable: all are tried again (CTRL-32).
+      // Every failure is retried: no leader, a rate limit or an unreachable manager (CTRL-32).
       this.#whenManagerIsBack(join);
       return;
     }
-    // An engine that started again has lost its overlays, and no task may come to bring that of the routing mesh.
+    // A restarted engine has lost its overlays, and there may be no task to recreate the ingress network.
     if (this.#pending) for (const { NetworkID } of this.#attached) this.#bringIngress(NetworkID);
     this.#pending = false;
     this.#backOff = firstBackOff;
-    // All that is known is told again: the managers may have missed some of it.
+    // Report every status again, since the managers may have missed some.
     for (const controller of this.#tasks.values()) this.#unsaid.set(controller.task.ID, controller.status);
     this.#flush();
     this.#host.registered();
   }
 
-  /** The attempts that are bound to fail are left out: who waits for long costs nothing. The next one comes as it would. */
+  /**
+   * Skips registration attempts that are bound to fail, so a long wait costs nothing. Once a manager is back, the next
+   * attempt follows the usual back-off.
+   */
   #whenManagerIsBack({ dispatcher, nodeID }: JoinOptions): void {
     const { sim } = this.#host;
     const since = sim.now;
     this.#stopWaiting?.();
     this.#stopWaiting = dispatcher.awaitManager(nodeID, () => {
       this.#stopWaiting = undefined;
-      // Each pause is about as long as all before it together, and we are anywhere in one.
+      // Each back-off is about as long as all earlier ones together, and the manager returns at a random point in one.
       const pause = Math.min(longestBackOff, Math.max(this.#backOff, sim.now - since));
       this.after(this.random.integer(0, pause), () => this.#register());
     });
@@ -363,7 +364,7 @@ export class TaskAgent implements Agent, AgentContext {
   nodeChanged(node: StoredNode): void {
     this.#host.changing();
     const attached = node.Attachments ?? noAttachments;
-    // Mostly one came or went: a node may be on many networks.
+    // A node may be on many networks, but usually only one is added or removed.
     const { went, came } = difference(this.#attached, attached);
     this.#attached = attached;
     let changed = false;
@@ -386,7 +387,7 @@ export class TaskAgent implements Agent, AgentContext {
       this.#secrets.clear();
       this.#configs.clear();
     }
-    // Tasks come with all of their secrets and configs that still exist.
+    // An updated task arrives with all of its secrets and configs that still exist.
     for (const { Spec } of this.#secrets.size + this.#configs.size > 0 ? update : []) {
       for (const { SecretID } of Spec.ContainerSpec?.Secrets ?? []) this.#secrets.delete(SecretID);
       for (const { ConfigID } of Spec.ContainerSpec?.Configs ?? []) this.#configs.delete(ConfigID);
@@ -422,7 +423,7 @@ export class TaskAgent implements Agent, AgentContext {
     this.#uses.set(network.ID, (this.#uses.get(network.ID) ?? 0) + 1);
   }
 
-  /** Brings a network if it is the ingress one. Where its subnet is taken the node goes without. */
+  /** Joins a network if it is the ingress network. If its subnet is taken, the node runs without ingress. */
   #bringIngress(networkID: string): void {
     const network = this.#join?.network?.(networkID);
     if (!network?.Spec.Ingress) return;
@@ -467,7 +468,7 @@ export class TaskAgent implements Agent, AgentContext {
     return this.containers.create(this.request(task));
   }
 
-  /** Hears that the network attachment of a task is there. */
+  /** Calls `listener` when an attachment task is running. Returns a function that unsubscribes. */
   awaitAttachment(taskID: string, listener: (task: StoredTask) => void): () => void {
     const controller = this.#tasks.get(taskID);
     if (controller?.status.State === 'running') listener(controller.task);

@@ -7,7 +7,7 @@ import type { Containers } from '../containers/containers';
 import type { ImageStore } from '../images/image-store';
 import type { TaskController } from './task-controller';
 
-/** What a task's controller needs of its node. */
+/** The parts of a node that a task controller uses. */
 export interface AgentContext {
   readonly profile: Profile;
   readonly timestamp: Timestamp;
@@ -15,19 +15,19 @@ export interface AgentContext {
   readonly containers: Containers;
   readonly images: ImageStore;
   after(delay: Micros, run: () => void): { cancel(): void };
-  /** As `after`, for work: a slow machine takes longer. */
+  /** Schedules work, which takes longer on a slow machine. */
   work(delay: Micros, run: () => void): { cancel(): void };
-  /** The node's load balancer address on a network, CIDR; undefined while it has none (ALLOC-42). */
+  /** Returns the node's load balancer address on a network as a CIDR, or undefined if it has none yet (ALLOC-42). */
   loadBalancer(networkID: string): string | undefined;
-  /** Hears that addresses changed; the result ends it. */
+  /** Subscribes to changes of the load balancer addresses. Returns a function that unsubscribes. */
   onAddresses(listener: () => void): () => void;
-  /** Brings a network to the node, or keeps it there for one task more (ALLOC-46). */
+  /** Creates a network on the node if necessary, and counts one more task that uses it (ALLOC-46). */
   useNetwork(network: SwarmNetwork): void;
   releaseNetwork(networkID: string): void;
-  /** In a copy of a real swarm: the outcome of such a task in the original. */
+  /** In a copy of a real swarm, returns the outcome that such a task had in the original. */
   precedent(task: StoredTask): Precedent | undefined;
   createContainer(task: StoredTask): Container;
-  /** A network attachment for a plain container is there (ALLOC-45). */
+  /** Called when the network attachment of a standalone container is ready (ALLOC-45). */
   attachmentReady(task: StoredTask): void;
   report(taskID: string, status: TaskStatus): void;
   removed(controller: TaskController): void;

@@ -6,7 +6,7 @@ import type { CreateRequest } from '../containers/create';
 /** The program that runs in place of one that isn't simulated. Its log says nothing about the real one. */
 export const standIn = '/usr/local/bin/stand-in';
 
-/** Changes the container of a copied swarm's task so that it fares as in the original. */
+/** Changes the container of a copied swarm's task so that the task has the same outcome as in the original. */
 export function withOutcome(request: CreateRequest, outcome: Outcome | undefined): CreateRequest {
   if (!outcome || 'Err' in outcome) return request;
   const { config, task } = request;
@@ -34,7 +34,10 @@ export function withOutcome(request: CreateRequest, outcome: Outcome | undefined
   };
 }
 
-/** A check that passes after the same time. An image whose check is a program of its own may lack `true`. */
+/**
+ * Returns a health check with the same timing that always passes. An image whose check is a custom program may lack
+ * `true`.
+ */
 function passing(check: HealthConfig | undefined): HealthConfig {
   const [kind, program = ''] = check?.Test ?? [];
   const hasTools = kind === 'CMD-SHELL' || (kind === 'CMD' && !program.includes('/'));

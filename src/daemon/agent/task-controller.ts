@@ -11,16 +11,16 @@ import type { PullResult } from '../images/image-store';
 import type { AgentContext } from './context';
 import { isNodeLocal, isPredefined } from './task-plan';
 
-/** Of a task that never had one. */
+/** The container status of a task that never had a container. */
 const noContainer = { ContainerID: '', PID: 0, ExitCode: 0 };
 
-/** How long an agent waits before it goes on after it broke off what it did for a task (ORCH-111). */
+/** The pause after the agent has cancelled an operation on a task (ORCH-111). */
 const retryDelay = second;
-/** How long names and virtual servers are given to hear of a stop (ORCH-120). */
+/** The time that DNS and load balancers get to learn that a task is stopping (ORCH-120). */
 const gossipDelay = 2 * second;
 /**
- * How long it takes until the managers' part of the engine hears that a container ended by itself. So a task whose command
- * ends at once was RUNNING for a moment, and an update goes on to the next slot before it hears of the failure.
+ * The delay until the agent learns that a container exited by itself. So a task whose command exits at once is RUNNING
+ * for a moment, and an update moves on to the next slot before it sees the failure.
  */
 const exitNews = 150 * millisecond;
 /** How long a task waits for its node's load balancer address (ORCH-114). */
@@ -29,31 +29,30 @@ const attachmentLimit = 30 * second;
 const noAttachments: readonly NetworkAttachment[] = [];
 const noPorts: { Ports?: readonly PortConfig[] } = {};
 
-/** A task on its node as it is stored. What is absent is empty or false. */
+/** The stored state of a task on its node. Absent fields are empty or false. */
 export interface StoredAgentTask {
   readonly ID: string;
-  /** The task itself, where the managers have another version of it, or none. */
+  /** The task, if the managers have a different version of it or none. */
   readonly Task?: StoredTask;
-  /** What became of it, where the managers have not heard that. */
+  /** The task's status, if it hasn't been reported to the managers yet. */
   readonly Status?: TaskStatus;
-  /** ID of its container. */
   readonly ContainerID?: string;
-  /** It uses the networks of its node. */
+  /** True if the task holds references to its networks on the node. */
   readonly UsesNetworks?: boolean;
-  /** Its container runs because the task started it. */
+  /** True if the task started its container and the container still runs. */
   readonly Started?: boolean;
   readonly Unhealthy?: boolean;
-  /** Exit code of its container, while the news is under way. */
+  /** The container's exit code, until the agent learns of the exit. */
   readonly Untold?: number;
 }
 
-/** An action under way that a change of the desired state may cut short. */
+/** A pending action that a change of the desired state may cancel. */
 interface Operation {
   cancelled: boolean;
   cleanUp: (() => void) | undefined;
 }
 
-/** The life of one task on its node (ORCH-110 to ORCH-122). */
+/** Runs one task through its states on its node (ORCH-110 to ORCH-122). */
 export class TaskController {
   task: StoredTask;
   #status: TaskStatus;
@@ -63,9 +62,9 @@ export class TaskController {
   #removed = false;
   #unhealthy = false;
   #usesNetworks = false;
-  /** The container runs because this task started it. */
+  /** True if the task started its container and the container still runs. */
   #started = false;
-  /** The exit code of a container that has ended, while the news is under way. */
+  /** The container's exit code, until the agent learns of the exit. */
   #untold: number | undefined;
 
   constructor(
@@ -76,7 +75,7 @@ export class TaskController {
     this.#status = task.Status;
   }
 
-  /** What is to be stored; the task and its status stand for themselves. */
+  /** The controller's state for storage. The task and its status are stored separately. */
   get state(): Omit<StoredAgentTask, 'ID' | 'Task' | 'Status'> {
     const stored: { -readonly [K in keyof StoredAgentTask]?: StoredAgentTask[K] } = {};
     if (this.#container) stored.ContainerID = this.#container.id;
@@ -87,11 +86,10 @@ export class TaskController {
     return stored;
   }
 
-  /** Takes over what was stored. */
   restore(stored: Omit<StoredAgentTask, 'Task'>, container: Container | undefined): void {
     this.#status = stored.Status ?? this.#status;
     this.#container = container;
-    // What it prepares it prepares again.
+    // A task that was preparing starts its preparation over.
     this.#usesNetworks = (stored.UsesNetworks ?? false) && this.#state !== 'preparing';
     this.#started = stored.Started ?? false;
     this.#unhealthy = stored.Unhealthy ?? false;
@@ -102,7 +100,7 @@ export class TaskController {
     return this.#usesNetworks;
   }
 
-  /** Goes on with what was under way when it was stored. */
+  /** Continues the operation that was pending when the task was stored. */
   goOn(): void {
     if (this.#untold !== undefined) this.context.after(exitNews, () => this.#ended());
     if (this.#operation || this.#removed || this.#stopping || isTerminal(this.#state) || this.#lostContainer) return;
@@ -124,7 +122,7 @@ export class TaskController {
     return this.#status.State;
   }
 
-  /** The managers' copy changed: only the desired state is taken from it (ORCH-13). */
+  /** Accepts the managers' new version of the task, and acts only on its desired state (ORCH-13). */
   update(task: StoredTask): void {
     this.task = task;
     if (isTerminal(this.#state)) return;
@@ -133,12 +131,12 @@ export class TaskController {
     else this.#step();
   }
 
-  /** Whether the task's container was made, and went with its engine (ORCH-109). */
+  /** True if the task's container was created and then lost when the engine stopped (ORCH-109). */
   get #lostContainer(): boolean {
     return !this.#container && !!this.task.Spec.ContainerSpec && compareTaskStates(this.#state, 'ready') >= 0;
   }
 
-  /** The next step, if the desired state allows it (ORCH-110). */
+  /** Advances the task to its next state, if the desired state allows that (ORCH-110). */
   #step(): void {
     if (this.#operation || this.#removed || this.#stopping || this.#lostContainer) return;
     const state = this.#state;
@@ -173,7 +171,7 @@ export class TaskController {
     operation.cleanUp?.();
   }
 
-  // Prepare: addresses of the node's load balancers, networks, image, container (ORCH-114).
+  // Prepares the task in this order: load balancer addresses, networks, image, container (ORCH-114).
 
   #prepare(): void {
     const operation = this.#begin();
@@ -197,7 +195,7 @@ export class TaskController {
     };
   }
 
-  /** Whether the node still waits for its load balancer's address on a network of the task. */
+  /** Returns true if the node still lacks a load balancer address on one of the task's networks. */
   #missesAddress(): boolean {
     for (const { Network } of this.task.NetworksAttachments ?? noAttachments) {
       if (this.context.loadBalancer(Network.ID) === undefined && !isNodeLocal(Network)) return true;
@@ -226,13 +224,14 @@ export class TaskController {
       return;
     }
     const image = this.task.Spec.ContainerSpec.Image ?? '';
-    // A name with a digest that is here already needs no registry.
+    // An image that is pinned by digest and already present needs no registry.
     if (image.includes('@') && this.context.images.find(image)) {
       this.#create(operation);
       return;
     }
     const pulled = (result: PullResult) => {
-      // A failed pull is not the end: a local image of that name will do, and its absence is told by create (ORCH-114).
+      // After a failed pull a local image of that name is used. If there is none, creating the container fails
+      // (ORCH-114).
       operation.cleanUp = undefined;
       if (operation.cancelled) return;
       const isLost = 'error' in result && !this.context.images.find(image);
@@ -260,7 +259,7 @@ export class TaskController {
     operation.cleanUp = () => timer.cancel();
   }
 
-  // Start, and the wait for health (ORCH-115 to ORCH-117).
+  // Starts the container and waits until it is healthy (ORCH-115 to ORCH-117).
 
   #start(): void {
     const container = this.#container;
@@ -302,7 +301,7 @@ export class TaskController {
     this.#set('running', 'started');
   }
 
-  /** A probe changed the container's health (ORCH-117, ORCH-118). */
+  /** Called when a health check changes the container's health (ORCH-117, ORCH-118). */
   healthChanged(status: 'starting' | 'healthy' | 'unhealthy'): void {
     if (this.#stopping || this.#removed) return;
     if (status === 'healthy' && this.#state === 'starting') this.#runs();
@@ -312,7 +311,7 @@ export class TaskController {
     this.#stop(() => {});
   }
 
-  /** Its container stopped (ORCH-113). */
+  /** Called when the task's container has exited (ORCH-113). */
   exited(exitCode: number): void {
     if (!this.#started) return;
     this.#started = false;
@@ -334,7 +333,7 @@ export class TaskController {
     this.#release();
   }
 
-  // Shutdown and removal (ORCH-111, ORCH-120, ORCH-122).
+  // Shuts the task down, also before its removal (ORCH-111, ORCH-120, ORCH-122).
 
   #shutdown(atOnce = false): void {
     if (this.#stopping || isTerminal(this.#state)) return;
@@ -348,13 +347,13 @@ export class TaskController {
         this.#release();
       });
     };
-    // It was about to prepare or start the container, or waited for its end.
+    // In these states the agent must first cancel an operation: prepare, start or the wait for the exit.
     const busy = this.#state === 'preparing' || this.#state === 'starting' || this.#state === 'running';
     if (busy && !atOnce) this.context.after(retryDelay, shutDown);
     else shutDown();
   }
 
-  /** Out of names and virtual servers, two seconds for the others to hear it, then the stop signal. */
+  /** Takes the container out of DNS and load balancers, waits two seconds for gossip, then sends the stop signal. */
   #stop(done: () => void): void {
     const container = this.#container;
     if (!container?.isUp) {
@@ -378,7 +377,7 @@ export class TaskController {
     this.context.after(gossipDelay, halt);
   }
 
-  /** The task is gone from the store: its container goes too, with its anonymous volumes. */
+  /** Removes the container and its anonymous volumes after the task was deleted from the store. */
   remove(): void {
     if (this.#removed) return;
     if (!isTerminal(this.#state)) this.#shutdown(true);
@@ -400,13 +399,13 @@ export class TaskController {
         return;
       }
     }
-    // The engine goes through the shutdown again, with its pause.
+    // The real engine runs the shutdown again on removal, including the gossip delay.
     const isShared = this.task.NetworksAttachments?.some(({ Network }) => Network.Spec.Name !== 'bridge');
     if (isShared && this.#container && isTerminal(this.#state)) this.context.after(gossipDelay, gone);
     else gone();
   }
 
-  /** At once and without stopping in order: the node leaves its swarm (CTRL-24). */
+  /** Removes the container at once, without a graceful stop, when the node leaves its swarm (CTRL-24). */
   drop(): void {
     this.#cancel();
     this.#removed = true;
@@ -417,7 +416,7 @@ export class TaskController {
     }
   }
 
-  /** The task has no container from now on. The managers hear of that when they name the task again. */
+  /** Detaches the task from its container. The managers learn of that when they next send the task. */
   giveUpContainer(): void {
     this.#container = undefined;
     this.#started = false;
@@ -435,14 +434,14 @@ export class TaskController {
     this.#stop(() => this.context.after(2 * exitNews, remove));
   }
 
-  /** The power is about to come back: nothing that was under way is any more. */
+  /** Discards all pending operations after a power cut. */
   forgetOperations(): void {
     this.#operation = undefined;
     this.#stopping = false;
     this.#unhealthy = false;
   }
 
-  /** Goes on after the power came back. A start that was under way has failed with the machine. */
+  /** Resumes the task after a power cut. A task that was starting fails. */
   resume(): void {
     this.#ended();
     if (isTerminal(this.#state) || this.#lostContainer) return;
@@ -458,7 +457,7 @@ export class TaskController {
     }
   }
 
-  // Statuses (ORCH-14).
+  // Sets the task's status and reports it (ORCH-14).
 
   #set(state: TaskState, message: string, error?: string): void {
     const begun = compareTaskStates(state, 'starting') >= 0;
@@ -478,7 +477,7 @@ export class TaskController {
     this.context.report(this.task.ID, this.#status);
   }
 
-  /** An error before STARTING rejects the task, one from then on fails it; the message stays (ORCH-112). */
+  /** Rejects the task for an error before STARTING; later errors fail it. The status message is kept (ORCH-112). */
   #reject(text: string): void {
     this.#cancel();
     this.#set('rejected', this.#status.Message ?? '', text);
@@ -492,7 +491,7 @@ export class TaskController {
   }
 }
 
-/** Host ports as the engine found them: one for each address family, so the list shows them twice. */
+/** Returns a container's host ports. As in Docker, each is listed twice: once for each address family. */
 function portStatus(container: Container): { Ports?: readonly PortConfig[] } {
   if (!container.ports || container.ports.length === 0) return noPorts;
   const ports = container.ports.map(

@@ -1,6 +1,6 @@
 import type { Mount } from '../../api';
 
-/** Refuses mounts of a task that the node's executor cannot make, before the engine sees them (ORCH-115). Throws Error. */
+/** Throws for task mounts that the node's executor rejects before the engine sees them (ORCH-115). */
 export function checkMounts(mounts: readonly Mount[]): void {
   for (const { Type, Source = '', Target = '' } of mounts) {
     if (!Target.startsWith('/')) throw new Error(`invalid mount target, must be an absolute path: ${Target}`);

@@ -27,19 +27,22 @@ import { checkMounts } from './task-mounts';
 import type { TemplateContext } from './template';
 import { expand } from './template';
 
-/** Whether the engine itself has the network from the start (`host`, `bridge`): it is found by its name (ALLOC-12). */
+/** Returns true for the engine's built-in networks (`host`, `bridge`), which are looked up by name (ALLOC-12). */
 export function isPredefined({ Spec }: SwarmNetwork): boolean {
   return Spec.Labels?.['com.docker.swarm.predefined'] !== undefined;
 }
 
-/** Whether each node has the network for itself: the managers allocate nothing for it, and it needs no load balancer. */
+/**
+ * Returns true if the network is local to each node: the managers allocate nothing for it, and it needs no load
+ * balancer.
+ */
 export function isNodeLocal(network: SwarmNetwork): boolean {
   return !spansNodes(network.DriverState?.Name || network.Spec.DriverConfiguration?.Name || 'overlay');
 }
 
 const localNetworks = new WeakMap<SwarmNetwork, LocalNetwork>();
 
-/** A swarm network as the node's libnetwork takes it; made once for all nodes, as the network object cannot change. */
+/** Converts a swarm network for libnetwork. The result is cached for all nodes, as network objects are immutable. */
 export function toLocalNetwork(network: SwarmNetwork): LocalNetwork {
   let local = localNetworks.get(network);
   if (!local) {
@@ -75,10 +78,10 @@ function makeLocalNetwork(network: SwarmNetwork): LocalNetwork {
   };
 }
 
-/** Bindings by the endpoint that tasks have of their service: those of one version of a service share one. */
+/** Caches service bindings by endpoint, which all tasks of one version of a service share. */
 const bindings = new WeakMap<Endpoint, { readonly spec: TaskSpec; readonly binding: ServiceBinding }>();
 
-/** The service behind a task, as its endpoints announce it (DISC-60). */
+/** Returns a task's service in the form that its endpoints announce (DISC-60). */
 function serviceBinding(task: StoredTask): ServiceBinding | undefined {
   if (!task.ServiceID) return undefined;
   const { Endpoint: endpoint } = task;
@@ -97,10 +100,10 @@ function serviceBinding(task: StoredTask): ServiceBinding | undefined {
 
 function makeBinding(task: StoredTask, serviceID: string): ServiceBinding {
   const virtual = new Map((task.Endpoint?.VirtualIPs ?? []).map(({ NetworkID, Addr }) => [NetworkID, Addr]));
-  // Without a prototype it is a plain table. Else each network's ID would make a hidden class.
+  // An object without a prototype is a hash table. Otherwise each network ID would create a hidden class.
   const networks: Record<string, { virtualIP?: string; aliases: readonly string[] }> = Object.create(null);
   for (const { Network, Aliases } of task.NetworksAttachments ?? []) {
-    // On a network of one node the service has no names (recorded).
+    // A service has no DNS names on a node-local network (recorded).
     if (isNodeLocal(Network)) continue;
     const address = virtual.get(Network.ID)?.split('/')[0];
     networks[Network.ID] = { ...(address ? { virtualIP: address } : {}), aliases: Aliases ?? [] };
@@ -122,7 +125,10 @@ function endpointsOf(attachments: readonly NetworkAttachment[], networks: Networ
   });
 }
 
-/** Why a container with these networks can't start: the host's network goes with no other. Throws where the engine is too old to make it at all. */
+/**
+ * Returns the start error of a container that combines the host network with another. Throws if the engine is too old
+ * to create such a container.
+ */
 function clashOf(attachments: readonly NetworkAttachment[], profile: Profile): string | undefined {
   const host = attachments.findIndex(({ Network }) => isNodeLocal(Network) && Network.Spec.Name === 'host');
   if (host < 0 || attachments.length < 2) return undefined;
@@ -134,7 +140,7 @@ function decode(data: string | undefined): string {
   return contentOf(fromBase64(data ?? ''));
 }
 
-/** Owner and permission bits of a secret or config, as its reference asks for them. */
+/** Returns the owner and mode that a reference to a secret or config requests. */
 function factsOf(
   file: { readonly UID?: string; readonly GID?: string; readonly Mode?: number } | undefined,
 ): FileFacts {
@@ -142,8 +148,8 @@ function factsOf(
 }
 
 /**
- * Secrets and configs of a task by their path inside (ORCH-7). The node keeps one file of each: where a task has it under several names,
- * all have the owner and the bits of the last.
+ * Returns a task's secrets and configs by their path in the container (ORCH-7). The node keeps one file for each, so if
+ * a task mounts one under several names, all get the owner and mode of the last.
  */
 function filesOf(
   spec: ContainerSpec,
@@ -156,9 +162,11 @@ function filesOf(
   const files = new Map<string, TaskFile>();
   const env = new Map((spec.Env ?? []).map((pair) => [pair.split('=')[0]!, pair.slice(pair.indexOf('=') + 1)]));
   const functions = {
-    // The engine has filled in the task's variables before it reads these files. That is how they learn their node's name.
+    // The engine expands the task's variables before it renders these files. That is how a template can get the node's
+    // name.
     env: (name: string) => expand(env.get(name) ?? '', context),
-    // Of the other files by the names that this task has them under, as they were given.
+    // A template refers to other secrets and configs by their file names in this task, and gets their unexpanded
+    // content.
     secret: (name: string) => {
       const reference = spec.Secrets?.find((one) => (one.File?.Name ?? one.SecretName) === name);
       const found = reference && secrets.get(reference.SecretID);
@@ -180,7 +188,7 @@ function filesOf(
     if (!object.Spec.Templating) return text;
     try {
       if (object.Spec.Templating.Name !== 'golang') throw new Error('unrecognized template type');
-      // Of its node, a payload's template knows the ID only.
+      // A template in a secret or config sees only the node's ID.
       return expand(text, { ...context, description: {} }, functions);
     } catch (error) {
       unreadable ??= `unable to get ${kind} from ${kind} store: failed to expand templated ${kind} ${object.ID}: ${messageOf(error)}`;
@@ -234,7 +242,7 @@ const noLabels = {};
 const noEnv: readonly string[] = [];
 const noHostPorts: TaskPlan['ports'] = [];
 
-/** The ports that a task has on its node itself (ALLOC-51). */
+/** Returns the ports that a task publishes in host mode (ALLOC-51). */
 function hostPorts(endpoint: Endpoint | undefined): TaskPlan['ports'] {
   if (!endpoint?.Ports?.length) return noHostPorts;
   return endpoint.Ports.filter((port) => port.PublishMode === 'host').map((port) => ({
@@ -244,10 +252,10 @@ function hostPorts(endpoint: Endpoint | undefined): TaskPlan['ports'] {
   }));
 }
 
-/** What the container may do, and whom it knows. */
+/** Returns a container's capabilities, groups, limits, sysctls and extra hosts. */
 function restrictionsOf(spec: ContainerSpec): HostConfig {
   const hosts = (spec.Hosts ?? []).flatMap((line) => {
-    // The engine leaves out the aliases behind the first name.
+    // The engine ignores the aliases after the first host name.
     const [ip, name] = line.trim().split(/\s+/);
     return name === undefined ? [] : [`${name}:${ip}`];
   });
@@ -262,7 +270,7 @@ function restrictionsOf(spec: ContainerSpec): HostConfig {
   };
 }
 
-/** Host configurations of specifications without mounts: nothing in them is a task's own. */
+/** Caches the host configurations of specs without mounts, since nothing in them differs between tasks. */
 const hostConfigs = new WeakMap<
   TaskSpec,
   { readonly onHost: boolean; readonly logDriver: StoredTask['LogDriver']; readonly hostConfig: HostConfig }
@@ -299,14 +307,14 @@ function hostConfigOf(context: TemplateContext): HostConfig {
   return hostConfig;
 }
 
-/** A container's limit counts memory and swap together. */
+/** Docker's `MemorySwap` limit counts memory and swap together. */
 function swapOf(memory: number, resources: TaskSpec['Resources']): { readonly MemorySwap?: number } {
   const swap = resources?.SwapBytes;
   if (typeof swap !== 'number') return {};
   return { MemorySwap: swap === -1 ? -1 : memory + swap };
 }
 
-/** A cluster volume is published at a path of its node, and bound from there. */
+/** Turns the mount of a cluster volume into a bind mount of the path where the node publishes the volume. */
 function published(mount: Mount, { Volumes }: StoredTask): Mount {
   if (mount.Type !== 'cluster') return mount;
   const id = Volumes?.find(({ Target }) => Target === mount.Target)?.ID ?? '';
@@ -314,7 +322,10 @@ function published(mount: Mount, { Volumes }: StoredTask): Mount {
   return { ...mount, Type: 'bind', Source, BindOptions: { CreateMountpoint: true } };
 }
 
-/** Whether a task belongs to a job, or migrates a database: it may end, publishes no port, and its name, image or last command says so. */
+/**
+ * Returns true for a job's task or a database migration. A migration may exit, publishes no port, and is recognised by
+ * its name, image or last command.
+ */
 function isOneOff({ JobIteration, Spec, Endpoint, ServiceAnnotations }: StoredTask): boolean {
   if (JobIteration) return true;
   if ((Spec.RestartPolicy?.Condition ?? 'any') === 'any' || Endpoint?.Ports?.length) return false;
@@ -329,7 +340,7 @@ function isOneOff({ JobIteration, Spec, Endpoint, ServiceAnnotations }: StoredTa
   return isNamed || /(?:^|[\s/:])migrat|alembic upgrade/.test(last);
 }
 
-/** The container that a task asks for (ORCH-121). Throws for templates that cannot be filled and for missing secrets. */
+/** Returns the request that creates a task's container (ORCH-121). Throws for invalid templates and missing secrets. */
 export function containerRequest(
   context: TemplateContext,
   networks: NetworkController,
@@ -351,7 +362,7 @@ export function containerRequest(
   };
   const config: { -readonly [Key in keyof ContainerConfig]: ContainerConfig[Key] } = {
     Image: spec.Image ?? '',
-    // An object that begins as a copy of the labels and then grows would get a hidden class of its own each time.
+    // Spreading `noLabels` first keeps V8 from creating a new hidden class for each task's labels.
     Labels: spec.Labels ? { ...noLabels, ...spec.Labels, ...labels } : labels,
     Env: spec.Env?.length ? spec.Env.map((pair) => expand(pair, context)) : noEnv,
     Tty: spec.TTY ?? false,

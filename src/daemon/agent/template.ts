@@ -4,7 +4,7 @@ import { taskName } from '../../swarm/objects';
 import type { PayloadFunctions } from '../../swarm/spec-template';
 import { expandTemplate } from '../../swarm/spec-template';
 
-/** Whose values a template gets (ORCH-121). */
+/** The task and node whose values a template can use (ORCH-121). */
 export interface TemplateContext {
   readonly task: StoredTask;
   readonly nodeID: string;
@@ -12,8 +12,8 @@ export interface TemplateContext {
 }
 
 /**
- * Fills `{{...}}` of hostname, env and mounts, and with `functions` of secrets and configs. Throws for what cannot be
- * filled, as the template engine says it.
+ * Expands `{{...}}` in the hostname, environment and mounts, or with `functions` in secrets and configs. Throws the
+ * template engine's errors.
  */
 export function expand(
   text: string,
@@ -29,7 +29,7 @@ export function expand(
       architecture: description.Platform?.Architecture ?? '',
       os: description.Platform?.OS ?? '',
     },
-    // Tasks of global services are told apart by their node.
+    // A task of a global service uses its node's ID as its slot.
     task: { id: task.ID, name: taskName(task), slot: task.Slot ? String(task.Slot) : nodeID },
   };
   return expandTemplate(text, values, functions);

@@ -59,7 +59,7 @@ it('docker build and docker buildx build make images, in the words of BuildKit o
   expect(err).toMatch(/#(\d) \[one 2\/2\] RUN echo made; echo it > \/b\n#\1 0\.\d+ made\n#\1 DONE/);
   expect(err).toMatch(/writing image sha256:\w{64} done\n#\d+ naming to docker.io\/library\/new done/);
   expect(err).toContain('No output specified with docker-container driver');
-  // On a terminal, what failed stands below the list.
+  // On a terminal, the failed step is printed below the list of steps.
   const { err: drawn } = await run(`printf 'FROM alpine\\nRUN exit 4' | docker build --progress tty -`);
   expect(drawn.slice(drawn.lastIndexOf('=> ERROR [2/2]'))).toContain('>>> RUN exit 4');
   expect(err).toMatch(/"\/bin\/sh -c exit 4" did not complete successfully: exit code: 4\n$/);

@@ -54,25 +54,25 @@ import {
 import type { Source } from './supply';
 import { broughtTools, supply } from './supply';
 
-/** Goes on when it is called. */
+/** Suspends a build until `resume` is called. */
 type Wait = (resume: () => void) => void;
 type Steps<Result = void> = Generator<Wait, Result, void>;
 
-/** Clients give such a name to a Dockerfile that isn't part of the context. */
+/** Matches the name that clients give to a Dockerfile from outside the context. */
 const isGuest = (name: string) => /^\.dockerfile\.[0-9a-f]+$/.test(name);
 const idAfter = ({ id }: Stage, createdBy: string, content: string) =>
   identity('build', `${id}\n${createdBy}\n${content}`);
 const short = (id: string) => id.slice(7, 19);
 
 /**
- * Builds an image as the classic builder does: each RUN runs in a container, in virtual time. Like a pull, it goes on when its
- * client has gone, unless it has a signal.
+ * Builds an image like the classic builder: each RUN runs in a container, in virtual time. Like a pull, a build
+ * continues after its client disconnects, unless it has an abort signal.
  */
 export class Build {
   readonly #stages: Stage[] = [];
   readonly #context: FileSystem;
   readonly #global: Map<string, string>;
-  /** The journal has the ID of the image under this text. */
+  /** The key under which the journal records the image's ID. */
   readonly #purpose: string;
 
   constructor(
@@ -93,13 +93,14 @@ export class Build {
     }
   }
 
-  /** Throws 400 for a Dockerfile that cannot be read; else `done` comes when the answer is complete. */
+  /** Starts the build and calls `done` when its output is complete. Throws 400 for an invalid Dockerfile. */
   start(done: () => void): void {
     const { dockerfile } = this.request;
     const text = this.#context.read(normalizePath(dockerfile));
     if (text === undefined) throw new DaemonError('system', `Cannot locate specified Dockerfile: ${dockerfile}`);
     if (text.trim() === '') throw new DaemonError('system', `the Dockerfile (${dockerfile}) cannot be empty`);
-    // Clients always send these two: the builder needs them, and no instruction sees them where they are left out.
+    // Clients always send the Dockerfile and the ignore file. If those are ignored, they are hidden from the
+    // instructions.
     const own = `${dockerfile}.dockerignore`;
     const list = this.request.neededOnly && this.#context.exists(normalizePath(own)) ? own : '.dockerignore';
     const ignored = new IgnoreList(this.#context.read(normalizePath(list)) ?? '');
@@ -121,7 +122,8 @@ export class Build {
       } catch (error) {
         const message = messageOf(error);
         const code = (error as { exitCode?: number }).exitCode;
-        // The names are the user's own, so no registry has them. They stay assumed where a real engine may have built the image.
+        // The tags are the user's own, so no registry has them. If the build failed only at a limit of the simulation,
+        // the images are still assumed to exist.
         if (!/\bsimulated\b/.test(message))
           for (const name of this.request.names) this.daemon.images.registry.named(familiarName(parseReference(name)));
         this.say({ errorDetail: { ...(code !== undefined && { code }), message }, error: message });
@@ -131,7 +133,10 @@ export class Build {
     go();
   }
 
-  /** A key for all that the image of a build with one stage follows from; undefined for others, which are always built again. */
+  /**
+   * Returns a cache key for all inputs of a plain single-stage build, or undefined for other builds, which always run
+   * again.
+   */
   #keyOf(instructions: readonly Instruction[]): string | undefined {
     const { args, labels, network, hosts, pull, neededOnly } = this.request;
     const [from, ...others] = instructions.filter(({ name }) => name === 'FROM');
@@ -149,7 +154,7 @@ export class Build {
 
   #builtBefore(key: string | undefined): LocalImage | undefined {
     if (key === undefined) return undefined;
-    // A container's image has what the container's own was built of, and other files.
+    // An image committed from a container inherits the build key but has different files, so the ID is checked too.
     return this.daemon.images
       .list()
       .findLast(({ id, definition }) => definition.buildKey === key && definition.steps?.[0]?.id === id);
@@ -205,7 +210,7 @@ export class Build {
     const whole = { ...definition, ...(buildKey && { buildKey }), name, created: timestamp(sim.now) };
     const same = images.list().findLast((one) => one.id === stage.id || one.definition.renews === stage.id);
     const [last, ...steps] = whole.steps ?? [];
-    // A Dockerfile with FROM alone gives its base.
+    // A Dockerfile with only FROM produces its base image.
     if (!same || !this.request.noCache || !last || last.instructions || instructions.at(-1)!.name === 'FROM') {
       this.#named(same ?? images.add(whole, [], stage.id));
       return;
@@ -249,13 +254,13 @@ export class Build {
     if (triggers.length === 0) return;
     this.say({ stream: `# Executing ${triggers.length} build trigger${triggers.length > 1 ? 's' : ''}\n` });
     const { onBuild: _, ...rest } = stage.image;
-    // A command such as `npm start` has nothing to do until the triggers bring the application.
+    // A command such as `npm start` becomes a server once the ONBUILD triggers add the application.
     const hasWork = rest.behaviour.runsFor !== undefined && (rest.command?.length ?? 0) > 1;
     stage.image = hasWork ? { ...rest, behaviour: assumedServer } : rest;
     for (const trigger of triggers) yield* this.#step(readInstruction(trigger, instruction.line), stage);
   }
 
-  /** An image that is here, or is pulled now. */
+  /** Returns a local image, pulling it if necessary. */
   *#image(name: string, pull: boolean): Steps<LocalImage> {
     const { images } = this.daemon;
     const there = pull ? undefined : images.find(name);
@@ -277,7 +282,9 @@ export class Build {
     return result.image;
   }
 
-  /** ARG: what was given for it, else what stands above the first FROM, else its own default. */
+  /**
+   * Declares an ARG. Its value is the build argument, else its own default, else the value from before the first FROM.
+   */
   #declare({ text }: Instruction, args: Map<string, string>, variables: ReadonlyMap<string, string> = args): void {
     for (const word of writtenWords(text)) {
       const [name = '', given] = word.split(/=(.*)/s);
@@ -316,7 +323,7 @@ export class Build {
         return;
       case 'WORKDIR': {
         const folder = normalizePath(text, stage.image.workingDir ?? '/');
-        // BuildKit gives it to the user of the stage.
+        // BuildKit makes the stage's user the owner of the new folder.
         const owner = this.request.neededOnly ? stage.image.user : undefined;
         this.#write(stage, (files) => makeFolders(files, folder, ownerOf(owner, files)));
         stage.image = { ...stage.image, workingDir: folder };
@@ -325,7 +332,7 @@ export class Build {
       default:
         this.#configure({ ...instruction, text }, stage);
     }
-    // Such an instruction has a container as well, which never starts.
+    // Even an instruction that only changes settings creates a container, which never starts.
     const setting = settingText({ name, text }, stage.image, this.daemon.profile);
     const Cmd = [...shellOf(stage), ...(name === 'WORKDIR' ? [`#(nop) ${setting}`] : ['#(nop) ', setting])];
     const { container, removed } = this.#container(stage, { Cmd }, text);
@@ -334,13 +341,13 @@ export class Build {
     this.#keep(stage, this.request.neededOnly ? setting : Cmd.join(' '));
   }
 
-  /** A container of the image as far as it is made. */
+  /** Creates a container from the stage's current image. */
   #container(stage: Stage, config: ContainerConfig, step: string, hostConfig = {}) {
     const { containers, images, sim } = this.daemon;
     const { onBuild: _, healthcheck: __, ...bare } = withCompleteness(stage);
     // BuildKit keeps what a step writes into the folder of a volume.
     if (this.request.neededOnly) bare.volumes = [];
-    // The image is there as long as its container is.
+    // The intermediate image is removed together with its container.
     const image = images.add({ ...bare, name: 'build' }, [], identity('step', `${stage.id}\n${step}\n${sim.now}`));
     const container = containers.create({ config: { ...config, Image: image.id }, hostConfig });
     this.say({ stream: ` ---> Running in ${container.shortId}\n` });
@@ -356,7 +363,7 @@ export class Build {
     this.say({ stream: `${words} intermediate container ${shortId}\n` });
   }
 
-  /** What says how containers begin. */
+  /** Applies an instruction that changes the image's configuration, such as CMD or ENV. */
   #configure(instruction: Instruction, stage: Stage): void {
     const { name, text } = instruction;
     let line = `${name} ${text}`;
@@ -371,7 +378,7 @@ export class Build {
       if (stage.args.has(key)) stage.args.set(key, value);
     if (name === 'CMD') stage.hasCommand = true;
     if (name !== 'ENTRYPOINT' || stage.hasCommand) return;
-    // The command of the image below was for its own entry point.
+    // A new ENTRYPOINT clears the CMD of the base image.
     const { command: _, ...rest } = stage.image;
     stage.image = rest;
   }
@@ -386,7 +393,7 @@ export class Build {
     return this.request.neededOnly && !this.request.noCache && cachedSteps(this.daemon.images).has(id);
   }
 
-  /** Ends a step: from now on it is part of the image. */
+  /** Ends a step and adds it to the image's history. */
   #keep(stage: Stage, createdBy: string, content = '', sizeBefore = stage.image.size): void {
     stage.id = idAfter(stage, createdBy, content);
     if (this.#isCached(stage.id)) this.say({ stream: ' ---> Using cache\n' });
@@ -443,7 +450,7 @@ export class Build {
       if (sources.length > 0) {
         const place = source?.files ?? this.#context;
         const missing = copyFiles({ ...all, from: place, sources, extracts: name === 'ADD' });
-        // A pattern may fit no file, but its folder must be in the context.
+        // A pattern may match no file, but its folder must be in the context.
         const folders = source
           ? []
           : sources.flatMap((word) => /^([^*?[]*[^*?[/])\/[^/]*[*?[][^/]*$/.exec(word)?.[1] ?? []);
@@ -473,14 +480,14 @@ export class Build {
     );
   }
 
-  /** Where `--from` copies from: an earlier stage, or an image. */
+  /** Resolves `--from` to an earlier stage or an image. */
   *#source(name: string): Steps<Source> {
     const stage =
       this.#stages.slice(0, -1).find((one) => one.name !== '' && one.name === name.toLowerCase()) ??
       (/^\d+$/.test(name) ? this.#stages.slice(0, -1)[Number(name)] : undefined);
     if (stage) return { files: filesOf(stage.image), image: stage.image, id: stage.id, guessed: stage.guessed };
     const { images } = this.daemon;
-    // The simulated registry assumes an image for each word, also for a misspelt stage.
+    // The simulated registry assumes an image for any name, which would hide a misspelt stage name.
     const names = this.#stages.flatMap((one) => one.name || []);
     const isAlike = /^build[\w-]*$/.test(name) || closest(name, names, 1) !== undefined;
     if (isAlike && !images.find(name) && !images.registry.catalogue.has(name))
@@ -489,7 +496,8 @@ export class Build {
         `pull access denied for ${name}, repository does not exist or may require 'docker login'`,
       );
     const image = yield* this.#image(name, false);
-    // An application's image, or one in which an installer ran, has whatever a build copies from it.
+    // An application's image, or an image in which an installer ran, is assumed to have any file that a build copies
+    // from it.
     const guessed = new Set(hasUnlistedFiles(image.definition) ? [name] : []);
     return { files: filesOf(image.definition), image: image.definition, id: image.id, guessed };
   }
@@ -514,7 +522,7 @@ export class Build {
     const args = [...stage.args.keys()].map((name) => [name, variables.get(name)]);
     const argv = jsonWords(text) ?? [...shellOf(stage), line];
     const createdBy = runText(argv, stage, this.request.neededOnly);
-    // The cache keeps no files, so such a step runs again in silence.
+    // The cache stores no files, so a cached step runs again without printing.
     const isSilent = this.#isCached(idAfter(stage, createdBy, content));
     const { container, removed } = this.#container(
       withMounts,
@@ -531,7 +539,7 @@ export class Build {
     const origin = madeFrom && this.daemon.images.registry.catalogue.get(madeFrom, madeFromTag);
     container.builds = { guessed: stage.guessed, ...(origin && { origin }) };
     const stop = container.logs.follow((lines) => {
-      // Errors are red.
+      // The classic builder prints stderr in red.
       for (const { text: said, stream } of isSilent ? [] : lines)
         this.say({ stream: stream === 'stderr' ? `\x1b[91m${said}\n\x1b[0m` : `${said}\n` });
     });
@@ -572,7 +580,7 @@ export class Build {
     this.#keep(stage, createdBy, content, before);
   }
 
-  /** Puts the files of a mount into the image of a step. Gives a text that changes with them. */
+  /** Adds the files of a mount to a step's image. Returns a fingerprint of those files. */
   *#mount({ type, source, target, from }: RunMount, instruction: Instruction, stage: Stage): Steps<string> {
     if (type === 'tmpfs') this.#write(stage, (files) => makeFolders(files, target, { mode: 0o1777 }));
     if (type === 'ssh' || (type === 'secret' && this.request.secrets.length === 0)) stage.guessed.add('--mount');

@@ -2,7 +2,7 @@ import type { Document, Instruction } from './dockerfile';
 
 const isDocument = (text: string) => /^<<-?\s*["']?[\w.-]+["']?$/.test(text);
 
-/** The document of a RUN that names its own interpreter, and the path that it is run from. */
+/** Returns a RUN's heredoc and the path that it runs from, if the heredoc starts with `#!`. */
 export function scriptOf({
   text,
   documents: [script],
@@ -12,7 +12,10 @@ export function scriptOf({
     : undefined;
 }
 
-/** The text that RUN gives its shell: a document alone is the script, and other documents follow their line. */
+/**
+ * Returns the text that RUN passes to its shell. A lone heredoc is the script; otherwise heredocs follow the command
+ * line.
+ */
 export function commandOf({ text, documents }: Instruction): string {
   const [script] = documents;
   if (!script) return text;

@@ -12,28 +12,31 @@ import { decompressed, isCompressed } from '../../unix/programs/gzip';
 export interface Copy {
   readonly from: FileSystem;
   readonly to: FileSystem;
-  /** Paths as they are written, with `*` and `?`. */
+  /** The source paths as written, possibly with `*` and `?`. */
   readonly sources: readonly string[];
   readonly target: string;
-  /** Folder that a relative target begins in. */
+  /** The folder against which a relative target is resolved. */
   readonly workingDir: string;
-  /** Owner of all that is copied; without one, files keep theirs. */
+  /** The owner of all copied files. Without an owner, files keep their own. */
   readonly facts: FileFacts;
-  /** Its mode, as `chmod` takes it. */
+  /** The mode of the copied files, in the syntax of `chmod`. */
   readonly mode?: string | undefined;
-  /** Archives are taken apart (ADD). */
+  /** True if archives are extracted, as ADD does. */
   readonly extracts?: boolean;
-  /** The classic builder wants a slash behind the target of several sources, and gives no owner to an archive's files. */
+  /**
+   * True for the classic builder, which requires a trailing slash on the target of several sources and sets no owner on
+   * extracted files.
+   */
   readonly isClassic?: boolean;
 }
 
 /** Options of COPY and ADD that are simulated. */
 export const copyFlags: ReadonlySet<string> = new Set(['from', 'chown', 'chmod', 'link', 'checksum', 'keep-git-dir']);
 
-/** Makes a folder and those above it. The new ones get the facts. */
+/** Creates a folder and its parents. New folders get the owner and mode in `facts`. */
 export function makeFolders(files: FileSystem, path: string, facts: FileFacts): void {
   if (path === '/' || files.isFolder(path)) return;
-  // A file that a build is taken to have made may have been a folder.
+  // A placeholder file that a build is assumed to have produced may really be a folder.
   if (files.read(path)?.startsWith('\x7fELF') === false)
     throw new DaemonError('system', `mkdir ${path}: not a directory`);
   makeFolders(files, normalizePath('..', path), facts);
@@ -41,14 +44,17 @@ export function makeFolders(files: FileSystem, path: string, facts: FileFacts): 
   files.change(path, facts);
 }
 
-/** The mode that `--chmod` makes of a file's own. */
+/** Returns a file's mode after `--chmod` is applied. */
 export const modeAfter = (mode: string | undefined, own: number, isFolder = false): number =>
   mode ? changedMode(mode, own, isFolder, 0) : own;
 
-/** Whether ADD clones what is at an address. */
+/** Returns true if ADD treats the address as a Git repository. */
 export const isRepository = (address: string): boolean => /^git@|\.git(?:#.*)?$/.test(address);
 
-/** Puts what ADD loads from the world's network there: a folder for a repository, else a file. What is in them isn't known. */
+/**
+ * Adds a placeholder for a remote source of ADD: a folder for a repository, otherwise a file. The real content is
+ * unknown.
+ */
 export function addRemote(
   address: string,
   { to, target, workingDir, facts, mode }: Omit<Copy, 'from' | 'sources'>,
@@ -65,7 +71,7 @@ export function addRemote(
   to.change(file, { mode: modeAfter(mode, 0o600), ...facts });
 }
 
-/** A name with `*`, `?` and `[a-z]`, as Go's filepath.Match reads it. */
+/** Compiles a name with `*`, `?` and `[a-z]` like Go's filepath.Match. */
 function patternOf(name: string): RegExp {
   const source = name.replace(/\\.|\[\^?[^\]]+\]|[*?]|[.+^${}()|[\]\\]/g, (part) => {
     if (part === '*') return '[^/]*';
@@ -75,7 +81,7 @@ function patternOf(name: string): RegExp {
   return new RegExp(`^${source}$`);
 }
 
-/** The paths that a pattern means, in order. */
+/** Returns the paths that match a pattern, in order. */
 function matches(files: FileSystem, pattern: string): readonly string[] {
   let found = ['/'];
   for (const name of normalizePath(pattern).split('/').filter(Boolean)) {
@@ -93,7 +99,7 @@ function matches(files: FileSystem, pattern: string): readonly string[] {
   return found;
 }
 
-/** Gives the entries of an archive, which may be packed; undefined for other bytes. */
+/** Returns the entries of a tar archive, which may be compressed, or undefined for other data. */
 export function extracted(bytes: Uint8Array): NearEntry[] | undefined {
   try {
     const entries = readTar(isCompressed(bytes) ? decompressed(bytes) : bytes, { links: true });
@@ -103,13 +109,13 @@ export function extracted(bytes: Uint8Array): NearEntry[] | undefined {
   }
 }
 
-/** Copies files and folders as COPY and ADD do. Gives the sources that are not there. */
+/** Copies files and folders as COPY and ADD do. Returns the missing sources. */
 export function copyFiles({ from, to, sources, target, workingDir, facts, mode, extracts, isClassic }: Copy): string[] {
   const place = to.resolve(normalizePath(target, workingDir));
   const missing: string[] = [];
   const found = sources.flatMap((source) => {
     const paths = matches(from, source);
-    // A pattern may fit nothing: `COPY package.json yarn.lock* ./`.
+    // A pattern may match nothing, as in `COPY package.json yarn.lock* ./`.
     if (paths.length === 0 && !/[*?[]/.test(source)) missing.push(source);
     return paths;
   });
@@ -142,7 +148,7 @@ export function copyFiles({ from, to, sources, target, workingDir, facts, mode, 
   };
   for (const source of found) {
     if (from.isFolder(source)) {
-      // The folder itself isn't copied, so its owner and mode aren't.
+      // Only a folder's content is copied, not its own owner and mode.
       makeFolders(to, place, ofFolders);
       for (const name of from.list(source)) copy(below(source, name), below(place, name));
       continue;
@@ -150,7 +156,7 @@ export function copyFiles({ from, to, sources, target, workingDir, facts, mode, 
     const archive = extracts ? extracted(from.bytes(source) ?? new Uint8Array()) : undefined;
     if (!archive) {
       makeFolders(to, intoFolder ? place : normalizePath('..', place), ofFolders);
-      // A link that the instruction names stands for its file.
+      // A symbolic link that the instruction names is followed.
       copy(from.resolve(source), intoFolder ? below(place, source.slice(source.lastIndexOf('/') + 1)) : place);
       continue;
     }
@@ -168,7 +174,7 @@ export function copyFiles({ from, to, sources, target, workingDir, facts, mode, 
   return missing;
 }
 
-/** A text that changes with the files that a step wrote. */
+/** Returns a fingerprint of the files that a step wrote. */
 export function writtenText(files: FileSystem): string {
   const mark = (path: string) => ((files.stat(path)?.mode ?? 0) & 0o111 ? '*' : '');
   return [...files.written]

@@ -9,7 +9,7 @@ import type { Stage } from './stage';
 const quoted = (words: readonly string[] = []) => `[${words.map(goQuote).join(' ')}]`;
 const listed = (text: string) => `[${(jsonWords(text) ?? text.split(/\s+/)).join(' ')}]`;
 
-/** An instruction that only sets something, as an image's history names it: with the values that it has. */
+/** Returns the history entry of an instruction that only changes a setting, with the resulting values. */
 export function settingText(
   { name, text }: { readonly name: string; readonly text: string },
   image: ImageDefinition,
@@ -46,7 +46,7 @@ export function settingText(
   }
 }
 
-/** The line of a RUN in an image's history, with the arguments of the build that it saw. */
+/** Returns the history entry of a RUN, including the build arguments that it saw. */
 export function runText(argv: readonly string[], { args, image }: Stage, isBuildKit: boolean): string {
   const own = variablesOf(isBuildKit ? [] : image.env);
   const values = [...args].flatMap(([key, value]) => (own.has(key) ? [] : `${key}=${value}`)).sort();

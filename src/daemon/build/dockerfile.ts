@@ -1,20 +1,20 @@
 import { DaemonError } from '../../api/errors';
 import { pairs, wordOf } from '../images/words';
 
-/** A file that stands in the Dockerfile itself, as `<<EOF` begins it. */
+/** An inline file in a Dockerfile, introduced by `<<EOF`. */
 export interface Document {
   readonly name: string;
   readonly text: string;
-  /** Its name was not quoted: variables in it have their values. */
+  /** True if the delimiter is unquoted, so variables in the text are expanded. */
   readonly expands: boolean;
 }
 
 export interface Instruction {
-  /** Where it begins, from 1. */
+  /** The instruction's first line, counted from 1. */
   readonly line: number;
-  /** In capitals. */
+  /** The keyword in upper case. */
   readonly name: string;
-  /** `--from=build` -> `from`, `build`; in the order in which they stand. */
+  /** The flags in their written order. `--from=build` becomes `['from', 'build']`. */
   readonly flags: readonly (readonly [string, string])[];
   readonly text: string;
   readonly documents: readonly Document[];
@@ -25,19 +25,22 @@ const known = new Set(
     ' ',
   ),
 );
-/** Instructions that may have documents. */
+/** Instructions that may have heredocs. */
 const withDocuments = new Set(['ADD', 'COPY', 'RUN']);
-/** Instructions whose options are Docker's, and not those of a command. */
+/** Instructions whose leading flags belong to Docker, not to a command. */
 const withFlags = new Set(['ADD', 'COPY', 'FROM', 'RUN']);
 
-/** The beginning of a document, as `<<-"EOF"`. Quoted texts fit too, without a name, so that none begins within them. */
+/**
+ * Matches the start of a heredoc, such as `<<-"EOF"`. It also consumes quoted strings, so that no heredoc starts inside
+ * one.
+ */
 const documentStart = /\\.|'[^']*'|"(?:[^"\\]|\\.)*"|(?<![<\d])<<(-?)\s*(["']?)([A-Za-z_][\w.-]*)\2/g;
 
 export function parseError(line: number, why: string): DaemonError {
   return new DaemonError('invalid', `dockerfile parse error on line ${line}: ${why}`);
 }
 
-/** One line of a Dockerfile. Throws 400 for what is none. */
+/** Parses one instruction of a Dockerfile. Throws 400 if it is invalid. */
 export function readInstruction(text: string, line: number, documents: readonly Document[] = []): Instruction {
   const [, word = '', rest = ''] = /^\s*(\S+)\s*(.*?)\s*$/s.exec(text) ?? [];
   const name = word.toUpperCase();
@@ -55,7 +58,7 @@ export function readInstruction(text: string, line: number, documents: readonly 
   return { line, name, flags, text: left, documents };
 }
 
-/** The instructions of a Dockerfile, in order. Throws 400 with the line that cannot be read. */
+/** Parses a Dockerfile into its instructions. Throws 400 with the number of the invalid line. */
 export function readDockerfile(text: string): readonly Instruction[] {
   const lines = text.replace(/^\uFEFF/, '').split(/\r?\n/);
   const backquote = /^#\s*escape\s*=\s*`\s*$/im.test(directives(lines));
@@ -67,7 +70,7 @@ export function readDockerfile(text: string): readonly Instruction[] {
     let whole = lines[at]!;
     while (continues.test(whole) && at + 1 < lines.length) {
       whole = whole.replace(continues, '');
-      // Comments and empty lines may stand between the parts of a command.
+      // Comments and empty lines may appear between continuation lines.
       do at++;
       while (/^\s*(#|$)/.test(lines[at] ?? '-') && at + 1 < lines.length);
       if (!/^\s*(#|$)/.test(lines[at]!)) whole += lines[at]!;
@@ -92,13 +95,13 @@ export function readDockerfile(text: string): readonly Instruction[] {
   return instructions;
 }
 
-/** The comments at the top that tell how to read the rest. */
+/** Returns the parser directives: the `# key=value` comments at the top of a Dockerfile. */
 export function directives(lines: readonly string[]): string {
   const end = lines.findIndex((line) => !/^#\s*\w+\s*=/.test(line));
   return lines.slice(0, end < 0 ? undefined : end).join('\n');
 }
 
-/** A list in JSON, or undefined for what is a line for a shell. */
+/** Parses the JSON form of an instruction. Returns undefined for the shell form. */
 export function jsonWords(text: string): readonly string[] | undefined {
   if (!text.startsWith('[')) return undefined;
   try {
@@ -111,10 +114,13 @@ export function jsonWords(text: string): readonly string[] | undefined {
 
 const quoted = (word: string) => `"${word.replace(/["$\\]/g, '\\$&')}"`;
 
-/** An instruction's text with the values of its variables. Pairs get quotes again and paths become JSON, as a value may have spaces. */
+/**
+ * Expands the variables in an instruction. Since values may contain spaces, pairs are quoted again and paths become
+ * JSON.
+ */
 export function expandedText({ name, text, line }: Instruction, variables: ReadonlyMap<string, string>): string {
   if (['ADD', 'COPY', 'VOLUME'].includes(name)) {
-    // Quotes don't hold a path with spaces together.
+    // Paths are split at spaces even inside quotes.
     const paths = jsonWords(text) ?? text.replace(/(<<-?)\s+/g, '$1').split(/\s+/);
     return JSON.stringify(paths.map((path) => wordOf(path, variables)));
   }
@@ -129,7 +135,10 @@ export function expandedText({ name, text, line }: Instruction, variables: Reado
   }
 }
 
-/** The instructions up to the stage that is asked for by name or number; all of them without one. Throws 400 for no stage. */
+/**
+ * Returns the instructions up to the end of the target stage (a name or number), or all without a target. Throws 400
+ * for an unknown stage.
+ */
 export function upTo(target: string, all: readonly Instruction[], oldWords = false): readonly Instruction[] {
   if (target === '') return all;
   const starts = all.flatMap(({ name, text }, index) => (name === 'FROM' ? [{ index, text }] : []));
@@ -146,7 +155,10 @@ export function upTo(target: string, all: readonly Instruction[], oldWords = fal
   return all.slice(0, starts[wanted + 1]?.index);
 }
 
-/** Numbers of the stages that the last one is made from, itself among them. The variables are those above the first FROM. */
+/**
+ * Returns the indexes of the last stage and the stages that it depends on. `variables` are the ARGs before the first
+ * FROM.
+ */
 export function neededStages(
   instructions: readonly Instruction[],
   variables: ReadonlyMap<string, string>,
@@ -163,7 +175,7 @@ export function neededStages(
     }
   }
   const needed = new Set([stages.length - 1]);
-  // A set also gives what is added while it is read.
+  // Iterating over a Set also visits the entries added meanwhile.
   for (const number of needed) {
     for (const need of stages[number]?.needs ?? []) {
       const found = stages.findIndex(({ name }, index) => index < number && (name === need || String(index) === need));
@@ -173,7 +185,7 @@ export function neededStages(
   return needed;
 }
 
-/** A failure that names the line of the Dockerfile. */
+/** Returns an error that names the Dockerfile's line. */
 export function refusal({ line, name }: Instruction, why: string): DaemonError {
   return new DaemonError('invalid', `Dockerfile line ${line}: ${name}: ${why}`);
 }

@@ -7,15 +7,15 @@ import { neededStages, upTo } from './dockerfile';
 /** Instructions that BuildKit runs; all others only change the image's configuration. */
 const runs = new Set(['ADD', 'COPY', 'FROM', 'RUN', 'WORKDIR']);
 
-/** The steps of a build by the number of their instruction, named as BuildKit names them: `[build 2/4] RUN make`. */
+/** The steps of a build by instruction index, with BuildKit's names such as `[build 2/4] RUN make`. */
 export interface Plan {
   readonly names: ReadonlyMap<number, string>;
-  /** Full names of the images that the stages begin with. */
+  /** The full names of the stages' base images. */
   readonly images: readonly string[];
   readonly copies: boolean;
 }
 
-/** An image's name with all its parts: `docker.io/library/nginx:latest`. */
+/** Returns an image's fully qualified name, such as `docker.io/library/nginx:latest`. */
 export function wholeName(name: string): string {
   const { repository, tag, digest } = parseReference(name);
   return `${fullName(repository)}${digest ? `@${digest}` : `:${tag ?? 'latest'}`}`;
@@ -26,7 +26,7 @@ export function planOf(
   args: Readonly<Record<string, string>>,
   target: string,
 ): Plan {
-  // A client doesn't know the node's processor: the steps have the names of the usual one.
+  // A client doesn't know the node's architecture, so the step names assume amd64.
   const variables = platformArguments('amd64');
   for (const { name, text } of instructions.slice(
     0,

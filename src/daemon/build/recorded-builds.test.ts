@@ -1,4 +1,4 @@
-// Dockerfiles and settings of containers, with the answers of a real engine 28.5.2 and its BuildKit.
+// Compares builds and container settings with the recorded answers of engine 28.5.2 and its BuildKit.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../swarmscope/sh/testing/run';
 

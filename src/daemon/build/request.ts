@@ -2,29 +2,28 @@ import type { TarEntry } from '../../unix/archive/tar';
 
 export interface BuildRequest {
   readonly context: readonly TarEntry[];
-  /** The entries of the archive that have secrets; none where the client can't send any. */
+  /** The archive entries that hold secrets. Empty if the client can't send secrets. */
   readonly secrets: readonly TarEntry[];
   readonly dockerfile: string;
-  /** Names of the image. */
+  /** The tags of the new image. */
   readonly names: readonly string[];
   readonly args: Readonly<Record<string, string | null>>;
   readonly labels: Readonly<Record<string, string>>;
-  /** Name or number of the stage to stop at; empty: the last one. */
+  /** The name or number of the stage to stop at, or empty for the last stage. */
   readonly target: string;
-  /** Leaves out stages that the wanted one isn't made from, as BuildKit does. */
+  /** True to skip the stages that the target doesn't depend on, as BuildKit does. */
   readonly neededOnly: boolean;
-  /** Ends the build, as BuildKit does when its client has gone. */
+  /** Aborts the build, as BuildKit does when its client disconnects. */
   readonly signal?: AbortSignal;
   readonly pull: boolean;
-  /** Nothing of earlier builds is taken. */
   readonly noCache: boolean;
-  /** Network of the commands; empty: the usual one. */
+  /** The network of RUN commands, or empty for the default. */
   readonly network: string;
-  /** Lines of their /etc/hosts, as `name:address`. */
+  /** Extra /etc/hosts entries for RUN commands, as `name:address`. */
   readonly hosts: readonly string[];
 }
 
-/** A line of the answer, as Docker's clients read it. */
+/** One JSON line of a build's response. */
 export type BuildLine =
   | { readonly stream: string }
   | { readonly status: string; readonly id?: string }

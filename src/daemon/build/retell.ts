@@ -1,4 +1,4 @@
-/** Tells the classic builder's answer in BuildKit's words, for the built-in command line and for the real buildx. */
+/** Translates the classic builder's output into BuildKit's, for the built-in `docker` command and the real buildx. */
 import type { Instruction } from './dockerfile';
 import type { Plan } from './plan';
 import { wholeName } from './plan';
@@ -6,16 +6,16 @@ import { wholeName } from './plan';
 /** Shows the steps of a build, one after the other. */
 export interface StepDisplay {
   begin(step: string): void;
-  /** Says what was done within the step. */
+  /** Shows a note about the current step's progress. */
   note(text: string): void;
   /** Shows a line that the step's command printed. */
   printed(line: string): void;
-  /** Says that an earlier build has done the step. */
+  /** Marks the current step as cached. */
   cached(): void;
   end(error?: string): void;
 }
 
-/** A line of the engine's progress. */
+/** One line of the engine's build progress. */
 export interface AnswerLine {
   readonly stream?: string;
   readonly status?: string;
@@ -24,13 +24,13 @@ export interface AnswerLine {
   readonly errorDetail?: { readonly message?: string };
 }
 
-/** An instruction has failed. */
+/** The error of a failed Dockerfile instruction. */
 export class StepFailure extends Error {
   constructor(
     message: string,
     readonly instruction: Instruction,
     readonly step: string,
-    /** The last lines that its command printed. */
+    /** The last lines that the failed command printed. */
     readonly printed: readonly string[],
   ) {
     super(message);
@@ -40,11 +40,11 @@ export class StepFailure extends Error {
 interface Followed {
   readonly instructions: readonly Instruction[];
   readonly plan: Plan;
-  /** Gets the names of the images that the engine pulled for the build. */
+  /** Collects the names of the images that the engine pulled for the build. */
   readonly pulled: string[];
 }
 
-/** Shows the answer of `POST /build` as it comes. Gives the ID of the image, or throws a StepFailure. */
+/** Shows the response of `POST /build` as it streams. Returns the image's ID, or throws a StepFailure. */
 export async function retell(
   answer: AsyncIterable<AnswerLine>,
   display: StepDisplay,
@@ -65,12 +65,12 @@ export async function retell(
       if (isOpen) display.end(message);
       throw new StepFailure(message, instructions[at]!, plan.names.get(at) ?? instructions[at]!.name, printed);
     }
-    // The classic builder gives errors in red.
+    // Strip the red colour in which the classic builder prints stderr.
     const lines = (rest + stream.replaceAll('\x1b[91m', '').replaceAll('\x1b[0m', '')).split('\n');
     rest = lines.pop()!;
     for (const line of lines) {
       const [, number, count] = /^Step (\d+)\/(\d+) : /.exec(line) ?? [];
-      // A command may print such a line, too.
+      // A command's own output may look like a step header, so the numbers are checked.
       if (Number(number) > at && Number(number) <= Number(count) && Number(count) <= instructions.length) {
         if (isOpen) display.end();
         at = Number(number) - 1;
@@ -102,7 +102,7 @@ const inBuildKitsWords = (why: string): string =>
       'process "$1" did not complete successfully: exit code: $2',
     );
 
-/** The last step. An engine with containerd's store says more. */
+/** Shows the final export step. An engine with containerd's image store prints more lines. */
 export function tellExport(display: StepDisplay, id: string, tags: readonly string[], containerd: boolean): void {
   display.begin('exporting to image');
   display.note('exporting layers');

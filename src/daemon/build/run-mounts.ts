@@ -12,19 +12,19 @@ import { secretIn } from './secrets';
 /** The options of `--mount=type=secret`. */
 interface SecretMount {
   readonly id: string;
-  /** The variable that gets the secret. */
+  /** The environment variable that receives the secret. */
   readonly env: string | undefined;
   readonly isRequired: boolean;
-  /** The owner and mode of its file; undefined where the variable alone has it. */
+  /** The owner and mode of the secret's file, or undefined if the secret is only a variable. */
   readonly facts: FileFacts | undefined;
 }
 
-/** A `--mount` of a RUN. */
+/** A `--mount` option of a RUN instruction. */
 export interface RunMount {
   readonly type: string;
   readonly target: string;
   readonly source: string;
-  /** The stage or image that has the source; without one, the context has it. */
+  /** The stage or image that contains the source, or undefined for the build context. */
   readonly from: string | undefined;
   readonly secret?: SecretMount;
 }
@@ -58,7 +58,10 @@ export function mountsOf({ flags }: Instruction, variables: ReadonlyMap<string, 
     });
 }
 
-/** Writes the files of a step's secrets, and gives their variables. Throws where a required one isn't among the `given` ones. */
+/**
+ * Writes the files of a step's secrets and returns their variables. Throws if a required secret is missing from
+ * `given`.
+ */
 export function showSecrets(mounts: readonly RunMount[], given: readonly TarEntry[], files: FileSystem): string[] {
   return mounts.flatMap(({ target, secret }) => {
     if (!secret) return [];
@@ -72,7 +75,10 @@ export function showSecrets(mounts: readonly RunMount[], given: readonly TarEntr
   });
 }
 
-/** The changes of a step without those in mounts that end with it. `before` has the links of the image before the step. */
+/**
+ * Returns a step's changes without those inside its bind and tmpfs mounts. `before` holds the image's links before the
+ * step.
+ */
 export function outside(
   mounts: readonly RunMount[],
   { files = {}, folders = [], links, facts = {} }: StoredFiles,

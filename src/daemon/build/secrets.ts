@@ -2,19 +2,19 @@ import { isAtOrBelow } from '../../formats/paths';
 import type { TarEntry } from '../../unix/archive/tar';
 
 /**
- * The secrets of a build travel in a folder of its archive, which no instruction sees. Only clients that know a simulated engine
- * send it. Without the folder, the builder can't know which secrets the user has.
+ * The folder of the context archive that carries a build's secrets, hidden from instructions. Only clients that detect
+ * a simulated engine send it; without it the builder can't know which secrets the user has.
  */
 const folder = '.dockerfile.secrets';
 
-/** BuildKit takes no secret with more bytes. */
+/** BuildKit's size limit for a secret, in bytes. */
 export const longestSecret = 500 * 1_024;
 
 const nameOf = (id: string): string => `${folder}/id-${encodeURIComponent(id)}`;
 
 export const isOfSecrets = ({ name }: TarEntry): boolean => isAtOrBelow(name, folder);
 
-/** The entries of a context, with the secrets of these IDs. */
+/** Adds secrets, keyed by ID, to the entries of a build context. */
 export function withSecrets(entries: readonly TarEntry[], secrets: ReadonlyMap<string, Uint8Array>): TarEntry[] {
   return [
     ...entries.filter((entry) => !isOfSecrets(entry)),

@@ -1,4 +1,4 @@
-// The part of its context that a build uses.
+// Finds the files of a context that a build uses.
 
 import { IgnoreList } from '../../formats/ignore-list';
 import type { TarEntry } from '../../unix/archive/tar';
@@ -7,7 +7,7 @@ import { pairs, wordOf, writtenWords } from '../images/words';
 import type { Instruction } from './dockerfile';
 import { jsonWords, readInstruction } from './dockerfile';
 
-/** The paths of the context that an instruction names, with their quotes and variables. */
+/** Returns the context paths that an instruction names, with quotes and variables unexpanded. */
 export function writtenSources({ name, flags, text }: Instruction): readonly string[] {
   if (name === 'ADD' || name === 'COPY')
     return flags.some(([flag]) => flag === 'from') ? [] : (jsonWords(text) ?? text.split(/\s+/)).slice(0, -1);
@@ -16,7 +16,10 @@ export function writtenSources({ name, flags, text }: Instruction): readonly str
     .map(([, value]) => /(?:^|,)(?:source|src)=([^,]*)/i.exec(value)?.[1] ?? '.');
 }
 
-/** Patterns for the paths that a Dockerfile uses. A variable of a base image or of the platform becomes `*`. */
+/**
+ * Returns patterns for the context paths that a Dockerfile uses. A variable of a base image or of the platform becomes
+ * `*`.
+ */
 export function contextSources(
   instructions: readonly Instruction[],
   args: Readonly<Record<string, unknown>>,
@@ -27,7 +30,7 @@ export function contextSources(
     const { name, text, line } = instruction;
     const later = (trigger: string) => (/^from\b/i.test(trigger) ? [] : sourcesOf(readInstruction(trigger, line)));
     if (name === 'FROM') return triggersOf(wordOf(text, variables).split(/\s/)[0]!).flatMap(later);
-    // A later stage may begin with this one.
+    // An ONBUILD trigger runs if a later stage is based on this stage.
     if (name === 'ONBUILD')
       return instructions.some((one) => one.name === 'FROM' && one.line > line) ? later(text) : [];
     if (name === 'ENV') for (const pair of pairs(text, variables)) variables.set(...pair);
@@ -42,10 +45,10 @@ export function contextSources(
   return instructions.flatMap(sourcesOf);
 }
 
-/** Linux follows so many links in a path. */
+/** The most symbolic links that Linux follows in one path. */
 const mostLinks = 40;
 
-/** The entries at or below these patterns, those that their links lead to, and the folders on the way. */
+/** Returns the entries at or below these patterns, the targets of their links, and their parent folders. */
 export function usedEntries<T extends TarEntry>(entries: readonly T[], sources: readonly string[]): readonly T[] {
   const used = new Set<T>();
   const seen = new Set<string>();

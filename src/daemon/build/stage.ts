@@ -10,7 +10,7 @@ import { instructionsOf } from '../images/instructions';
 import { isFromRegistry } from '../images/layers';
 import { variablesOf } from '../images/words';
 
-/** The image without anything. */
+/** The empty image of `FROM scratch`. */
 export const scratch: ImageDefinition = {
   name: 'scratch',
   base: 'scratch',
@@ -21,7 +21,7 @@ export const scratch: ImageDefinition = {
   servers: {},
 };
 
-/** An image that was not built here came in one step. */
+/** Returns the history of an image that wasn't built here, as a single step. */
 export function stepsOf(image: LocalImage | undefined): readonly BuildStep[] {
   if (!image) return [];
   const { command = [], size, created } = image.definition;
@@ -33,25 +33,27 @@ export function filesOf(image: ImageDefinition): FileSystem {
   return new FileSystem(layersOf(image));
 }
 
-/** A stage of a build. */
 export interface Stage {
   readonly name: string;
-  /** The image as far as it is made. */
+  /** The image after the steps so far. */
   image: ImageDefinition;
-  /** The image or stage that it was made from. */
+  /** The image or stage that FROM names. */
   readonly base: ImageDefinition;
-  /** ID of the last step. */
+  /** The ID of the stage's last step. */
   id: string;
-  /** Programs and archives with results that the simulation doesn't know: the image may have files that are missing here. */
+  /**
+   * Programs and archives whose results the simulation doesn't know. The real image may have files that are missing
+   * here.
+   */
   readonly guessed: Set<string>;
-  /** Arguments that are declared here, with their values. */
+  /** The ARGs declared in this stage, with their values. */
   readonly args: Map<string, string>;
   hasCommand: boolean;
-  /** Its base, or a stage that it copied from, may have files and users that are missing here. */
+  /** True if the base, or a stage that was copied from, may have files and users that the simulation lacks. */
   hasGaps: boolean;
 }
 
-/** The place of a stage that the build doesn't need. */
+/** Returns a placeholder for a stage that the build doesn't need. */
 export const leftOut = (): Stage => ({
   name: '',
   image: scratch,
@@ -65,15 +67,15 @@ export const leftOut = (): Stage => ({
 
 const plainImages = /^(?:alpine|busybox|debian|eclipse-temurin|golang|node|openjdk|python|ubuntu)(?::|$)/;
 
-/** Whether the simulation knows an image's files, other than those of its packages and libraries. */
+/** Returns true if the simulation knows an image's files, apart from those of its packages and libraries. */
 export const isListed = ({ anyTool, complete, name, servers }: ImageDefinition): boolean =>
   servers ? complete === true : !anyTool && plainImages.test(name);
 
-/** Whether that holds for a stage: of the programs that aren't simulated, it ran only installers. */
+/** Returns true if a stage's files are known: the only unsimulated programs that it ran were installers. */
 const isComplete = ({ guessed, hasGaps }: Stage): boolean =>
   !hasGaps && [...guessed].every((source) => source === ofPackages || source.endsWith(' install'));
 
-/** A stage's image, marked as complete where the stage is. The mark of its base doesn't count. */
+/** Returns a stage's image, marked as complete if the stage's files are known. The base image's mark is dropped. */
 export function withCompleteness(stage: Stage): ImageDefinition {
   const { complete: _, ...rest } = stage.image;
   return isComplete(stage) ? { ...rest, complete: true } : rest;
@@ -81,13 +83,19 @@ export function withCompleteness(stage: Stage): ImageDefinition {
 
 export const shellOf = ({ image: { shell = ['/bin/sh', '-c'] } }: Stage) => shell;
 
-/** The variables that a step sees. Of an ARG and an ENV with one name, BuildKit takes the later one, and the classic builder the ENV. */
+/**
+ * Returns the variables that a step sees. If an ARG and an ENV share a name, BuildKit uses the later one and the
+ * classic builder the ENV.
+ */
 export function variablesIn({ args, image }: Stage, isBuildKit: boolean): Map<string, string> {
   const env = variablesOf(image.env);
   return new Map(isBuildKit ? [...env, ...args] : [...args, ...env]);
 }
 
-/** BuildKit takes a name that the image lacks for root. Only a plain system without packages is sure to lack one. */
+/**
+ * Replaces unknown names in an owner with root, as BuildKit does. Only a plain base system without packages is sure to
+ * lack a name.
+ */
 export function knownOwner(owner: string | undefined, { base, guessed }: Stage, files: FileSystem) {
   if (!owner || guessed.size > 0 || base.steps || !/^(?:alpine|busybox|debian)(?::|$)/.test(base.name)) return owner;
   const known = (name: string, at: number) =>
@@ -95,14 +103,17 @@ export function knownOwner(owner: string | undefined, { base, guessed }: Stage, 
   return owner.split(':').map(known).join(':');
 }
 
-/** The numbers that `--chown` or USER mean for files. A user's number alone is the group's as well. */
+/** Resolves `--chown` or USER to numeric IDs. A numeric user without a group is also the group. */
 export function ownerOf(owner: string | undefined, files: FileSystem): FileFacts {
   if (!owner) return {};
   const [user = '', group = /^\d+$/.test(user) ? user : undefined] = owner.split(':');
   return { uid: userID(files, user || '0'), gid: groupID(files, user, group) };
 }
 
-/** A replay gives the image its recorded ID, as later requests name it. A shared journal has other files and arguments. */
+/**
+ * Gives the image its recorded ID during a replay, since later requests refer to it and a shared journal has different
+ * files and arguments.
+ */
 export function keepId(stage: Stage, purpose: string, sim: Simulation): void {
   const { given } = sim.random;
   const id = given.recorded(purpose) ?? '';

@@ -4,7 +4,7 @@ import { scriptFolder } from '../../swarmscope/sh/testing/run';
 const { run } = scriptFolder();
 let projects = 0;
 
-/** Builds the image `app` of some files, and runs a script. */
+/** Builds the image `app` from the files, then runs a script. */
 async function built(files: Readonly<Record<string, string>>, script: string): Promise<string> {
   const writes = Object.entries(files).map(([name, text]) => `cat > ${name} <<'END'\n${text}\nEND`);
   const { out } = await run(`mkdir p${++projects}; cd p${projects}\n${writes.join('\n')}

@@ -13,7 +13,7 @@ import type { Instruction } from './dockerfile';
 import { refusal } from './dockerfile';
 import type { Stage } from './stage';
 
-/** A stage or image that a step takes files from. */
+/** A stage or image that a step copies files from. */
 export interface Source {
   readonly files: FileSystem;
   readonly image: ImageDefinition;
@@ -28,11 +28,14 @@ const libraryFolder =
 const variableOf = ({ env }: ImageDefinition, name: string): string | undefined =>
   env?.find((pair) => pair.startsWith(`${name}=`))?.slice(name.length + 1);
 
-/** The folder of an image's Java; undefined where it has none. */
+/** Returns an image's Java home, or undefined if it has no Java. */
 const javaHomeOf = (image: ImageDefinition): string | undefined =>
   contentsOf(image).tools.has('java') ? (variableOf(image, 'JAVA_HOME') ?? '/opt/java/openjdk') : undefined;
 
-/** The programs that an image gets with paths of another stage: a runtime of Java, uv's Python, and those of Python's packages. */
+/**
+ * Returns the programs that an image gains by copying paths from another stage: a Java runtime, uv's Python, and the
+ * programs of Python packages.
+ */
 export function broughtTools({ image, guessed }: Source, paths: readonly string[], to: ImageDefinition): string[] {
   const takes = (folder: string) => paths.some((path) => isAtOrBelow(folder, normalizePath(path)));
   const java = javaHomeOf(image);
@@ -46,7 +49,7 @@ export function broughtTools({ image, guessed }: Source, paths: readonly string[
   ];
 }
 
-/** Makes the files that programs of a stage would have made, had they been simulated. Their contents aren't known. */
+/** Creates placeholders for the files that a stage's unsimulated programs would have produced. */
 export function supply(
   missing: readonly string[],
   to: {
@@ -59,7 +62,7 @@ export function supply(
     readonly stage: Stage;
   },
 ): void {
-  // Files that aren't known may bring any program to an image without tools.
+  // Unknown files may add any program to a distroless image.
   if (missing.length > 0 && to.source && isDistroless(to.stage.image.madeFrom))
     to.stage.image = { ...to.stage.image, anyTool: true };
   for (const path of missing) {
@@ -82,7 +85,7 @@ export function supply(
     }
     const place = normalizePath(to.target, to.workingDir);
     const isFolder = /(?:^|\/)\.?$/.test(to.target) || to.files.isFolder(place);
-    // Builds leave a folder of pages or modules, or a program.
+    // A build's output is either a folder of pages or modules, or a program.
     if (
       /^(?:build|cli-plugins|dist|include|libexec|node_modules|out|public|publish|site-packages|target|\.venv|venv|_site|www|static)?$/.test(
         tool,

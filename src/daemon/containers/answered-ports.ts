@@ -4,19 +4,25 @@ import type { Behaviour } from '../images/definition';
 import type { Wire } from '../wire';
 import type { Container } from './container';
 
-/** Variables that say where the program itself listens. */
+/** Matches variables that set the port on which the program itself listens. */
 const ownPort =
   /^(?:(?:APP|HTTP|LISTEN|NODE|SERVER|WEB)_)?PORT$|^ASPNETCORE_(?:URLS|HTTPS?_PORTS)$|(?<!ADVERTISED_)LISTENERS?$/i;
-/** Variables with which described images say it: `GF_SERVER_HTTP_PORT`, `PGADMIN_LISTEN_PORT`, `REGISTRY_HTTP_ADDR`. */
+/**
+ * Matches the port variables of catalogue images, such as `GF_SERVER_HTTP_PORT`, `PGADMIN_LISTEN_PORT` or
+ * `REGISTRY_HTTP_ADDR`.
+ */
 const describedPort =
   /(?:^|_)(?:HTTPS?|JETTY|LISTEN|ROCKET|SERVER|TCP|UI|WEB|WEBUI)_+PORT$|_HTTP_ADDR$|^(?:WHOAMI_PORT_NUMBER|PGPORT|MYSQL_TCP_PORT)$/i;
-/** Variables that may say it, too. */
+/** Matches variables that might contain a listening port. */
 const anyPort = /port|listen|bind|addr|url/i;
 const flag = /^--?(?:(?:http|server|listen|web)[-_.]?)?(?:port|p|bind|b|listen|listen-address|address|addr)$/i;
 
 const numbersIn = (text: string): number[] => (text.match(/(?<![\d.])\d{2,5}(?![\d.])/g) ?? []).map(Number);
 
-/** Ports that a container is told to listen on: `surely` by variables and flags that mean nothing else. */
+/**
+ * Returns the ports that a container is configured to listen on. With `surely`, only unambiguous variables and flags
+ * count.
+ */
 export function toldPorts({ config, argv, definition }: Container, surely: boolean): number[] {
   const own = `${toolName(definition.name)}_port`.toUpperCase();
   const isDescribed = !definition.unknown;
@@ -36,7 +42,7 @@ export function toldPorts({ config, argv, definition }: Container, surely: boole
   return [...env, ...words];
 }
 
-/** Ports that a container's own health check asks of the container. */
+/** Returns the ports of a container that its own health check connects to. */
 function checkedPorts({ config }: Container): number[] {
   const test = (config.Healthcheck?.Test ?? []).join(' ');
   const named = [...test.matchAll(/(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[?::1\]?)[:/ ]+(\d{2,5})\b/g)].map(
@@ -47,10 +53,10 @@ function checkedPorts({ config }: Container): number[] {
 }
 
 /**
- * Whether a container's server answers on a TCP port. One that nobody described answers where its stack expects it: on
- * published and exposed ports, on those that its settings name, that its health check asks, and that other services and
- * labels name; where nothing of its own tells a port, also on that of a proxy's settings (`isConfigured`). A check that
- * contradicts the rest of the file asks a port that nothing listens on.
+ * Returns true if a container's server answers on a TCP port. The server of an unknown image answers wherever its stack
+ * expects it: on published and exposed ports, and on ports named by its settings, its health check, labels or other
+ * services. If it names no port itself, it also answers on the port in a proxy's settings (`isConfigured`). Nothing
+ * listens on a health check's port that contradicts the rest of the file.
  */
 export function answersOn(
   container: Container,

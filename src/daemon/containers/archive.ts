@@ -16,15 +16,15 @@ import type { Container } from './container';
 import { nameFiles } from './made-files';
 import { groupID, userID } from './users';
 
-/** What `X-Docker-Container-Path-Stat` says of a path. */
+/** The content of the `X-Docker-Container-Path-Stat` header. */
 export interface PathStat {
-  /** The last part of the path; `.` for one that ends in `/.`. */
+  /** The path's last segment, or `.` if the path ends in `/.`. */
   readonly name: string;
   readonly size: number;
-  /** As Go's os.FileMode: permission bits, and a high bit for a folder or a link. */
+  /** The mode as Go's os.FileMode: permission bits, and a high bit for a folder or a link. */
   readonly mode: number;
   readonly time: Micros;
-  /** Where a symbolic link leads in the end; empty for all else. */
+  /** The final target of a symbolic link, or empty for other files. */
   readonly linkTarget: string;
 }
 
@@ -36,10 +36,10 @@ function missing(path: string, reference: string): DaemonError {
   return new DaemonError('not found', `Could not find the file ${path} in container ${reference}`);
 }
 
-/** A path that ends in `/` or `/.` means a folder, and what a link leads to instead of the link. */
+/** A path that ends in `/` or `/.` names a folder, and a link there is followed. */
 const meansFolder = (path: string): boolean => /(?:^|\/)\.?$/.test(path);
 
-/** The place that a path means. Links on the way are followed; the last part is looked at as it is. */
+/** Resolves the links in a path, except in its last segment. */
 function placeOf(files: FileSystem, path: string): string {
   const place = normalizePath(path);
   if (meansFolder(path)) return files.resolve(place);
@@ -47,13 +47,19 @@ function placeOf(files: FileSystem, path: string): string {
   return `${folder === '/' ? '' : folder}/${nameOf(place)}`;
 }
 
-/** The files that a copy from or to a path sees. The engine doesn't mount a tmpfs for it, so a file put there stays hidden. */
+/**
+ * Returns the file system that `docker cp` sees at a path. The engine doesn't mount a tmpfs for it, so a file copied
+ * there stays hidden.
+ */
 export function filesForCopy(container: Container, files: FileSystem, path: string): FileSystem {
   const mount = mountAt(container.mounts, files.resolve(normalizePath(path)));
   return mount?.type === 'tmpfs' ? ownLayerOf(container, files) : files;
 }
 
-/** What is at a path. `reference` is the container as the client named it. Throws 404, and 500 for a file that is taken for a folder. */
+/**
+ * Returns a path's metadata. `reference` is the client's name for the container. Throws 404, or 500 if a file is
+ * addressed as a folder.
+ */
 export function statPath(container: Container, files: FileSystem, path: string, reference: string): PathStat {
   const place = placeOf(files, path);
   const stat = files.stat(place, true);
@@ -75,7 +81,7 @@ export function statPath(container: Container, files: FileSystem, path: string, 
   return { ...base, size: stat.size, mode: stat.mode & 0o777 };
 }
 
-/** A file or link, or a folder with all in it, as an archive whose names begin with the last part of the path. */
+/** Packs a file, link or whole folder into a tar archive whose names begin with the path's last segment. */
 export function readArchive(
   container: Container,
   files: FileSystem,
@@ -84,9 +90,9 @@ export function readArchive(
 ): Uint8Array | FarBytes {
   const { time, name } = statPath(container, files, path, reference);
   const place = placeOf(files, path);
-  // The names in the root folder begin with a slash, and not with two.
+  // Names in the root folder begin with one slash, not two.
   const top = name === '/' ? '' : name;
-  // The engine doesn't mount secrets and configs for a copy, so it finds the empty files below them.
+  // The engine doesn't mount secrets and configs for `docker cp`, so it finds their empty mount points.
   const given = new Set([...(container.task?.files?.keys() ?? [])].map((one) => files.resolve(one)));
   const entries = [...entriesOf(files, place, top, Math.floor(time / second))];
   return farTar(
@@ -96,7 +102,7 @@ export function readArchive(
   );
 }
 
-/** The file system of a container, without what is mounted into it. */
+/** Packs a container's file system, without its mounts, into a tar archive. */
 export function exportArchive(container: Container, seen: FileSystem): Uint8Array | FarBytes {
   const files = ownLayerOf(container, seen);
   for (const path of ['/.dockerenv', ...nameFiles]) files.write(path, '');
@@ -110,7 +116,7 @@ export function exportArchive(container: Container, seen: FileSystem): Uint8Arra
   );
 }
 
-/** Links are packed as links: what they lead to may be the folder that they are in. */
+/** Yields a path's tar entries. Links aren't followed, since a link may point to its own folder. */
 function* entriesOf(files: FileSystem, place: string, name: string, born: number): Iterable<TarEntry> {
   const stat = files.stat(place, true);
   const time = Math.floor((stat?.modified ?? 0) / second) || born;
@@ -131,8 +137,8 @@ function* entriesOf(files: FileSystem, place: string, name: string, born: number
 }
 
 /**
- * Puts an archive's files and folders under a folder of a container; with `asUser` all of them belong to its user. Throws 404
- * when there is no such place, 403 where nothing can be written, 500 for what is no archive; then nothing was written.
+ * Extracts an archive into a container's folder. With `asUser`, the container's user owns the files. Throws before
+ * writing: 404 for a missing folder, 403 for a read-only one, 500 for an invalid archive.
  */
 export function writeArchive(
   container: Container,
@@ -147,7 +153,7 @@ export function writeArchive(
   },
 ): void {
   const folder = files.resolve(normalizePath(path));
-  // The kernel shows its own files there, and hides those that the engine writes.
+  // The kernel's mounts hide any files that the engine writes to these folders.
   if (['/dev', '/proc', '/sys'].includes(folder)) return;
   const { mode } = statPath(container, files, meansFolder(path) ? path : folder, options.reference);
   if (mode < folderBit) throw new DaemonError('system', 'extraction point is not a directory');
@@ -182,10 +188,10 @@ export function writeArchive(
   }
   try {
     for (const { entry, place } of targets) {
-      // The folder that takes the files keeps its owner and mode.
+      // The target folder keeps its owner and mode.
       if (place === folder && entry.kind === 'folder') continue;
       const there = files.stat(place, true);
-      // Links are not followed: they make room, as does all that is of another kind.
+      // An existing link is replaced instead of followed, and so is an entry of another kind.
       if (there && (there.kind === 'link' || there.kind !== entry.kind)) files.remove(place);
       if (entry.kind === 'link') {
         files.link(place, entry.target ?? '');

@@ -6,7 +6,10 @@ import { guestNamed, guestOf } from '../installed-guests';
 import type { Container, StartedServer } from './container';
 import { say } from './server-log';
 
-/** Whether a server that starts takes the place of an earlier one. Several of Redis and of applications run side by side. */
+/**
+ * Returns true if a starting server replaces an earlier one. Several Redis servers or applications can run side by
+ * side.
+ */
 function replaces(next: StartedServer, earlier: StartedServer): boolean {
   const { site } = next.behaviour;
   if (!earlier.isBehind) return !next.isBehind;
@@ -14,19 +17,22 @@ function replaces(next: StartedServer, earlier: StartedServer): boolean {
   return !earlier.end && next.argv?.join(' ') === earlier.argv?.join(' ');
 }
 
-/** Adds a server that a shell has started. Those in the background go on beside it, and the one in front stays the last. */
+/**
+ * Registers a server that a shell has started. Background servers keep running, and the foreground server stays last in
+ * the list.
+ */
 export function addServer(container: Container, server: StartedServer): void {
   const all = [...(container.shellServers ?? []).filter((one) => !replaces(server, one)), server];
   container.shellServers = all.sort((a, b) => Number(!a.isBehind) - Number(!b.isBehind));
 }
 
-/** Ends a server in the background. */
+/** Ends a background server. */
 export function endServer(container: Container, server: StartedServer, code = 0): void {
   container.shellServers = container.shellServers?.filter((one) => one !== server);
   server.end?.(code);
 }
 
-/** Gives a signal to a server that a shell has started; false when the signal has its usual effect. */
+/** Delivers a signal to a server that a shell has started. Returns false if the signal has its default effect. */
 function hears(container: Container, server: StartedServer, process: Process, number: number): boolean {
   const { onTerm } = server.behaviour;
   const guest = guestOf(server.behaviour);
@@ -36,7 +42,7 @@ function hears(container: Container, server: StartedServer, process: Process, nu
     return true;
   }
   if (onTerm === 'ignored' || ![2, 3, 15].includes(number)) return false;
-  // The last lines of an image's server name the signal with which Docker stops it.
+  // The server's shutdown log names the image's stop signal, so it is printed only for that signal.
   const usual = container.definition.stopSignal ?? 'SIGTERM';
   if (usual === (number === 2 ? 'SIGINT' : number === 3 ? 'SIGQUIT' : 'SIGTERM'))
     say(container, server.behaviour, 'stopLogs', process);
@@ -45,7 +51,10 @@ function hears(container: Container, server: StartedServer, process: Process, nu
   return true;
 }
 
-/** Runs a server as a shell's child, with that child's variables, output and signals. Its end closes its own ports and leaves the container running. */
+/**
+ * Runs a server as a shell's child, with that child's variables, output and signals. When the server ends, its ports
+ * close and the container keeps running.
+ */
 export const asChild = (container: Container, server: StartedServer, program: Program): Program =>
   function* (job) {
     let code: number | undefined;
@@ -72,7 +81,7 @@ export const asChild = (container: Container, server: StartedServer, program: Pr
     return code ?? 137;
   };
 
-/** Tells a container's servers that they end, because it `isAsked` to or all of a sudden. */
+/** Notifies a container's servers that they end: gracefully if `isAsked`, otherwise abruptly. */
 export function endSite(container: Container, isAsked: boolean): void {
   const { files, shellServers, definition } = container;
   for (const started of (files && (shellServers ?? [undefined])) ?? []) {

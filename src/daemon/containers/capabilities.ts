@@ -1,6 +1,6 @@
 import type { HostConfig } from '../../api';
 
-/** The kernel's capabilities in the order of its numbers for them. */
+/** The kernel's capabilities, ordered by their numbers. */
 export const capabilities =
   'CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE NET_BIND_SERVICE NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE SYS_PACCT SYS_ADMIN SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG MKNOD LEASE AUDIT_WRITE AUDIT_CONTROL SETFCAP MAC_OVERRIDE MAC_ADMIN SYSLOG WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE'.split(
     ' ',
@@ -14,7 +14,7 @@ const usual = new Set(
 const named = (list: unknown) =>
   new Set(((list as readonly string[] | null | undefined) ?? []).map((one) => one.toUpperCase().replace(/^CAP_/, '')));
 
-/** Whether root has a capability in a container. */
+/** Returns true if root has a capability in a container. */
 export function hasCapability({ CapAdd, CapDrop, Privileged }: HostConfig, name: string): boolean {
   const [added, dropped] = [named(CapAdd), named(CapDrop)];
   return (
@@ -24,7 +24,7 @@ export function hasCapability({ CapAdd, CapDrop, Privileged }: HostConfig, name:
   );
 }
 
-/** Lines of `/proc/PID/status` about what a process of a container may do (recorded). */
+/** Returns the capability lines of `/proc/PID/status` for a container's process (recorded). */
 export function capabilityLines(config: HostConfig, isRoot: boolean): string {
   const { SecurityOpt } = config;
   const bits = capabilities.reduce((sum, name, index) => sum + (hasCapability(config, name) ? 2 ** index : 0), 0);

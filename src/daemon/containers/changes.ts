@@ -4,7 +4,9 @@ import type { ImageDefinition } from '../images/definition';
 import type { Container } from './container';
 import { isMemory, nameFiles } from './made-files';
 
-/** A container's own layer over its image: what it wrote, and the empty files and folders that the runtime made for its mounts. */
+/**
+ * Returns a container's writable layer: the files that it wrote, and the empty mount points that the runtime created.
+ */
 export function ownLayerOf({ definition, mounts, task, startedAt }: Container, files: FileSystem): FileSystem {
   const layer = new FileSystem(layersOf(definition));
   layer.restore(files.state());
@@ -20,13 +22,16 @@ export function ownLayerOf({ definition, mounts, task, startedAt }: Container, f
   return layer;
 }
 
-/** What became of a path: 0 changed, 1 added, 2 deleted. */
+/** A change as `docker diff` lists it: 0 is modified, 1 added, 2 deleted. */
 export interface PathChange {
   readonly Path: string;
   readonly Kind: 0 | 1 | 2;
 }
 
-/** How a container's files differ from its image's, by path, and with `image` in owner, mode and time too; folders around a change are changed themselves. */
+/**
+ * Lists how a container's files differ from its image's, sorted by path. With `image`, owner, mode and time count too.
+ * The parents of a change count as changed.
+ */
 export function changesOf(files: FileSystem, image?: ImageDefinition): PathChange[] {
   const changes = new Map<string, PathChange['Kind']>();
   const around = (path: string): void => {
@@ -62,7 +67,7 @@ export function changesOf(files: FileSystem, image?: ImageDefinition): PathChang
   return [...changes].map(([Path, Kind]) => ({ Path, Kind })).sort((a, b) => (a.Path < b.Path ? -1 : 1));
 }
 
-/** What was taken away: the highest folder that went with a path, or the path. */
+/** Returns the topmost folder that was deleted along with a path, or the path itself. */
 function removedTop(files: FileSystem, path: string): string {
   let top = path;
   for (let end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {

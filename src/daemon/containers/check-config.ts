@@ -5,7 +5,7 @@ import { signalNumber } from './signals';
 const leastTime = 1_000_000;
 const durations = ['Interval', 'Timeout', 'StartPeriod', 'StartInterval'] as const;
 
-/** Refuses what a container's own part of a request cannot have, in the engine's order (API-41). */
+/** Validates a container's `Config`, in the same order as the engine (API-41). */
 export function checkConfig(config: ContainerConfig, profile: Profile): void {
   const { WorkingDir: folder, StopSignal: signal, Env: env, Healthcheck: health } = config;
   if (folder && !folder.startsWith('/'))
@@ -27,7 +27,7 @@ function checkHealth(health: HealthConfig, { healthStartInterval }: Profile): vo
   }
 }
 
-/** Refuses names of hosts and ports that are none. `zero`: whether a container may have port 0. */
+/** Throws for invalid extra hosts and port bindings. `zero` allows container port 0. */
 export function checkHostsAndPorts({ ExtraHosts: hosts, PortBindings: ports }: HostConfig, zero: boolean): void {
   for (const line of hosts ?? []) {
     const colon = line.indexOf(':');

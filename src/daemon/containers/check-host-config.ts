@@ -11,7 +11,7 @@ const knownCapabilities = new Set(['ALL', ...capabilities]);
 const runtimes = new Set(['', 'runc', 'io.containerd.runc.v2', 'io.containerd.runtime.v1.linux']);
 const restartPolicies = new Set(['', 'no', 'always', 'on-failure', 'unless-stopped']);
 
-/** Refuses settings of a new container that cannot be, in the order and with the words of the engine. */
+/** Validates a new container's `HostConfig`, in the engine's order and with its messages. */
 export function checkHostConfig(hostConfig: HostConfig, host: CheckHost): void {
   const { oldWords, checksEarly, readsAddresses } = host.profile;
   const restarts = hostConfig.RestartPolicy?.Name && hostConfig.RestartPolicy.Name !== 'no';
@@ -42,7 +42,7 @@ export function isIpcMode(mode: unknown): boolean {
   return /^(?:|none|private|host|shareable|container:.*)$/s.test(String(mode ?? ''));
 }
 
-/** Namespaces of other containers and of the host; the older engine looks at them when it starts the container. */
+/** Validates the IPC, PID and UTS modes. The older engine checks them only when it starts the container. */
 function checkNamespaces({ IpcMode, PidMode, UTSMode }: HostConfig): void {
   if (!isIpcMode(IpcMode)) throw invalid(`invalid IPC mode: ${IpcMode}`);
   const pid = String(PidMode ?? '');
@@ -51,13 +51,13 @@ function checkNamespaces({ IpcMode, PidMode, UTSMode }: HostConfig): void {
   if (uts !== '' && uts !== 'host') throw invalid(`invalid UTS mode: ${uts}`);
 }
 
-/** Refuses what other containers are asked for and are not there for. */
+/** Throws if a namespace mode or a link refers to a container that doesn't exist. */
 export function checkNeighbours(hostConfig: HostConfig, find: (reference: string) => Container | undefined): void {
   for (const mode of [hostConfig.IpcMode, hostConfig.PidMode]) {
     const [kind, other = ''] = String(mode ?? '').split(/:(.*)/s);
     if (kind === 'container' && !find(other)) throw invalid(`No such container: ${other}`);
   }
-  // On a user's network a link is but a name, for somebody who may come later or from another machine (DISC-58).
+  // On a user-defined network a link is only an alias, and its target may start later or on another machine (DISC-58).
   const mode = hostConfig.NetworkMode || 'default';
   if (!['default', 'bridge', 'host', 'none'].includes(mode) && !mode.startsWith('container:')) return;
   for (const link of hostConfig.Links ?? []) {
@@ -69,7 +69,7 @@ export function checkNeighbours(hostConfig: HostConfig, find: (reference: string
   }
 }
 
-/** Throws 400 for a policy that is none. */
+/** Throws 400 for an invalid restart policy. */
 export function checkRestartPolicy(policy: HostConfig['RestartPolicy'], old: boolean): void {
   const { Name: name = '', MaximumRetryCount: retries = 0 } = policy ?? {};
   if (!restartPolicies.has(name)) {
@@ -104,17 +104,20 @@ function checkCapabilities(hostConfig: HostConfig): void {
   }
 }
 
-/** The settings as the engine keeps them: with swap of the same size as the memory, and links in their short form. */
+/**
+ * Normalises a `HostConfig` as the engine stores it: swap defaults to the size of the memory, and links get their short
+ * form.
+ */
 export function completeHostConfig(hostConfig: HostConfig): HostConfig {
   const { Memory: memory = 0, Links } = hostConfig;
   const swap = memory > 0 && !hostConfig.MemorySwap;
   const long = Links?.some((link) => link.startsWith('/')) ?? false;
   const { IpcMode, PidMode, Privileged, SecurityOpt } = hostConfig;
   const options = (SecurityOpt as readonly string[] | null | undefined) ?? [];
-  // Nothing keeps a container from the host's processes that is to see them.
+  // Docker disables SELinux labels for a container that is privileged or shares the host's IPC or PID namespace.
   const bare = Privileged === true || IpcMode === 'host' || PidMode === 'host';
   const unlabelled = bare && !options.some((option) => option.split('=')[0] === 'label');
-  // Most containers share what they were asked to have.
+  // Most containers need no change, and share the requested object.
   if (!swap && !long && !unlabelled) return hostConfig;
   const complete = completed.get(hostConfig) ?? {
     ...hostConfig,
@@ -126,10 +129,12 @@ export function completeHostConfig(hostConfig: HostConfig): HostConfig {
   return complete;
 }
 
-/** The tasks of a service ask with the same object, and share the answer. */
+/** Caches the results, since the tasks of a service all pass the same `HostConfig`. */
 const completed = new WeakMap<HostConfig, HostConfig>();
 
-/** `/db:/web/store`, which an engine shows, is `db:store`; clients that compare with what is there send it back so. */
+/**
+ * Converts a link such as `/db:/web/store` to `db:store`. Inspect shows the long form, and some clients send it back.
+ */
 function shortLink(link: string): string {
   return link.replace(/^\/([^:]*):(?:.*\/)?/, '$1:');
 }

@@ -1,18 +1,18 @@
 import { invalid } from '../../api/errors';
 import { goQuote } from '../../template/literals';
 
-/** `HostConfig.LogConfig`: how a container's output is kept. */
+/** `HostConfig.LogConfig`: a container's logging driver and its options. */
 export interface LogConfig {
   readonly Type?: string;
   readonly Config?: Readonly<Record<string, string>> | null;
 }
 
 const attributes = ['env', 'env-regex', 'labels', 'labels-regex', 'tag'];
-/** What each driver takes. */
+/** The options that every logging driver accepts. */
 const ofAll = ['mode', 'max-buffer-size'];
 const files = ['max-file', 'max-size', 'compress'];
 
-/** Options of each driver of the engine; undefined: they are not looked at here. */
+/** The options of each built-in logging driver, or undefined if they aren't checked. */
 const options: Readonly<Record<string, readonly string[] | undefined>> = {
   'json-file': [...files, ...attributes],
   local: files,
@@ -36,7 +36,7 @@ const options: Readonly<Record<string, readonly string[] | undefined>> = {
   logentries: undefined,
 };
 
-/** Refuses a way of logging that the node does not have, and options that it does not know. */
+/** Throws for a logging driver that the node lacks, and for options that the driver doesn't know. */
 export function checkLogConfig(
   config: LogConfig | undefined,
   plugins: ReadonlySet<string>,

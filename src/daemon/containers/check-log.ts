@@ -1,13 +1,14 @@
-// The lines that a web server logs for its container's health checks. Checks that repeat are kept as rows, and become lines when the log is read.
+// Stores the lines that a web server logs for its container's health checks. Repeated checks are compressed into rows,
+// which are expanded when the log is read.
 import type { Micros } from '../../sim';
 import { timestamp } from '../../sim';
 import { logTime, pythonTime } from '../../unix/log-time';
 import type { Chunk, LogQuery } from './log-buffer';
 
-/** The server's lines for one check. Marks stand for the times in it. */
+/** The lines that a server logs for one health check, with placeholders for timestamps. */
 export type CheckWrites = readonly Omit<Chunk, 'time'>[];
 
-/** Checks with the same lines, at equal distances from `time` on. */
+/** A run of health checks that logged the same lines, one every `period` from `time` on. */
 export interface CheckRow {
   readonly time: Micros;
   readonly period: Micros;
@@ -20,7 +21,7 @@ export interface Clock {
   after(delay: Micros, run: () => void): { cancel(): void };
 }
 
-/** The forms in which logs show the time, each with its mark. */
+/** The timestamp formats of logs, each with its placeholder. */
 const forms: readonly (readonly [mark: string, shown: (time: Micros) => string])[] = [
   ['\u0001', logTime],
   ['\u0002', (time) => timestamp(time).slice(0, 19)],
@@ -29,7 +30,7 @@ const forms: readonly (readonly [mark: string, shown: (time: Micros) => string])
   ['\u0005', pythonTime],
 ];
 
-/** A text with marks in place of the time at which it was written. */
+/** Replaces the timestamps of `time` in a text with placeholders. */
 export const timeless = (text: string, time: Micros): string =>
   forms.reduce((rest, [mark, shown]) => rest.replaceAll(shown(time), mark), text);
 
@@ -46,19 +47,21 @@ const chunksAt = (writes: CheckWrites, time: Micros): Chunk[] =>
 const keptRows = 100;
 
 export class CheckLog {
-  /** Oldest first, without the row that still grows. */
+  /** The finished rows, oldest first. */
   rows: readonly CheckRow[] = [];
   #growing: { readonly row: () => CheckRow; readonly clock: Clock } | undefined;
   #listeners: readonly ((chunk: Chunk) => void)[] = [];
   #timer: { cancel(): void } | undefined;
 
-  /** A check has run. */
+  /** Records one health check. */
   add(time: Micros, writes: CheckWrites): void {
     this.#keep({ time, period: 0, count: 1, writes });
     this.#tell(writes, time);
   }
 
-  /** The same check comes each `period` after `since`, without an event. The result ends that. */
+  /**
+   * Records the same check every `period` after `since`, without scheduling events. Returns a function that stops it.
+   */
   repeat(since: Micros, period: Micros, writes: CheckWrites, clock: Clock): () => void {
     const row = () => ({ time: since + period, period, count: Math.floor((clock.now - since) / period), writes });
     this.#growing = { row, clock };
@@ -70,7 +73,7 @@ export class CheckLog {
     };
   }
 
-  /** The writes of the last checks that a query may ask for, oldest first. */
+  /** Returns the output of the last `most` checks that match a query, oldest first. */
   read(query: LogQuery, most: number): Chunk[] {
     const checks: Chunk[][] = [];
     for (const { time, period, count, writes } of [...this.rows, this.#growing?.row() ?? []].flat().reverse()) {
@@ -83,7 +86,7 @@ export class CheckLog {
     return checks.reverse().flat();
   }
 
-  /** Hears each check from now on; the result ends it. */
+  /** Subscribes to the output of future checks. Returns a function that unsubscribes. */
   follow(listener: (chunk: Chunk) => void): () => void {
     this.#listeners = [...this.#listeners, listener];
     if (!this.#timer) this.#schedule();
@@ -111,7 +114,7 @@ export class CheckLog {
     for (const listener of this.#listeners) for (const chunk of chunksAt(writes, time)) listener(chunk);
   }
 
-  /** Waits for the next repeated check while a listener is there. */
+  /** Sets a timer for the next repeated check, but only while there is a listener. */
   #schedule(): void {
     this.#timer?.cancel();
     this.#timer = undefined;

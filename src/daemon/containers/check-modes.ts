@@ -1,7 +1,7 @@
 import type { ContainerConfig, HostConfig } from '../../api';
 import { DaemonError, invalid } from '../../api/errors';
 
-/** What is refused while a request is read, before anything is looked up: modes that do not exist or go together. */
+/** Throws for unknown or conflicting modes. The engine checks these while parsing the request, before any lookup. */
 export function checkModes(config: ContainerConfig, hostConfig: HostConfig, old: boolean): void {
   checkNetworkMode(config, hostConfig, old);
   if (hostConfig.UTSMode === 'host' && config.Hostname) throw invalid('conflicting options: hostname and the UTS mode');
@@ -19,7 +19,7 @@ export function checkModes(config: ContainerConfig, hostConfig: HostConfig, old:
   }
 }
 
-/** What does not go with another container's network, or with the host's (TALK-4). */
+/** Throws for options that conflict with the `container:` or `host` network mode (TALK-4). */
 function checkNetworkMode(config: ContainerConfig, hostConfig: HostConfig, old: boolean): void {
   const mode = hostConfig.NetworkMode ?? '';
   const other = mode === 'container' || mode.startsWith('container:');
@@ -52,7 +52,7 @@ function checkNetworkMode(config: ContainerConfig, hostConfig: HostConfig, old: 
   for (const [conflicts, text] of rules) if (conflicts) throw invalid(`conflicting options: ${text}`);
 }
 
-/** The overlay2 driver knows one option, and the machines' disks cannot serve it. */
+/** Rejects all storage options: overlay2 knows only `size`, which the machines' disks don't support. */
 export function checkStorageOptions(hostConfig: HostConfig): void {
   for (const key of Object.keys((hostConfig.StorageOpt as object | null | undefined) ?? {})) {
     throw new DaemonError(
@@ -66,7 +66,7 @@ export function checkStorageOptions(hostConfig: HostConfig): void {
 
 const boolean = /^(?:1|t|T|true|TRUE|True|0|f|F|false|FALSE|False)$/;
 
-/** Refuses what is none of `no-new-privileges`, `label`, `apparmor` and `seccomp`. */
+/** Throws for security options other than `no-new-privileges`, `label`, `apparmor` and `seccomp`. */
 export function checkSecurityOptions(hostConfig: HostConfig): void {
   for (const option of (hostConfig.SecurityOpt as readonly string[] | null | undefined) ?? []) {
     if (option === 'no-new-privileges' || option === 'disable') continue;

@@ -2,7 +2,7 @@ import type { Mount, Profile } from '../../api';
 import { goQuote } from '../../template/literals';
 import { normalizePath } from '../../unix/files/file-system';
 
-// Of each group a mode may have one word.
+// A mount's mode may contain at most one word from each group.
 const modeGroups = [
   ['ro', 'rw'],
   ['z', 'Z'],
@@ -12,7 +12,7 @@ const modeGroups = [
 ] as const;
 const propagations: readonly string[] = modeGroups[4];
 
-/** Whether a text is a mode of a mount, as `ro,z`. */
+/** Returns true if a text is a valid mount mode, such as `ro,z`. */
 export function isMode(text: string): boolean {
   if (text === '') return true;
   const groups = text
@@ -21,7 +21,7 @@ export function isMode(text: string): boolean {
   return !groups.includes(-1) && new Set(groups).size === groups.length;
 }
 
-/** Reads one of `Binds`: `source:target:mode`. `driver` is that of its volume. Throws a text. */
+/** Parses a `Binds` entry, `source:target:mode`. `driver` is the volume driver. Throws a plain Error. */
 export function readBind(text: string, driver: string): Mount {
   const parts = text.split(':');
   const specification = `invalid volume specification: '${text}'`;
@@ -47,7 +47,7 @@ export function readBind(text: string, driver: string): Mount {
   return mount;
 }
 
-/** Why a mount cannot be, in the engine's words (ORCH-115). `exists`: whether the machine has a path; without it none is asked. */
+/** Returns the engine's message for an invalid mount (ORCH-115). Bind sources are checked only if `exists` is given. */
 export function mountProblem(
   mount: Mount,
   exists?: (path: string) => boolean,
@@ -57,7 +57,7 @@ export function mountProblem(
   return why && `invalid mount config for type ${goQuote(mount.Type ?? '')}: ${why}`;
 }
 
-/** Why nothing can be mounted at a path. */
+/** Returns the error message for an invalid mount target. */
 export function targetProblem(target: string): string | undefined {
   if (!target.startsWith('/')) return `invalid mount path: '${target}' mount path must be absolute`;
   return normalizePath(target) === '/' ? "invalid specification: destination can't be '/'" : undefined;
@@ -96,7 +96,7 @@ function problemOf(
   return isWithin(subpath) ? undefined : 'subpath must be a relative path within the volume';
 }
 
-/** Whether a path stays in the folder that it is seen from. */
+/** Returns true if a relative path doesn't escape from its base folder. */
 function isWithin(path: string): boolean {
   if (path.startsWith('/')) return false;
   let depth = 0;

@@ -1,7 +1,7 @@
 import type { HostConfig, Profile } from '../../api';
 import { invalid } from '../../api/errors';
 
-/** What the checks need of the node. */
+/** The facts about a node that resource validation needs. */
 export interface CheckHost {
   readonly profile: Profile;
   readonly cpus: number;
@@ -11,7 +11,7 @@ const leastMemory = 6 * 1024 * 1024;
 const leastPeriod = 1_000;
 const longestPeriod = 1_000_000;
 
-/** Refuses limits that cannot be, in the engine's order; also of an update (API-41). */
+/** Validates the resource limits of a new or updated container, in the engine's order (API-41). */
 export function checkResources(hostConfig: HostConfig, host: CheckHost): void {
   checkMemory(hostConfig, host.profile);
   checkCpus(hostConfig, host);
@@ -58,7 +58,7 @@ function checkCpus(hostConfig: HostConfig, { cpus, profile }: CheckHost): void {
   if (quota > 0 && quota < leastPeriod) throw invalid('CPU cfs quota can not be less than 1ms (i.e. 1000)');
 }
 
-/** Refuses a list such as `0-2,4` that cannot be read or names what the machine does not have. */
+/** Throws if a cpuset such as `0-2,4` is malformed or exceeds the machine's count. */
 function checkSet(text: string, count: number, key: string, what: string): void {
   if (text === '') return;
   for (const part of text.split(',')) {
@@ -73,7 +73,7 @@ function checkSet(text: string, count: number, key: string, what: string): void 
     );
 }
 
-/** What the engine says of settings that it takes and does not heed (`Warnings` of a new container). */
+/** Returns a new container's `Warnings`, for settings that the engine accepts but ignores or deprecates. */
 export function warningsOf(hostConfig: HostConfig, profile: Profile): readonly string[] {
   const published = Object.keys(hostConfig.PortBindings ?? {}).length > 0;
   const devices = (hostConfig.BlkioWeightDevice as readonly unknown[] | null | undefined) ?? [];

@@ -1,4 +1,4 @@
-// Finds the kernel settings, limits and host names with which runc can't start a container on any machine.
+// Detects sysctls, ulimits and host names with which runc can't start a container on any machine.
 import type { HostConfig, Profile } from '../../api';
 import { DaemonError } from '../../api/errors';
 import type { Container } from './container';
@@ -6,17 +6,17 @@ import type { Container } from './container';
 /** Sysctls that belong to a container's own namespaces. */
 const namespaced =
   /^(?:net\.|fs\.mqueue\.|kernel\.(?:domainname|hostname|msgmax|msgmnb|msgmni|sem|shmall|shmmax|shmmni|shm_rmid_forced)$)/;
-/** Only the machine's own network namespace may write these. */
+/** Sysctls that can be written only in the host's network namespace. */
 const readOnly = /^net\.(?:core\.[rw]mem_(?:max|default)|netfilter\.nf_conntrack_max)$/;
-/** A container's network namespace doesn't have these. */
+/** Sysctls that don't exist in a container's network namespace. */
 const absent = /^net\.(?:core\.netdev_max_backlog|ipv4\.(?:tcp_mem|tcp_tw_recycle|neigh\.default\..*))$/;
 const numeric = /^net\.(?:core\.somaxconn|ipv4\.(?:tcp_keepalive_\w+|ip_forward|ip_local_port_range))$/;
 
-/** In the order of the kernel's numbers. */
+/** The names of the ulimits, ordered by the kernel's numbers. */
 const limitNames =
   'cpu fsize data stack core rss nproc nofile memlock as locks sigpending msgqueue nice rtprio rttime'.split(' ');
 
-/** In bytes. */
+/** The maximum length of a host name, in bytes. */
 const longestHostname = 64;
 
 type Ulimit = { readonly Name: string; readonly Soft: number; readonly Hard: number };
@@ -24,11 +24,11 @@ type Ulimit = { readonly Name: string; readonly Soft: number; readonly Hard: num
 const runcError = (text: string, { startFailure, failureEnd }: Profile): string =>
   `${startFailure}failed to create shim task: OCI runtime create failed: runc create failed: ${text}${failureEnd}`;
 
-/** The engine's message for an error in a container's first process. Older engines leave out the beginning. */
+/** Returns the engine's message for an error in a container's init process. Older engines omit the prefix. */
 export const runtimeError = (text: string, profile: Profile): string =>
   runcError(`unable to start container process: ${profile.initFailure}${text}`, profile);
 
-/** Throws the first error. */
+/** Throws the first error that runc would report when starting the container. */
 export function checkRuntime({ hostConfig, config }: Container, profile: Profile): void {
   const error =
     sysctlError(hostConfig, profile) ??
@@ -60,7 +60,7 @@ function ulimitError({ Ulimits }: HostConfig, profile: Profile): string | undefi
     if (type < 0) return runcError(`wrong rlimit value: RLIMIT_${Name.toUpperCase()}`, profile);
     const setting = `error setting rlimits for ready process: error setting rlimit type ${type}`;
     if (amount(Soft) > amount(Hard)) return runtimeError(`${setting}: invalid argument`, profile);
-    // The kernel has no unlimited number of open files.
+    // The kernel doesn't allow an unlimited number of open files.
     if (Name === 'nofile' && Hard < 0) return runtimeError(`${setting}: operation not permitted`, profile);
   }
   return undefined;

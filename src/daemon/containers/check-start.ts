@@ -11,7 +11,7 @@ import { checkLogServer } from './sent-logs';
 import { hasEntry } from './users';
 import { imageFolder } from './views';
 
-/** Machines have what stands in /dev, and no graphics cards. Throws. */
+/** Throws for devices outside /dev and for device requests, since the machines have no GPUs. */
 function checkDevices({ Devices, DeviceRequests }: HostConfig, { findsCardsByDescription }: Profile): void {
   for (const { PathOnHost = '' } of (Devices as readonly { PathOnHost?: string }[] | null | undefined) ?? []) {
     if (PathOnHost.startsWith('/dev/')) continue;
@@ -29,7 +29,7 @@ function checkDevices({ Devices, DeviceRequests }: HostConfig, { findsCardsByDes
   throw new DaemonError('system', `could not select device driver ${driver} with capabilities: [${capabilities}]`);
 }
 
-/** What the runtime finds wrong with a container's settings when it starts it. Throws. */
+/** Throws for invalid settings that are detected only when a container starts. */
 export function checkStart(
   container: Container,
   files: () => FileSystem,
@@ -58,7 +58,7 @@ export function checkStart(
     const why = `failed to initialize logging driver: ${(error as Error).message}`;
     throw new DaemonError('system', `${profile.startFailure}${why}`);
   }
-  // Engine 20.10 writes any text into resolv.conf.
+  // Engine 20.10 writes DNS servers to resolv.conf without validating them.
   for (const server of profile.checksNetworks ? (hostConfig.Dns ?? []) : []) {
     const fault = addressFault(server);
     if (fault !== undefined) throw new DaemonError('system', `bad nameserver address ${server}: ${fault}`);

@@ -1,4 +1,4 @@
-// Decides by a command line's words whether its program ends soon, does a job, or is one of the simulation's.
+// Arguments that make a program print its version or help, and exit.
 
 import type { Program } from '../../unix';
 import { isSimulated, toolName } from '../../unix';
@@ -9,7 +9,7 @@ import type { Behaviour, ImageDefinition } from '../images/definition';
 import { applications, askGuests } from '../installed-guests';
 
 export const aboutItself = new Set(['--version', '--help', 'version']);
-/** Whether a program is to do a line of code, or to show its version or help: then it ends, and isn't a server. */
+/** Returns true if a command runs one line of code or prints its version or help, and so exits instead of serving. */
 export function endsSoon([name = '', first = '', ...others]: readonly string[]): boolean {
   const [program, argv] = [toolName(name), [name, first, ...others]];
   const flags = askGuests(({ shortFlags }) => shortFlags && Object.hasOwn(shortFlags, program) && shortFlags[program]);
@@ -17,7 +17,7 @@ export function endsSoon([name = '', first = '', ...others]: readonly string[]):
   return applications()?.endsSoon(argv) || aboutItself.has(first) || asksVersion(argv);
 }
 
-/** The program for a command line that the image's `outputs` answer, as `registry --version`. */
+/** Returns a program that prints the image's `outputs` entry for a command line, such as `registry --version`. */
 export function describedOutput({ outputs = {} }: ImageDefinition, argv: readonly string[]): Program | undefined {
   if (argv.length !== 2) return undefined;
   for (const [line, text] of Object.entries(outputs)) {
@@ -37,7 +37,10 @@ const builders = /^(?:bundle|cargo|composer|dotnet|go|gradlew?|make|mvnw?|npm|pi
 const jobs =
   /^(?:add|audit|build|ci|clean|compile|create-project|download|dump-autoload|fetch|get|i|install|lint|mod|package|publish|remove|require|restore|sync|test|uninstall|update|upgrade|vet)$/;
 
-/** Whether a package manager or build tool installs, builds or tests something, and ends. `npm start` runs a server. */
+/**
+ * Returns true if a package manager or build tool installs, builds or tests and then exits. `npm start` runs a server
+ * instead.
+ */
 export function isJob([name = '', ...words]: readonly string[], definition: ImageDefinition): boolean {
   if (applications()?.installs([name, ...words])) return true;
   if (definition.anyTool && jobs.test(name) && !isUsualProgram(name, definition)) return true;
@@ -51,23 +54,26 @@ export function isJob([name = '', ...words]: readonly string[], definition: Imag
   return builders.test(toolName(name)) && jobs.test(/^run(?:-script)?$/.test(first) ? second : first);
 }
 
-/** A command of a server's program that does one piece of work, which isn't simulated. */
+/** The behaviour of a server's one-off subcommand, whose work isn't simulated. */
 export const chore: Behaviour = { onTerm: 0 };
 const chores =
   /^(?:build|cert|crypto|db|(?:ex|im)port(?::.+)?|garbage-collect|generate|init|keygen|migrat(?:e|ions?)|register|sql|--run-once|--stop-after-init)$/;
 
-/** Whether the program of a described server gets such a command, as in `kong migrations bootstrap`, and so starts no server. */
+/**
+ * Returns true if a catalogue server gets a one-off subcommand, as in `kong migrations bootstrap`, and so doesn't start
+ * serving.
+ */
 export function isChore(all: readonly string[], { behaviour, entrypoint, servers, unknown }: ImageDefinition): boolean {
   if (unknown || servers || behaviour.runsFor !== undefined) return false;
   const argv = all.filter((word, at) => at === 0 || word !== entrypoint?.[at]);
   if (argv.slice(1).some((word) => /^(?:agent|run|serve|server|start)$/.test(word))) return false;
-  // A word behind a flag may be its value.
+  // A word after a flag may be the flag's value.
   return argv.some(
     (word, at) => chores.test(word) && (at < 2 || word.startsWith('--') || (at === 2 && !/^-/.test(argv[1]!))),
   );
 }
 
-/** Words that images take for a command of their own at least as often as for the program of that name. */
+/** Words that are an image's own subcommand at least as often as the Unix program of that name. */
 export const ownCommands = new Set([
   'cron',
   'host',
@@ -82,15 +88,15 @@ export const ownCommands = new Set([
   'who',
 ]);
 
-/** Whether a word means a simulated program: `/whoami` and `/app/test` are programs of the image itself. */
+/** Returns true if a command names a simulated program. `/whoami` and `/app/test` are the image's own programs. */
 export function isUsualProgram(command: string, { unknown, workingDir = '/' }: ImageDefinition): boolean {
   if (!isSimulated(command) && (unknown || toolName(command) !== 'docker-compose')) return false;
-  // Nobody knows in which folder an unknown image starts.
+  // The working directory of an unknown image isn't known.
   const folder = unknown ? '/unknown' : workingDir;
   if (command.includes('/')) return /^(?:\/usr(?:\/local)?)?\/s?bin\/[^/]+$/.test(normalizePath(command, folder));
   return !unknown || !ownCommands.has(command);
 }
 
-/** Whether a command names such a tool, and its image has it. */
+/** Returns true if a command names a server's helper tool that the image contains. */
 export const isHelperOf = ({ tools = [] }: ImageDefinition, command: string): boolean =>
   serverHelper.test(toolName(command)) && tools.includes(toolName(command));

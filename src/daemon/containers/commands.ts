@@ -1,4 +1,4 @@
-// Finds the program for a command of a container that the userland doesn't have.
+// Chooses the program for a container's command that the simulated userland lacks.
 
 import type { Process, Program } from '../../unix';
 import { isSimulated, toolName } from '../../unix';
@@ -26,7 +26,7 @@ import { endsIn, scriptOf } from './last-commands';
 import { serverOf } from './main-process';
 import { serverProgram } from './server-process';
 
-/** The server that `service NAME start` or `/etc/init.d/NAME start` brings into the background. */
+/** Returns the name of the server that `service NAME start` or `/etc/init.d/NAME start` starts in the background. */
 export function startedDaemon([name = '', ...words]: readonly string[]): string | undefined {
   const [script, action] = toolName(name) === 'service' ? words : [/^\/etc\/init\.d\/(.+)/.exec(name)?.[1], words[0]];
   return action === 'start' || action === 'restart' ? script : undefined;
@@ -44,8 +44,9 @@ function serviceCommand({ container, argv }: Command): Program | undefined {
 }
 
 /**
- * A guest's program comes first. Any other asks the image's server in a health check. Below the first process it is the server, or
- * does its work and ends; in an exec it is neither. `exec`: it takes its shell's place.
+ * Returns the program for a command, preferring a guest's. In a health check, any other command probes the image's
+ * server. Under the main process it is the server or a job; in an exec it is neither. `exec` is true if the command
+ * replaces its shell.
  */
 export function commandProgram(command: Command, exec: boolean): Program | undefined {
   const { container, argv, name, first, probe } = command;
@@ -53,7 +54,7 @@ export function commandProgram(command: Command, exec: boolean): Program | undef
   const languages = applications();
   const described = describedOutput(definition, argv);
   if (described) return described;
-  // In front of an application's own files, `tini` stands for its server.
+  // If `tini` wraps an application's own unknown program, `tini` itself is treated as the server.
   if (/^(?:tini|dumb-init)$/.test(name)) {
     const next = argv.slice(1).find((word) => !word.startsWith('-')) ?? '';
     const isKnown = isSimulated(next) || definition.behaviour.runsFor !== undefined;
@@ -104,13 +105,15 @@ function startedByShell({ container, argv }: Command, behaviour: Behaviour, exec
     if (forks) return 0;
     if (isFirst) showServer(container, process);
     const program = serverProgram(container, behaviour, server);
-    // An application in front has handlers of its own for signals.
+    // A foreground application handles signals itself, so it isn't wrapped as a child.
     const isChild = isInBackground || (!isFirst && !behaviour.anyPort && process.processes.get(process.pid)?.end);
     return isChild ? asChild(container, server, program)(process) : program(process);
   };
 }
 
-/** Whether the script that the container runs ends in this command, or the one that its entrypoint goes on to. */
+/**
+ * Returns true if this is the last command of the container's script, or of the script that its entrypoint runs next.
+ */
 function isLast({ container, process, argv }: Command): boolean {
   const { argv: words, definition, config, workingDir } = container;
   const read = (word: string) => {

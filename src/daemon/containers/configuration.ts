@@ -7,8 +7,8 @@ const noLabels: Labels = {};
 const usual = new WeakMap<ImageDefinition, readonly string[]>();
 
 /**
- * A container's whole configuration: what was not given comes from the image; given variables come first (API-41). `id`
- * gives the host name, if it must. Made when somebody looks at it: most containers only need the parts below.
+ * Merges a container's configuration with its image's; the container's variables come first (API-41). `id` supplies the
+ * default host name. Called lazily, since most containers need only a few fields.
  */
 export function mergeConfig(given: ContainerConfig, definition: ImageDefinition, id: string): ContainerConfig {
   const ports = contentsOf(definition).exposedPorts;
@@ -16,7 +16,7 @@ export function mergeConfig(given: ContainerConfig, definition: ImageDefinition,
   const healthcheck = given.Healthcheck ?? definition.healthcheck;
   const ownEntrypoint = (given.Entrypoint?.length ?? 0) > 0;
   const exposed = given.ExposedPorts ? { ...ports, ...given.ExposedPorts } : ports;
-  // Not by spreading: an object that is spread and then grows gets a hidden class of its own each time.
+  // `Object.assign` avoids the new hidden class that V8 creates each time a spread object grows.
   return Object.assign(
     {},
     given,
@@ -44,7 +44,7 @@ export function mergeLabels(given: ContainerConfig, definition: ImageDefinition)
   return definition.labels ? { ...definition.labels, ...given.Labels } : (given.Labels ?? noLabels);
 }
 
-/** What an image runs by itself: the same list each time. */
+/** Returns an image's default entrypoint and command, as one cached array. */
 export function usualArgv(definition: ImageDefinition): readonly string[] {
   let argv = usual.get(definition);
   if (!argv) {
@@ -54,7 +54,7 @@ export function usualArgv(definition: ImageDefinition): readonly string[] {
   return argv;
 }
 
-/** The tasks of a service ask with the same lists, and share the answer. */
+/** Caches merged command lines, since the tasks of a service all pass the same arrays. */
 const merged = new WeakMap<
   readonly string[],
   {
@@ -65,11 +65,11 @@ const merged = new WeakMap<
   }
 >();
 
-/** Path and arguments of the process: entry point and command of the configuration, where given, else of the image. */
+/** Returns the process's path and arguments: the container's entrypoint and command if given, else the image's. */
 export function mergeArgv(given: ContainerConfig, definition: ImageDefinition): readonly string[] {
   const ownEntrypoint = (given.Entrypoint?.length ?? 0) > 0;
   const ownCommand = (given.Cmd?.length ?? 0) > 0;
-  // An empty list takes the image's entry point away, and leaves its command.
+  // An empty entrypoint list removes the image's entrypoint but keeps its command.
   if (!ownEntrypoint && !ownCommand)
     return given.Entrypoint && definition.entrypoint ? (definition.command ?? []) : usualArgv(definition);
   const words = ownCommand ? given.Cmd! : given.Entrypoint!;
@@ -82,12 +82,12 @@ export function mergeArgv(given: ContainerConfig, definition: ImageDefinition): 
   return argv;
 }
 
-/** A single empty word stands for no entry point. */
+/** A single empty string means no entrypoint. */
 function entrypointOf(words: readonly string[]): readonly string[] {
   return words.length === 1 && words[0] === '' ? [] : words;
 }
 
-/** The variables of a container: its own first, then those of the image that it doesn't set itself. */
+/** Returns a container's own variables, followed by the image's variables that it doesn't override. */
 export function mergeEnv(
   { Env: own }: ContainerConfig,
   { env: inherited = noEnv }: ImageDefinition,

@@ -8,7 +8,10 @@ import { madeFiles } from './made-files';
 import { mountedFiles, writesOnMachine } from './mounts';
 import { writeAtStart } from './written-at-start';
 
-/** A mount at its place in an image. A tmpfs without a mode takes that of the folder that a build made there. */
+/**
+ * Resolves a mount's target in an image. A tmpfs without a mode inherits the mode of a folder that a build created
+ * there.
+ */
 function placed(point: MountPoint, image: ImageDefinition): MountPoint {
   const target = resolvedIn(image, point.target);
   const isMade =
@@ -17,7 +20,7 @@ function placed(point: MountPoint, image: ImageDefinition): MountPoint {
   return { mode: image.facts?.[target]?.mode ?? usualFolderMode(target), ...point, target };
 }
 
-/** The files that a container sees. */
+/** Creates the file system that a container sees. */
 export function filesOf(container: Container, context: ContainerContext): FileSystem {
   const now = () => context.sim.now;
   const { definition } = container;
@@ -30,7 +33,7 @@ export function filesOf(container: Container, context: ContainerContext): FileSy
       return new FileSystem(image && { ...layersOf(image), born: container.created });
     },
   );
-  // A secret or config within a mount lies on top of it.
+  // A secret or config inside a mount is mounted on top of that mount.
   for (const [path, { content, facts }] of container.task?.files ?? []) {
     const target = resolvedIn(definition, path);
     if (!mounts.some((mount) => target.startsWith(`${mount.target}/`))) continue;
@@ -38,7 +41,7 @@ export function filesOf(container: Container, context: ContainerContext): FileSy
     files.give('/file', content, facts);
     mounts.unshift({ target, files, source: '/file', readOnly: true });
   }
-  // The engine makes the folder that a container is told to work in.
+  // The engine creates a container's working directory.
   const folder = normalizePath(container.given.WorkingDir ?? '');
   const readOnly = container.hostConfig.ReadonlyRootfs === true;
   const files = new FileSystem({

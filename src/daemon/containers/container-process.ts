@@ -29,46 +29,44 @@ import { unknownOwners } from './unknown-owners';
 import { UserFiles } from './user-files';
 import { groupID, groupsOf, userID } from './users';
 
-/** The side of the node that processes need. */
+/** The parts of a node that a container's processes use. */
 export interface ProcessHost {
   readonly sim: Simulation;
   readonly powered: boolean;
-  /** Processors and bytes of memory of the machine. */
+  /** The machine's architecture, CPU count and memory in bytes. */
   readonly architecture: Architecture;
   readonly cpus: number;
   readonly memory: number;
   readonly profile: Profile;
-  /** Something on the machine is about to change. */
+  /** Called before anything on the machine changes. */
   changing(): void;
   filesOf(container: Container): FileSystem;
   http(container: Container, host: string, port: number, request: HttpRequest): HttpOutcome;
   echo(container: Container, address: string, ping?: Ping): Echo;
-  /** The answer that a user of the machine `from` gets. */
+  /** Sends an HTTP request to a node's address from the machine `from`. */
   httpToNode(host: string, port: number, request: HttpRequest, from?: string): HttpOutcome;
-  /** Why a container's server cannot answer now; undefined when it can. */
+  /** Returns the reason why a container's server can't answer now, or undefined if it can. */
   trouble(container: Container): string | undefined;
-  /** The docker command of a container that has the engine's socket, or an engine within. */
+  /** Returns the `docker` command for a container that has the engine's socket or runs its own engine (`within`). */
   dockerIn(container: Container, within: boolean, way?: EngineWay): Program;
-  /** The host name of the machine. */
   readonly machineName: string;
-  /** The interfaces of the machine. */
+  /** Returns the machine's network interfaces. */
   links(): readonly Link[];
-  /** Gives a signal to a container's first process. */
+  /** Sends a signal to a container's main process. */
   signalFirst(container: Container, number: number): void;
 }
 
-/** What a health check came upon, which tells whether its result is sure. */
+/** Observations during a health check that decide whether its result is certain. */
 export interface ProbeNotes {
-  /** A program or server that nobody described had a part in it. */
+  /** True if an unknown program or server took part in the check. */
   guessed: boolean;
-  /** Something is missing or does not answer. */
+  /** True if a tool was missing or a server didn't answer. */
   failed: boolean;
   readonly log: NonNullable<HttpRequest['check']>['log'];
 }
 
-/** Package managers that other systems than the assumed one have. */
+/** Package managers that the system assumed for unknown images doesn't have. */
 const ofOthers = new Set(['apt', 'apt-get', 'dpkg', 'dnf', 'microdnf', 'yum']);
-/** A process in a container. */
 export class ContainerProcess implements Process {
   private folder: string | undefined;
   private variables: Map<string, string> | undefined;
@@ -90,9 +88,9 @@ export class ContainerProcess implements Process {
       readonly terminal?: Terminal;
       readonly user?: string;
       readonly cwd?: string;
-      /** It is the container's first process. */
+      /** True for the container's main process. */
       readonly first?: boolean;
-      /** It is a health check. */
+      /** Present if the process is a health check. */
       readonly probe?: ProbeNotes;
     },
   ) {}
@@ -133,7 +131,8 @@ export class ContainerProcess implements Process {
   get env(): Map<string, string> {
     if (this.variables) return this.variables;
     const variables = environmentOf(this.container, this.extra?.env, this.extra?.tty, this.user);
-    // The variables of links come as the container joins its networks, which is after its command was looked for.
+    // Cached only once the container runs: link variables are added when it joins its networks, after its command was
+    // looked up.
     if (this.container.status === 'running') this.variables = variables;
     return variables;
   }
@@ -202,7 +201,7 @@ export class ContainerProcess implements Process {
     const { container, host } = this;
     if (container.processes) return container.processes;
     const signalOf = (pid: number) => (number: number) => {
-      // A server replaces a worker that ends. Only the process with the number 1 is safe from being killed.
+      // Signals to workers are ignored, since a server would replace them. Only PID 1 is immune to SIGKILL.
       if (pid > this.commandPid) return;
       if (pid > 1 && number === 9) container.running?.end(137);
       else host.signalFirst(container, number);
@@ -231,7 +230,7 @@ export class ContainerProcess implements Process {
     return this.extra?.terminal;
   }
 
-  /** Starts a program as this process: `ps` shows it, and it hears signals. */
+  /** Starts a program as this process, so that it appears in `ps` and receives signals. */
   start(program: Program, exit: (code: number) => void): Running {
     if (this.extra?.first) return new Running(program, this, exit);
     const { processes, pid } = this;
@@ -257,10 +256,10 @@ export class ContainerProcess implements Process {
     const named = namedEngine(this);
     const isOwn = named === undefined || (ownEnginePort.test(named) && this.hasTool('dockerd'));
     const reaches = !isOwn || hasEngineSocket(container);
-    // The first process has an engine only where its script has started one.
+    // The main process reaches an inner engine only if its script has started one.
     const within = !reaches && (!extra?.first || container.shellServer !== undefined) && this.hasTool('dockerd');
     if (!reaches && !within) return undefined;
-    // No shell runs the commands of health checks, so those only learn that the engine is there.
+    // A health check can't run real `docker` commands, so it only tests that the server is up.
     const probe = extra?.probe;
     return probe ? (process) => asksServer(container, process, probe) : this.host.dockerIn(container, within);
   }
@@ -280,7 +279,7 @@ export class ContainerProcess implements Process {
   get anyFile(): boolean {
     const { builds, definition, extraTools } = this.container;
     if (!this.extra?.first) return false;
-    // Programs that aren't simulated may have made files anywhere in a build.
+    // In a build, unsimulated programs may have created files anywhere.
     return builds ? builds.guessed.size > 0 : hasUnlistedFiles(definition) || extraTools?.has('*') === true;
   }
 
@@ -318,18 +317,21 @@ export class ContainerProcess implements Process {
     return has;
   }
 
-  /** An image that nobody described has the programs that its containers are told to run, and those that are simulated. */
+  /**
+   * Returns true if a program is assumed to exist. An unknown image has all simulated programs and those that its
+   * containers are configured to run.
+   */
   private mayHave(name: string): boolean {
     const { definition, extraTools, argv, builds } = this.container;
     const has = (mark: string) => extraTools?.has(mark) || contentsOf(definition).tools.has(mark);
     if (builds && has(unlisted)) return true;
     if (!builds && applications()?.lacksLibrary(name, definition, extraTools)) return false;
-    // Packages that aren't listed may bring tools for networks, but hardly one of these two.
+    // Unlisted packages may install network tools, but rarely curl or wget.
     if (ofSystem.test(name) && has(ofLibraries) && (/^(?:curl|wget)$/.test(name) || !has(unlisted))) return false;
-    // An application's image, or an installer that ran, may have brought it.
+    // An application's image, or an installer that ran, may have added the program.
     const mayBeBrought = !isSimulated(name) && (definition.base !== 'alpine' || !ofOthers.has(name));
     if (builds && mayBeBrought && [...builds.guessed].some((source) => source !== ofPackages)) return true;
-    // So may a package or archive that isn't listed, where the container's own command calls it.
+    // An unlisted package or archive may also have added the program, if the container's own command calls it.
     if (mayBeBrought && this.extra?.first && has(unlisted) && /^[\w.+-]+$/.test(name)) return true;
     if ((!definition.anyTool && !extraTools?.has('*')) || !/^[\w.+-]+$/.test(name)) return false;
     if (this.extra?.first || this.extra?.probe) return true;
@@ -337,7 +339,7 @@ export class ContainerProcess implements Process {
     return (isSimulated(name) && !ofOthers.has(name)) || told.split(/[^\w.+-]+/).includes(name);
   }
 
-  /** A build ends where it waits for a database, as none starts there. */
+  /** Returns a program that fails a build which waits for a database, since no database starts during a build. */
   ownProgram(command: string): Program | undefined {
     const { container, sim } = this;
     if (!container.builds || !waitsForServer.test(`${command} ping`) || !this.hasTool(toolName(command)))

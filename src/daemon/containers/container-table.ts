@@ -1,7 +1,7 @@
 import { DaemonError } from '../../api/errors';
 import type { Container } from './container';
 
-/** The containers of one node by ID and name, in the order in which they were made. */
+/** The containers of one node, indexed by ID and name, in order of creation. */
 export class ContainerTable {
   readonly #byId = new Map<string, Container>();
   readonly #byName = new Map<string, Container>();
@@ -18,12 +18,12 @@ export class ContainerTable {
     return this.#byName.has(name);
   }
 
-  /** Oldest first. */
+  /** Returns the containers, oldest first. */
   values(): IterableIterator<Container> {
     return this.#byId.values();
   }
 
-  /** By full ID, name, or ID prefix; undefined when there is none or several. */
+  /** Finds a container by full ID, name or ID prefix. Returns undefined if none or several match. */
   find(reference: string): Container | undefined {
     const exact = this.#byId.get(reference) ?? this.#byName.get(withoutSlash(reference));
     if (exact || !/^[0-9a-f]{1,63}$/.test(reference)) return exact;
@@ -36,14 +36,14 @@ export class ContainerTable {
     return match;
   }
 
-  /** Throws 404 `No such container: x` (API-41). */
+  /** Finds a container, or throws 404 `No such container: x` (API-41). */
   get(reference: string): Container {
     const container = this.find(reference);
     if (!container) throw new DaemonError('not found', `No such container: ${reference}`);
     return container;
   }
 
-  /** Throws 409 when a container has the name already. */
+  /** Throws 409 if a container already has the name. */
   checkFree(name: string): void {
     const owner = this.#byName.get(name);
     if (!owner) return;
@@ -64,7 +64,7 @@ export class ContainerTable {
     container.rename(name);
   }
 
-  /** False when it was not there any more. */
+  /** Removes a container. Returns false if it was already gone. */
   delete(container: Container): boolean {
     if (!this.#byId.delete(container.id)) return false;
     this.#byName.delete(container.name);

@@ -28,47 +28,47 @@ import type { Traffic } from './traffic';
 
 const noChunks: readonly Chunk[] = [];
 
-/** A volume, host folder or tmpfs at a path. */
+/** A volume, host folder, tmpfs or image mounted in a container. */
 export interface MountPoint {
-  /** Asked for with `--tmpfs`: it is not among the mounts that an inspect shows. */
+  /** True for a `--tmpfs` mount, which inspect doesn't list under `Mounts`. */
   readonly unlisted?: boolean;
   readonly type: 'volume' | 'bind' | 'tmpfs' | 'image';
-  /** Volume name, host path, name of an image, or empty. */
+  /** The volume name, host path or image name, or empty. */
   readonly source: string;
   readonly target: string;
   readonly readOnly: boolean;
   readonly volume?: Volume;
-  /** The part of the volume or image that is mounted, from `/` on. */
+  /** The mounted subpath of the volume or image, starting with `/`. */
   readonly part?: string;
-  /** Nobody named the volume: it goes with the container, if it is asked for. */
+  /** True for an anonymous volume, which can be removed along with its container. */
   readonly anonymous?: boolean;
-  /** Bytes that a tmpfs takes; absent: half of the machine's memory. */
+  /** The size of a tmpfs in bytes. The default is half of the machine's memory. */
   readonly size?: number;
-  /** Permission bits of a tmpfs; absent: anybody may write. */
+  /** The permission bits of a tmpfs. By default it is writable by all. */
   readonly mode?: number;
-  /** The owner of a tmpfs; absent: root. */
+  /** The owner of a tmpfs. The default is root. */
   readonly owner?: { readonly uid: number; readonly gid: number };
-  /** `ro`, `rw,rshared`: the mode of one of the older form, as it was said. */
+  /** The mode of a `Binds` entry as written, such as `ro` or `rw,rshared`. */
   readonly words?: string;
-  /** How mounts below a bind are seen on either side; absent: `rprivate`. */
+  /** The propagation of a bind mount. The default is `rprivate`. */
   readonly propagation?: string;
-  /** A bind of the older form, whose source is made when it is missing. */
+  /** True for a `Binds` entry, whose missing source folder is created. */
   readonly makesSource?: boolean;
-  /** The engine has made that source, so it surely was root's. */
+  /** True if the engine created the source folder, which therefore belonged to root. */
   readonly isMade?: boolean;
-  /** The source is in a share, whose server or options decide who may write it. */
+  /** True if the source is on a network share, whose server or options decide who may write. */
   readonly isShared?: boolean;
-  /** A folder of the machine whose contents nobody described. */
+  /** True for a host folder whose content is unknown. */
   readonly assumed?: boolean;
 }
 
-/** Settings that a request chose for a container on a network. */
+/** The settings that a request chose for a container on a network. */
 export interface ChosenEndpoint extends EndpointSettings {
-  /** The hardware address that it will have, where it is another than the one that it shows until then. */
+  /** The MAC address that the endpoint will get, if it differs from the one shown until then. */
   readonly DesiredMacAddress?: string;
 }
 
-/** A port of the container that is open on the node. */
+/** A container's port that is published on its node. */
 export interface PublishedPort {
   readonly protocol: 'tcp' | 'udp' | 'sctp';
   readonly target: number;
@@ -76,66 +76,66 @@ export interface PublishedPort {
   readonly hostIP: string;
 }
 
-/** A secret or config as a file. */
+/** A secret or config mounted as a file. */
 export interface TaskFile {
-  /** ID of the secret or config; earlier releases stored none. */
+  /** The ID of the secret or config. Earlier releases didn't store it. */
   readonly id?: string;
   readonly content: string;
   readonly facts: FileFacts;
 }
 
-/** What a stopped container still shows of the networks of its last run. */
+/** The network details of its last run that a stopped container still shows. */
 export interface LastRun {
   readonly sandboxID: string;
   readonly networks: readonly {
     readonly id: string;
     readonly name: string;
     readonly aliases: readonly string[];
-    /** The address that the swarm gave it; empty without. */
+    /** The address that the swarm assigned, or empty. */
     readonly address: string;
-    /** The names that it had there; absent in older files. */
+    /** The container's DNS names on the network. Absent in older files. */
     readonly dnsNames?: readonly string[];
   }[];
 }
 
-/** What the container has of the swarm: given by the agent (ORCH-121). */
+/** The swarm-specific settings that the agent gives to a task's container (ORCH-121). */
 export interface TaskPlan {
   readonly taskID: string;
   readonly service: ServiceBinding | undefined;
-  /** The networks of the task with its addresses, in order. */
+  /** The task's networks and its addresses on them, in order. */
   readonly endpoints: readonly EndpointOptions[];
   readonly ports: readonly {
     readonly protocol: 'tcp' | 'udp' | 'sctp';
     readonly target: number;
     readonly published: number;
   }[];
-  /** Secrets and configs by path. */
+  /** The task's secrets and configs, by path. */
   readonly files: ReadonlyMap<string, TaskFile> | undefined;
-  /** Why the container can't start, as when one of them is missing. */
+  /** The reason why the container can't start, such as a missing secret or config. */
   readonly unreadable?: string | undefined;
-  /** Its service expects its program to end, as a job does. */
+  /** True if the task's program is expected to exit, as a job's does. */
   readonly isOneOff?: true | undefined;
 }
 
-/** A server that a shell of the container has started, as it is stored. */
+/** The stored state of a server that a container's shell has started. */
 export interface ShellServer {
   readonly behaviour: Behaviour;
-  /** The shell became the server. */
+  /** True if the server replaced the shell. */
   readonly exec: boolean;
   readonly argv?: readonly string[];
   readonly cwd?: string;
-  /** Variables that the shell gave it besides the container's own. */
+  /** The variables that the shell passed to the server in addition to the container's own. */
   readonly env?: readonly (readonly [string, string])[];
-  /** It runs in the background, so the shell may start others. */
+  /** True if the server runs in the background, so the shell may start others. */
   readonly isBehind?: boolean;
 }
 
-/** Such a server while it runs. */
+/** A running server that a container's shell has started. */
 export interface StartedServer extends ShellServer {
   site?: Server | undefined;
-  /** Its process, where that isn't the container's first. */
+  /** The server's process, unless it is the container's main process. */
   process?: Process;
-  /** Ends its job. */
+  /** Ends the shell job that runs the server. */
   end?: (code: number) => void;
 }
 
@@ -145,61 +145,64 @@ export interface Listener {
   readonly isOpenTo?: ((client: string) => boolean) | undefined;
 }
 
-/** One container. Parts that most containers never need are made when they are first used. */
+/** One container. Fields that most containers never need are created lazily. */
 export class Container {
   status: ContainerStateName = 'created';
   pid = 0;
   exitCode = 0;
   error = '';
   oomKilled = false;
-  /** It does a step of a build, so what it runs has an end; `guessed`: programs whose results are not known; `origin`: the image that its stage began with. */
+  /**
+   * Set if the container runs a build step, so its programs always exit. `guessed` lists programs with unknown results,
+   * and `origin` is the stage's base image.
+   */
   builds: { readonly guessed: Set<string>; readonly origin?: ImageDefinition } | undefined;
-  /** The servers that a shell has started in it. The one in front is the last. */
+  /** The servers that the container's shell has started, with the foreground server last. */
   shellServers: readonly StartedServer[] | undefined;
-  /** What answers on its ports, while its first process is a server that is more than fixed texts. */
+  /** The server that answers on the container's ports, if the main process does more than return fixed texts. */
   server: Server | undefined;
-  /** The traffic of its node: its server reaches and sees what is there, whoever asks it. */
+  /** The traffic router of the container's node, which its server uses regardless of where a request came from. */
   home: Traffic | undefined = undefined;
-  /** What its programs answer that listen on ports. */
+  /** The programs that listen in the container, by port. */
   listeners: Map<number, Listener> | undefined = undefined;
-  /** Its server waits for the lock on its data, and doesn't listen. */
+  /** True while the server waits for the lock on its data and isn't listening. */
   isLockedOut = false;
   startedAt: Micros = 0;
   finishedAt: Micros = 0;
   restartCount = 0;
-  /** Its limits or its restart policy were changed. */
+  /** True if the container's limits or restart policy were updated. */
   updated = false;
-  /** A person stopped it: `unless-stopped` and `always` leave it alone until it is started again. */
+  /** True if a user stopped the container. `unless-stopped` and `always` don't restart it until it is started again. */
   stoppedByHand = false;
   sandbox: Sandbox | undefined = undefined;
-  /** Texts of /etc/hosts and /etc/resolv.conf as its last sandbox left them. */
+  /** The contents of /etc/hosts and /etc/resolv.conf when the last sandbox was closed. */
   filesLeft: { readonly hosts: string; readonly resolvConf: string } | undefined = undefined;
   lastRun: LastRun | undefined = undefined;
   running: Running | undefined = undefined;
   health: HealthMonitor | undefined = undefined;
   files: FileSystem | undefined = undefined;
-  /** The container whose network it shares, while it runs: the sandbox is that one's. */
+  /** The container whose network sandbox this running container shares. */
   joined: Pick<Container, 'id' | 'hostname'> | undefined = undefined;
   ports: readonly PublishedPort[] | undefined = undefined;
-  /** Programs that were installed inside; `*` after a package manager whose packages are not known. */
+  /** Programs installed in the container. Contains `*` after a package manager installed unknown packages. */
   extraTools: Set<string> | undefined = undefined;
-  /** Networks with its settings there: what the request named, and all of them since it was connected or disconnected. */
+  /** The endpoint settings by network: those of the create request, or the full list after a connect or disconnect. */
   networks: Readonly<Record<string, ChosenEndpoint>>;
-  /** `networks` is complete: the one that its mode names counts no more by itself. */
+  /** True if `networks` is the full list, so `NetworkMode` no longer implies a network. */
   networksChosen = false;
-  /** The processor that it was made for, where that is not the machine's. */
+  /** The container's architecture, if it differs from the machine's. */
   architecture: Architecture | undefined = undefined;
-  /** Exit code of a process that ended while the container was paused. */
+  /** The exit code of a process that ended while the container was paused. */
   heldExit: number | undefined = undefined;
-  /** Its execs since it started, oldest first. */
+  /** The execs since the container started, oldest first. */
   execs: Exec[] | undefined = undefined;
-  /** Networks, by ID, where the swarm's managers gave it its address (ALLOC-45). */
+  /** The IDs of the networks on which the swarm's managers assigned the container's address (ALLOC-45). */
   attached: Set<string> | undefined = undefined;
-  /** Its processes, once there is another than the first. */
+  /** The process table, created once there is more than the main process. */
   processes: ProcessTable | undefined = undefined;
-  /** Ends what sends its log to a server. */
+  /** Stops forwarding the container's log to a log server. */
   sentLogs: (() => void) | undefined = undefined;
-  /** The memory of its server in a stored swarm, until the server is opened again. */
+  /** The stored state of the container's server, kept until that server is opened again. */
   siteMemory: Memory | undefined = undefined;
   #site: Server | undefined;
   #logs: LogBuffer | undefined;
@@ -215,9 +218,9 @@ export class Container {
     public name: string,
     readonly created: Micros,
     readonly image: LocalImage,
-    /** The configuration as it was asked for: without what the image adds. */
+    /** The configuration as requested, without the image's defaults. */
     readonly given: ContainerConfig,
-    /** Replaced by updates. */
+    /** The host configuration, which `docker update` replaces. */
     public hostConfig: HostConfig,
     networks: Readonly<Record<string, ChosenEndpoint>>,
     readonly mounts: readonly MountPoint[],
@@ -226,7 +229,7 @@ export class Container {
     this.networks = networks;
   }
 
-  /** Its image, as a label of the container may describe it further. */
+  /** The image's definition, extended by a description in the container's labels. */
   get definition(): ImageDefinition {
     this.#definition ??= describedBy(this.given.Labels, this.image.definition);
     return this.#definition;
@@ -240,7 +243,7 @@ export class Container {
     return this.joined?.hostname ?? (this.given.Hostname || this.shortId);
   }
 
-  /** The whole configuration, with the image's part. */
+  /** The full configuration, including the image's defaults. */
   get config(): ContainerConfig {
     this.#config ??= mergeConfig(this.given, this.definition, this.id);
     return this.#config;
@@ -258,18 +261,21 @@ export class Container {
     return this.given.StopSignal || this.definition.stopSignal || 'SIGTERM';
   }
 
-  /** Running, paused or between two runs of a restart policy: what `docker ps` shows. */
+  /** True if the container is running, paused or restarting, so that `docker ps` lists it. */
   get isUp(): boolean {
     return this.status === 'running' || this.status === 'paused' || this.status === 'restarting';
   }
 
-  /** The lines of its image's server are the same in all containers, up to their times: one character is kept for them. */
+  /**
+   * Expands a one-character placeholder into the server's standard log lines, which differ between containers only in
+   * their times.
+   */
   said(mark: string, time: Micros): readonly Chunk[] | undefined {
     const part = serverLines[mark];
     return part && serverWrites(this, this.definition.behaviour[part], time);
   }
 
-  /** What it wrote so far, without a log being made for it. */
+  /** The container's output so far. Reading it doesn't allocate a log buffer. */
   get written(): readonly Chunk[] {
     return this.#logs?.chunks ?? noChunks;
   }
@@ -279,12 +285,12 @@ export class Container {
     return this.#logs;
   }
 
-  /** The server that a shell runs in front, or else its newest. */
+  /** The shell's foreground server, or else its newest server. */
   get shellServer(): StartedServer | undefined {
     return this.shellServers?.at(-1);
   }
 
-  /** The web server of that one, or its own. The first request since the start makes it. */
+  /** The web server of `shellServer`, or else the container's own. It is created on the first request after a start. */
   get site(): Server | undefined {
     return this.shellServer ? this.shellServer.site : this.#site;
   }
@@ -294,7 +300,7 @@ export class Container {
     else this.#site = site;
   }
 
-  /** Gives a server its site. The one in front gets back the memory that it had in a stored swarm. */
+  /** Records an opened server. The foreground server gets its state back from a stored swarm. */
   openedSite(site: Server | undefined, started: StartedServer | undefined): void {
     (started ?? this).site = site;
     if (!site || site !== this.site || this.siteMemory === undefined) return;
@@ -302,7 +308,7 @@ export class Container {
     this.siteMemory = undefined;
   }
 
-  /** The process of a server. For the one in front it is the first process, which gets the server's variables. */
+  /** Returns a server's process. A foreground server uses the main process, which gets the server's variables. */
   serverProcess(server = this.shellServer): Process | undefined {
     const first = this.running?.process;
     if (!first || !server || server.process) return server?.process ?? first;
@@ -314,15 +320,15 @@ export class Container {
     return first;
   }
 
-  /** Path and arguments of its process. */
+  /** The path and arguments of the main process. */
   get argv(): readonly string[] {
     this.#argv ??= mergeArgv(this.given, this.definition);
     return this.#argv;
   }
 
-  /** Attributes that all its events have (API-72). */
+  /** The attributes that all of the container's events have (API-72). */
   get attributes(): Labels {
-    // Not by spreading: an object that is spread and then grows gets a hidden class of its own each time.
+    // `Object.assign` avoids the new hidden class that V8 creates each time a spread object grows.
     this.#attributes ??= Object.assign({}, this.definition.labels, this.given.Labels, {
       image: this.given.Image ?? '',
       name: this.name,
@@ -335,7 +341,7 @@ export class Container {
     this.#attributes = undefined;
   }
 
-  /** Hears the next exit, once; the result takes it back. */
+  /** Calls `listener` at the container's next exit. Returns a function that unsubscribes. */
   onceExited(listener: (exitCode: number) => void): () => void {
     this.#exits ??= [];
     const exits = this.#exits;
@@ -346,7 +352,7 @@ export class Container {
     };
   }
 
-  /** Hears the removal, once. */
+  /** Calls `listener` when the container is removed. */
   onceRemoved(listener: () => void): () => void {
     this.#removals ??= new Set();
     const removals = this.#removals;
@@ -358,7 +364,7 @@ export class Container {
     const exits = this.#exits;
     this.#exits = undefined;
     if (!exits) return;
-    // One that is called may take others back.
+    // A listener may unsubscribe other listeners.
     for (const listener of [...exits]) if (exits.includes(listener)) listener(this.exitCode);
   }
 

@@ -31,26 +31,26 @@ import { Traffic } from './traffic';
 import { updateContainer } from './update';
 import { emptyUnusedTmpfs, tellVolumes } from './volume-events';
 
-/** Numbers that the next process and the next published ports get. */
+/** The next PID and the next automatically published ports. */
 export interface Counters {
   readonly nextPid: number;
   readonly nextPort: number;
-  /** Absent in older files: `nextPort`. */
+  /** The next UDP port. Absent in older files, where it equals `nextPort`. */
   readonly nextUdpPort?: number;
 }
 
-/** Waits for an end in virtual time: undefined when all went well. */
+/** The callback of an operation that takes virtual time. `error` is undefined on success. */
 export type Done = (error?: DaemonError) => void;
 
 const noAddresses: ReadonlyMap<string, string> = new Map();
 
-/** The containers of one node and their whole life (API-40 to API-42, ORCH-113 to ORCH-123). */
+/** Manages the containers of one node from creation to removal (API-40 to API-42, ORCH-113 to ORCH-123). */
 export class Containers implements StartHost {
-  /** Those that are stopped to be started again: they are not removed in between. */
+  /** Containers in the middle of `docker restart`, which must not be auto-removed. */
   readonly #comingBack = new Set<Container>();
-  /** Those that are being stopped, whose end is told as that. */
+  /** Containers that are being stopped, whose exit emits a `stop` event. */
   readonly #stopping = new Set<Container>();
-  /** Those that are starting, with who waits for the end of that. */
+  /** Containers that are starting, with the callbacks that wait for the start. */
   readonly #starting = new Map<Container, (() => void)[]>();
   readonly #table = new ContainerTable();
   readonly #random: Random;
@@ -78,7 +78,10 @@ export class Containers implements StartHost {
     return this.context.architecture;
   }
 
-  /** `docker` in a container, which runs outside: the simulation has no command line. `within`: the container has an engine. */
+  /**
+   * Returns the `docker` command for a container. It runs outside the simulation, which has no CLI. `within` is true if
+   * the container runs its own engine.
+   */
   dockerIn(container: Container, within: boolean, way?: EngineWay): Program {
     const { hostname, wire } = this.context;
     return wire.remoteCommands.program(container.id, within ? wire.engineWithin(container, hostname) : hostname, way);
@@ -118,17 +121,17 @@ export class Containers implements StartHost {
     return this.#table.size;
   }
 
-  /** Newest first. */
+  /** Returns the containers, newest first. */
   list(): Container[] {
     return [...this.#table.values()].reverse();
   }
 
-  /** By full ID, name, or ID prefix; undefined when there is none or several. */
+  /** Finds a container by full ID, name or ID prefix. Returns undefined if none or several match. */
   find(reference: string): Container | undefined {
     return this.#table.find(reference);
   }
 
-  /** Throws 404 `No such container: x` (API-41). */
+  /** Finds a container, or throws 404 `No such container: x` (API-41). */
   get(reference: string): Container {
     return this.#table.get(reference);
   }
@@ -143,7 +146,7 @@ export class Containers implements StartHost {
     this.ports.nextUdp = nextUdpPort;
   }
 
-  /** A container that was stored, with the network that it has; what follows from its being there is to come. */
+  /** Adds a stored container with its ports, sandbox and files. `resume` restarts its activity later. */
   restore(stored: StoredContainer, container: Container): void {
     this.#table.add(container);
     container.home = this.#traffic;
@@ -154,7 +157,7 @@ export class Containers implements StartHost {
     }
   }
 
-  /** Goes on with what a container did that was stored, once all containers are there. */
+  /** Resumes a stored container's process, health checks and restarts, once all containers are restored. */
   resume(stored: StoredContainer, container: Container): void {
     if (stored.Joined) {
       const other = this.find(stored.Joined.id);
@@ -171,7 +174,7 @@ export class Containers implements StartHost {
     if (container.status === 'restarting' && this.powered) this.#restartLater(container);
   }
 
-  /** Makes a container at once. Throws: no such image, name taken, mounts, command missing. */
+  /** Creates a container at once. Throws for a missing image or command, a taken name, or invalid mounts. */
   create(request: CreateRequest): Container {
     const container = makeContainer(request, this.#table, this.context);
     container.architecture = request.architecture;
@@ -185,12 +188,12 @@ export class Containers implements StartHost {
     return this.#starting.has(container);
   }
 
-  /** Calls back when a start has ended that is under way. */
+  /** Calls `next` when the container's pending start has finished. */
   onceStarted(container: Container, next: () => void): void {
     this.#starting.get(container)?.push(next);
   }
 
-  /** Starts in 150 to 400 ms of virtual time; a name or state that forbids it is told at once by throwing. */
+  /** Starts a container after 150 to 400 ms of virtual time. Throws at once if its state forbids that. */
   start(container: Container, told: Done): void {
     if (container.status === 'paused')
       throw new DaemonError('conflict', 'cannot start a paused container, try unpause instead');
@@ -231,12 +234,12 @@ export class Containers implements StartHost {
     });
   }
 
-  /** One that is removed when it ends is removed when it could not begin, too: its client waits for that. */
+  /** Auto-removes a container that failed to start, since its client waits for the removal. */
   #failed(container: Container): void {
     if (container.hostConfig.AutoRemove) this.#destroy(container, true);
   }
 
-  /** Starts without delay; throws what hinders it, and then the container stays as it was. */
+  /** Starts a container without delay. On failure it throws and leaves the container stopped. */
   startNow(container: Container, addresses: ReadonlyMap<string, string> = noAddresses): void {
     try {
       begin(container, addresses, this.context, this);
@@ -250,7 +253,7 @@ export class Containers implements StartHost {
     }
   }
 
-  /** The first process ended. */
+  /** Called when a container's main process has exited. */
   ended(container: Container, exitCode: number): void {
     if (container.status === 'paused') {
       container.heldExit = exitCode;
@@ -258,7 +261,7 @@ export class Containers implements StartHost {
     }
     if (container.status !== 'running') return;
     container.exitCode = exitCode;
-    // Who waits for the end may start it again at once, and that is no restart of its policy.
+    // Decide before notifying listeners: a listener may start the container at once, which isn't a restart by policy.
     const again = restarts(container);
     this.#settle(container, exitCode);
     if (again) {
@@ -299,13 +302,16 @@ export class Containers implements StartHost {
     restartLater(container, this.context, (addresses) => this.startNow(container, addresses));
   }
 
-  /** Refuses a signal that doesn't exist, where the engine reads it first. Throws 400. */
+  /** Throws 400 for an unknown signal, on engines that parse the signal first. */
   checkSignal(signal: string): void {
     if (this.context.profile.readsSignalFirst && signalNumber(signal) === undefined && !/^\d*[1-9]\d*$/.test(signal))
       throw new DaemonError('invalid', `Invalid signal: ${signal}`);
   }
 
-  /** Sends a signal (API-42). Throws 409 when it does not run. `reference` is the container as the client named it. */
+  /**
+   * Sends a signal (API-42). Throws 409 if the container isn't running. `reference` is the client's name for the
+   * container.
+   */
   kill(container: Container, signal: string, reference = container.id): void {
     this.checkSignal(signal);
     const number = signalNumber(signal);
@@ -331,7 +337,7 @@ export class Containers implements StartHost {
     else this.#resumeSoon(container);
   }
 
-  /** A paused process gets its signal when it goes on, a moment later. */
+  /** Unpauses a container after a moment, so that its process receives a pending signal. */
   #resumeSoon(container: Container): void {
     this.context.after(10 * millisecond, () => {
       if (container.status === 'paused') this.unpause(container);
@@ -344,8 +350,8 @@ export class Containers implements StartHost {
   }
 
   /**
-   * Stops with the stop signal, then after the grace period with KILL (ORCH-120). `done` comes when it has exited.
-   * `timeout` in microseconds; undefined: the container's own, 10 s.
+   * Sends the stop signal, then KILL after the grace period (ORCH-120), and calls `done` on exit. `timeout` is in
+   * microseconds, and defaults to the container's own or 10 s.
    */
   stop(container: Container, timeout: Micros | undefined, done: Done, byHand = true, signal?: number): void {
     if (byHand) container.stoppedByHand = true;
@@ -357,7 +363,7 @@ export class Containers implements StartHost {
     if (!container.isUp) throw new DaemonError('not modified', 'container already stopped');
     const grace =
       timeout ?? (container.given.StopTimeout === undefined ? 10 * second : container.given.StopTimeout * second);
-    // Even without any time to end, one that ends at once is faster than the next signal.
+    // Even with a zero grace period, a process that exits at once beats the SIGKILL.
     const killing = this.context.after(Math.max(grace, 5 * millisecond), () => {
       if (container.isUp) this.#signal(container, 9);
     });
@@ -435,7 +441,7 @@ export class Containers implements StartHost {
     this.emit(container, 'rename', { oldName: `/${old}` });
   }
 
-  /** Changes limits and restart policy. Throws 400 and 409. */
+  /** Changes a container's limits and restart policy. Throws 400 or 409. */
   update(container: Container, change: HostConfig): void {
     const { profile, cpus } = this.context;
     updateContainer(container, change, { profile, cpus });
@@ -443,8 +449,8 @@ export class Containers implements StartHost {
   }
 
   /**
-   * Removes a container; with `force` a running one is killed first. `done` comes when it is gone. `reference` is the
-   * container as the client named it.
+   * Removes a container and then calls `done`. With `force`, a running container is killed first. `reference` is the
+   * client's name for it.
    */
   remove(
     container: Container,
@@ -462,7 +468,7 @@ export class Containers implements StartHost {
       container.stoppedByHand = true;
       if (container.status !== 'restarting') {
         container.onceExited(() => {
-          // An automatically removed one is gone already.
+          // An auto-removed container is already gone.
           if (this.#table.has(container.id)) this.#destroy(container, options.volumes);
           done();
         });
@@ -489,7 +495,10 @@ export class Containers implements StartHost {
     container.tellRemoval();
   }
 
-  /** Ends all containers without an event, as a power cut does. With `asked` the engine has asked them to stop. Servers also save when the end `isOrderly`. */
+  /**
+   * Ends all containers without events, as a power cut does. `asked` means that the engine sent them a stop signal.
+   * Servers also save their data if `isOrderly`.
+   */
   powerCut(asked: boolean, isOrderly: boolean): void {
     this.powered = false;
     this.#starting.clear();
@@ -502,7 +511,7 @@ export class Containers implements StartHost {
     }
   }
 
-  /** The power is back: what ran has ended; containers with a restart policy start again. */
+  /** After a power cut, marks running containers as exited and restarts those with a restart policy. */
   powerBack(): void {
     this.powered = true;
     for (const container of [...this.#table.values()]) {
@@ -523,17 +532,17 @@ export class Containers implements StartHost {
     return container.files;
   }
 
-  /** What a container gets that asks `host:port` by HTTP. */
+  /** Sends an HTTP request from a container to `host:port`. */
   http(container: Container, host: string, port: number, request: HttpRequest): HttpOutcome {
     return this.#traffic.http(container, host, port, request);
   }
 
-  /** The container in the machine's own network that listens on a port. */
+  /** Returns the container on the host network that listens on a port. */
   onMachine(port: number): Container | undefined {
     return this.#traffic.onMachine(port);
   }
 
-  /** What somebody gets who asks a node's address by HTTP, on a node (by its host name) or outside of the cluster. */
+  /** Sends an HTTP request to a node's address, from the node with the host name `from` or from outside the cluster. */
   httpToNode(host: string, port: number, request: HttpRequest, from?: string): HttpOutcome {
     return from === this.context.hostname
       ? this.#traffic.fromHost(host, port, request)
@@ -548,22 +557,25 @@ export class Containers implements StartHost {
     return this.#traffic.echo(container, address, ping);
   }
 
-  /** A signal from inside: nothing there can kill or stop the first process. */
+  /** Signals the main process from inside its container, where it can't be killed or stopped. */
   signalFirst(container: Container, number: number): void {
     if (number !== 9 && number !== 19) deliver(container, number, this.context);
   }
 
-  /** A signal from the machine, by the process's number there. The engine doesn't know of it: it tells no event, and restarts as usual. */
+  /**
+   * Signals a process from the host by its host PID. The engine doesn't notice: it emits no `kill` event and restarts
+   * as usual.
+   */
   signalFromMachine(container: Container, pid: number, number: number): void {
     const other = container.processes?.list().find((one) => one.pid > 1 && outerPid(container, one.pid) === pid);
     if (other) other.signal(number);
-    // The shim passes nothing on, but its death is the container's.
+    // The shim forwards no signals, but killing it kills the container.
     else if (pid >= container.pid || number === 9) deliver(container, number, this.context);
   }
 
   takePid(): number {
     const pid = this.#nextPid;
-    // The numbers between are for its shim and its first children.
+    // The skipped PIDs are for the container's shim and first children.
     this.#nextPid += this.#random.integer(64, 123);
     return pid;
   }

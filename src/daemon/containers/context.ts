@@ -12,19 +12,19 @@ import type { Container } from './container';
 import type { HealthStatus } from './health';
 import type { Networking } from './networking';
 
-/** What containers need of their node. */
+/** The parts of a node that its containers use. */
 export interface ContainerContext {
   readonly sim: Simulation;
   readonly random: Random;
   readonly profile: Profile;
   readonly hostname: string;
-  /** The machine's present name. */
+  /** The machine's current name. */
   readonly machineName: string;
-  /** See `LabAddNode`. */
+  /** True if the machine has NAT; see `LabAddNode`. */
   readonly hasNat: boolean;
   readonly architecture: Architecture;
   readonly cpus: number;
-  /** Of the machine, in bytes. */
+  /** The machine's memory in bytes. */
   readonly memory: number;
   readonly images: ImageStore;
   readonly volumes: VolumeStore;
@@ -32,37 +32,39 @@ export interface ContainerContext {
   readonly networks: NetworkController;
   readonly networking: Networking;
   readonly wire: Wire;
-  /** Files of the machine itself, for bind mounts. */
+  /** The machine's own files, for bind mounts. */
   readonly hostFiles: FileSystem;
-  /** Folders of the machine whose contents nobody described. */
+  /** Host folders whose content is unknown. */
   readonly assumedPaths: readonly string[];
-  /** Ways of logging besides the engine's own. */
+  /** The logging drivers in addition to the built-in ones. */
   readonly logDrivers: ReadonlySet<string>;
-  /** Containers whose probes are made to fail. */
+  /** The containers whose health checks are forced to fail. */
   readonly unhealthy: Set<string>;
-  /** Something on the machine is about to change by itself. */
+  /** Called before anything on the machine changes without a request. */
   changing(): void;
-  /** A timer that a power cut takes away. */
+  /** Sets a timer that a power cut cancels. */
   after(delay: Micros, run: () => void): { cancel(): void };
-  /** As `after`, for work: a slow machine takes longer. */
+  /** Schedules work, which takes longer on a slow machine. */
   work(delay: Micros, run: () => void): { cancel(): void };
-  /** Address of the default bridge on the host. */
+  /** Returns the host's address on the default bridge. */
   hostGateway(): string;
-  /** Whether servers of the machine can listen on an address. */
+  /** Returns true if the machine's servers can listen on an address. */
   ownsAddress(address: string): boolean;
-  /** Whether the swarm, its routing mesh, or a server of the machine itself, has the port. */
+  /** Returns true if the swarm, its routing mesh or a server on the host uses the port. */
   ingressPort(protocol: 'tcp' | 'udp' | 'sctp', port: number): boolean;
-  /** Addresses on the swarm's attachable networks that a plain container wants (ALLOC-45). */
+  /**
+   * Attaches a standalone container to its attachable swarm networks, and calls `then` with its addresses (ALLOC-45).
+   */
   withAttachments(
     container: Container,
     then: (error: DaemonError | undefined, addresses: ReadonlyMap<string, string>) => void,
   ): void;
-  /** The container is removed: its attachments go. */
+  /** Ends all of a container's attachments to swarm networks. */
   detachAll(container: Container): void;
-  /** The container of a task has stopped; told before anybody else hears of it. */
+  /** Called when a task's container has exited, before the container's own exit listeners. */
   taskExited(container: Container): void;
   healthChanged(container: Container, status: HealthStatus): void;
   endExecs(container: Container): void;
-  /** What clients type into a container. */
+  /** Returns the standard input that clients send to a container. */
   inputOf(container: Container): Input;
 }

@@ -24,19 +24,19 @@ export interface CreateRequest {
   readonly hostConfig?: HostConfig;
   readonly networks?: Readonly<Record<string, EndpointSettings>>;
   readonly task?: TaskPlan;
-  /** The processor to imitate, where it is not the machine's. */
+  /** The architecture to emulate, if it differs from the machine's. */
   readonly architecture?: Architecture;
 }
 
 const noHostConfig: HostConfig = {};
 const noNetworks: Readonly<Record<string, EndpointSettings>> = {};
 
-/** The configuration as a container keeps it. */
+/** Returns a request's configuration in the form that a container stores. */
 export function keptConfiguration(
   request: Pick<CreateRequest, 'config' | 'hostConfig'>,
   context: Pick<ContainerContext, 'profile' | 'machineName'>,
 ): { readonly config: ContainerConfig; readonly hostConfig: HostConfig } {
-  // The machine's own name stands for a container on its network.
+  // A container on the host network gets the machine's host name.
   const onHost = request.hostConfig?.NetworkMode === 'host' && !request.config.Hostname;
   const { shortensWorkingDir } = context.profile;
   const folder = request.config.WorkingDir;
@@ -47,7 +47,7 @@ export function keptConfiguration(
   return { config, hostConfig: Number(limits.PidsLimit ?? 1) > 0 ? limits : { ...limits, PidsLimit: null } };
 }
 
-/** The container that is asked for, with its volumes. Throws: no such image, name taken, mounts, command missing. */
+/** Creates a container and its volumes. Throws for a missing image or command, a taken name, or invalid mounts. */
 export function makeContainer(request: CreateRequest, table: ContainerTable, context: ContainerContext): Container {
   const { oldWords } = context.profile;
   const { config, hostConfig: kept } = keptConfiguration(request, context);

@@ -1,4 +1,4 @@
-// Requests and pings of all clients pass here, where the network may lose them after their route was found.
+// Applies network failures to the requests and pings of all clients, after their route has been found.
 import type { Broken, Trouble } from '../../api';
 import { hostOf } from '../../network/address';
 import type { Route, Stay, Tunnel } from '../../network/libnetwork';
@@ -12,13 +12,13 @@ import { tlsHello } from '../../unix/programs/http';
 import type { Container } from './container';
 import type { ContainerContext } from './context';
 
-/** Bytes of the headers of IP and TCP, and of IP and ICMP. */
+/** The sizes in bytes of the IP and TCP headers, and of the IP and ICMP headers. */
 const [tcpHeaders, pingHeaders] = [52, 28];
 
 export const stayOf = ({ kept, isSequel }: HttpRequest): Stay | undefined =>
   kept?.backend ?? (isSequel || (kept !== undefined && kept.idle > 0 && openEarlier));
 
-/** Seconds of silence after which a container's kernel sends a probe. */
+/** Returns the idle seconds after which a container's kernel sends a TCP keepalive probe. */
 export function keepAliveOf(container: Container | undefined): number {
   return Number(Object(container?.hostConfig.Sysctls)['net.ipv4.tcp_keepalive_time'] ?? 7_200);
 }
@@ -26,7 +26,10 @@ export function keepAliveOf(container: Container | undefined): number {
 const sizeOf = ({ headers, body, raw }: Pick<HttpRequest, 'headers' | 'body' | 'raw'>): number =>
   tcpHeaders + byteLength(raw ?? Object.entries(headers).join('\r\n') + body);
 
-/** Takes a request along its route, and the answer back. `keepAlive` gives the seconds of silence after which either side probes. */
+/**
+ * Carries a request along its route, and the response back. `keepAlive` returns the idle seconds after which either
+ * side sends a probe.
+ */
 export function deliver(
   route: Route | undefined,
   { kept, ...request }: HttpRequest,
@@ -59,7 +62,7 @@ export function deliver(
   if (unsent) return fail(unsent, 'no answer: large packets of the request get lost', 'stalled');
   const outcome = answer(request);
   if (outcome.kind !== 'answer') return outcome;
-  // A server's certificates fill a packet. A check of a port reads no answer.
+  // A server's certificates fill a whole packet. A port check reads no response.
   const hasCertificates = request.tls !== undefined || request.method === tlsHello;
   const isBrief = request.isProbe || request.method === 'HEAD';
   const lost = tunnel?.drops('back', () =>
@@ -78,7 +81,10 @@ export const absent = (host: string, after?: Micros): HttpOutcome => ({
   hops: [`no answer: ${host}`],
 });
 
-/** The outcome for an address on a container's network that has no owner. One that the container has used hangs longer. */
+/**
+ * Returns the outcome of connecting to an unused address on a container's network. An address that the container has
+ * used before hangs longer.
+ */
 export function absentFrom(
   { sandbox }: Container,
   host: string,
@@ -92,6 +98,6 @@ export function absentFrom(
   return absent(host, hang > arpTimeout ? hang : undefined);
 }
 
-/** Whether a ping with so many bytes of data, or its answer, is too large for the path. */
+/** Returns true if a ping with `size` bytes of data, or its reply, is too large for the path. */
 export const dropsPing = (tunnel: Tunnel | undefined, size = 0): boolean =>
   (['there', 'back'] as const).some((way) => tunnel?.drops(way, () => size + pingHeaders));

@@ -6,27 +6,30 @@ import type { Behaviour } from '../images/definition';
 import type { Container } from './container';
 import { filledByGuests, serverLog } from './server-log';
 
-/** Kinds of pages by how they begin. */
+/** Content types, detected by the start of a page. */
 const kinds: readonly (readonly [RegExp, string])[] = [
   [/^\s*</, 'text/html; charset=UTF-8'],
   [/^\s*[[{]/, 'application/json'],
 ];
 
-/** The page of a server that isn't described. It shows what people look for in a swarm: which container answers, of which image. */
+/** Returns the page of an unknown server. It shows which container answered, and its image. */
 function unknownPage({ config }: Container, path: string): string {
   const note = `the simulation doesn't know the pages of ${config.Image?.replace(/@.*/, '')}`;
-  // All applications of Spring Boot have this page, and scripts read it with jq.
+  // Spring Boot applications have this page, and scripts parse it with jq.
   if (/\/actuator\/health(?:\/(?:live|readi)ness)?$/.test(path)) return JSON.stringify({ status: 'UP', assumed: note });
   return `Hostname: {{hostname}} (${note})\n`;
 }
 
-/** The variables of a container's server in JSON, by their names. */
+/** Returns the variables of a container's server as JSON, sorted by name. */
 function environmentOf(container: Container): string {
   const variables = [...(container.serverProcess()?.env ?? [])].sort(([a], [b]) => (a < b ? -1 : 1));
   return JSON.stringify(Object.fromEntries(variables));
 }
 
-/** A text with the container's variables: `{{$NAME}}`, and as in a shell `{{$NAME:-default}}` and `{{$NAME:+text with $NAME}}`. */
+/**
+ * Expands a container's variables in a text: `{{$NAME}}`, and as in a shell `{{$NAME:-default}}` and `{{$NAME:+text
+ * with $NAME}}`.
+ */
 function withVariables(container: Container, text: string): string {
   return text.replace(/\{\{\$(\w+)(?::([-+])(.*?))?\}\}/g, (_, name: string, sign?: string, word: string = '') => {
     const value = container.serverProcess()?.env.get(name) ?? '';
@@ -34,13 +37,13 @@ function withVariables(container: Container, text: string): string {
   });
 }
 
-/** A line of the log with what it says about a request. */
+/** Fills a request's client, method and path into a log line. */
 function withRequest(text: string, { client = '127.0.0.1', method, path }: HttpRequest, now: Micros): string {
   const facts: Record<string, string | number> = { client, clientPort: clientPort(now), method, path };
   return text.replace(/\{\{(\w+)\}\}/g, (all, name: string) => String(facts[name] ?? all));
 }
 
-/** Answers of an image's server, from the texts of its description. */
+/** Answers a request with the fixed texts in an image's description. */
 export function describedAnswer(
   container: Container,
   { http, headers = {}, requestLogs }: Behaviour,
@@ -50,7 +53,7 @@ export function describedAnswer(
   const ofApi = path.startsWith('/api/') ? http?.['/api/*'] : undefined;
   const given = http ? (http[path] ?? ofApi ?? http['*']) : '{{unknown}}';
   const text = given === '{{unknown}}' ? unknownPage(container, path) : given;
-  // Headers from the description stand behind the date, and the kind of the page comes last.
+  // Header order: the date, then the description's headers, then the content type.
   const isNamed = Object.keys(headers).length > 0;
   const own = isNamed ? { date: '', ...headers } : {};
   if (text === undefined) return { status: 404, headers: own, body: '404 page not found\n' };
@@ -67,12 +70,12 @@ export function describedAnswer(
     return { status: Number(status), headers: { ...own, location, ...kind }, body };
   }
   const type = kinds.find(([form]) => form.test(filled))?.[1];
-  // The description names some paths. The simulation assumes the answers of all others.
+  // The answer is marked as assumed unless the description names this exact path.
   const assumed = http?.[path] === undefined ? { assumed: true as const } : {};
   return { status: 200, headers: { ...own, ...(type && { 'content-type': type }) }, body: filled, ...assumed };
 }
 
-/** Servers on these ports speak other protocols. They close a connection with HTTP, some after words of their own. */
+/** The ports of non-HTTP servers, with the bytes that each sends to an HTTP client before it closes the connection. */
 const otherProtocols: Readonly<Record<number, string>> = {
   3306: 'Got packets out of order',
   4222: "-ERR 'Unknown Protocol Operation'\r\n",
@@ -83,7 +86,7 @@ const otherProtocols: Readonly<Record<number, string>> = {
   26379: '',
 };
 
-/** The bytes that a database or broker sends to a client of HTTP; undefined for other servers and other clients. */
+/** Returns the bytes that a database or broker sends to an HTTP client, or undefined for other servers and clients. */
 export function foreignAnswer({ listens }: Behaviour, port: number, request: HttpRequest): string | undefined {
   const isHttp = request.raw === undefined && request.headers.host && /^(?:GET|HEAD|POST|PUT)$/.test(request.method);
   return isHttp && listens?.includes(port) ? otherProtocols[port] : undefined;

@@ -12,7 +12,7 @@ function isInvalid(text: string, family: 4 | 6 | undefined): boolean {
 
 type Rules = Pick<Profile, 'givesAddressesAnywhere'>;
 
-/** Why a network cannot give an address that somebody chose; undefined when it can. */
+/** Returns the reason why a network can't assign a requested address, or undefined if it can. */
 function addressFault(
   { subnets }: LocalNetwork,
   address: string | undefined,
@@ -31,7 +31,7 @@ function addressFault(
   return `no configured subnet or ip-range contain the IP address ${address}`;
 }
 
-/** What an interface's own settings must look like: `net.ipv4.conf.IFNAME.log_martians=1`. */
+/** Returns errors for interface sysctls that don't look like `net.ipv4.conf.IFNAME.log_martians=1`. */
 function settingFaults(settings: string | undefined): string[] {
   if (settings === undefined) return [];
   const isKnown = (text: string) => /^[^.]*\.(?:ipv4|ipv6|mpls)\.[^.]*\.(?:IFNAME|ifname)\./.test(text);
@@ -45,8 +45,8 @@ function settingFaults(settings: string | undefined): string[] {
 }
 
 /**
- * Why a container cannot have these settings on a network, all faults in one text; undefined when it can. `network` is
- * undefined where there is none of that name yet.
+ * Validates a container's settings on a network. Returns all errors in one text, or undefined. `network` is undefined
+ * if it doesn't exist yet.
  */
 export function endpointFaults(
   name: string,
@@ -85,7 +85,7 @@ export function endpointFaults(
   return faults.length > 0 ? `invalid endpoint settings:\n${listFaults(faults)}` : undefined;
 }
 
-/** As `endpointFaults`, for all networks that a container is to be made with. */
+/** Validates the endpoint settings of all networks of a new container. */
 export function networkingFaults(
   networks: Readonly<Record<string, EndpointSettings | null>>,
   find: (name: string) => LocalNetwork | undefined,

@@ -1,4 +1,4 @@
-// Scripts that images begin with, and the applications behind them.
+// Tests the entrypoint scripts of images and the applications that they start.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';

@@ -1,4 +1,4 @@
-// The scripts that images have as their entry points, and the commands that those run.
+// Works out which command an image's entrypoint script runs.
 import { toolName } from '../../unix';
 import { serverHelper } from '../images/catalogue/programs';
 import { contentsOf } from '../images/contents';
@@ -6,14 +6,17 @@ import type { ImageDefinition } from '../images/definition';
 import { isForServer, wholeCommand, withoutInit } from '../images/made-image';
 import { ownCommands } from './command-kinds';
 
-/** Commands of docker that are tools of its image as well. */
+/** Subcommands of `docker` that are also programs in its image. */
 const commandsAndTools = new Set(['cp', 'diff', 'kill', 'login', 'ps', 'rm', 'top', 'wait']);
 
-/** Programs that no server has as a command of its own. */
+/** Programs that are never a server's subcommand. */
 const plainProgram =
   /^(?:\/usr)?(?:\/bin\/)?(?:cat|curl|echo|env|grep|hostname|id|ls|ping|printenv|pwd|sleep|tail|whoami)$/;
 
-/** Whether a command needs nothing of a server. A shell that runs other programs mostly prepares the server, and then starts it. */
+/**
+ * Returns true if a command needs no server. A shell that runs other programs usually prepares the server and then
+ * starts it.
+ */
 function isPlain([name = '', flag, script = '']: readonly string[]): boolean {
   if (name === 'java') return /^--?version$/.test(flag ?? '');
   if (!/^(?:ba)?sh$/.test(toolName(name))) return plainProgram.test(name) && !(toolName(name) === 'env' && flag);
@@ -21,10 +24,13 @@ function isPlain([name = '', flag, script = '']: readonly string[]): boolean {
   return flag === undefined || (flag === '-c' && commands.every((words) => words[0] === '' || isPlain(words)));
 }
 
-/** Further commands with which scripts prepare files, and the words that end a block. */
+/** Matches the commands with which scripts prepare files, and the keywords that end a block. */
 const preparing = /^(?:\[\[?|cd|chmod|chown|cp|done|exit|fi|find|for|mkdir|mv|printf|rm|set|test|touch|true|unzip|)$/;
 
-/** Whether a command is a tool of a server, or a script that calls one and nothing that could start the server. */
+/**
+ * Returns true for a server's helper tool, or for a script that calls such a tool and nothing that could start the
+ * server.
+ */
 function isHelping([name = '', ...words]: readonly string[]): boolean {
   if (!/^(?:ba)?sh$/.test(toolName(name))) return serverHelper.test(toolName(name));
   const script = /^-\w*c$/.test(words.at(-2) ?? '') ? words.at(-1)! : '';
@@ -36,7 +42,10 @@ function isHelping([name = '', ...words]: readonly string[]): boolean {
   return names.some(helps) && names.every((one) => helps(one) || plainProgram.test(one) || preparing.test(one));
 }
 
-/** The program that a described image's entry script runs in place of its server, as in `docker run jenkins cat FILE`. */
+/**
+ * Returns the command that a catalogue image's entrypoint script runs instead of its server, as in `docker run jenkins
+ * cat FILE`.
+ */
 function behindScript(
   { entrypoint = [], files, servers, unknown }: ImageDefinition,
   argv: readonly string[],
@@ -45,27 +54,30 @@ function behindScript(
   if (unknown || argv[entrypoint.length - 1] !== script) return undefined;
   const rest = argv.slice(entrypoint.length);
   const isScript = /entrypoint|jenkins\.sh$/.test(script);
-  // A build may have kept the entry point of its base.
+  // A built image may have kept its base image's entrypoint.
   const isKept = !servers || (toolName(entrypoint[0] ?? '') in servers && files?.[script] === undefined);
   if ((isScript || script === '--') && isKept && isHelping(rest)) return rest;
   return isScript && !servers && isPlain(rest) ? rest : undefined;
 }
 
-/** The command line without the image's script in front, which runs its arguments and puts its own server before flags. */
+/**
+ * Strips the image's entrypoint script from a command line. Such a script runs its arguments, and puts its own server
+ * before leading flags.
+ */
 export function unwrapped(definition: ImageDefinition, argv: readonly string[]): readonly string[] {
   const [script = ''] = definition.entrypoint ?? [];
   if (!definition.entrypointRunsArguments || toolName(argv[0] ?? '') !== toolName(script))
     return behindScript(definition, argv) ?? withoutInit(argv, definition);
   const rest = argv.slice(definition.entrypoint!.length);
   const usual = wholeCommand(definition);
-  // Without arguments most scripts have nothing to run, and end.
+  // Without arguments, most entrypoint scripts have nothing to run and exit.
   if (rest.length === 0) return definition.subcommands ? usual : [];
   const [first = ''] = rest;
-  // Flags alone are for the server, whose name an image without a command doesn't tell.
+  // Flags alone are meant for the server, whose name is unknown if the image has no command.
   if (first.startsWith('-') && usual.length === 0) return [];
   const { subcommands } = definition;
   const isTool = contentsOf(definition).tools.has(toolName(first));
-  // `consul agent` names the program that the script would put before `agent`.
+  // `consul agent` already names the program that the script would put before `agent`.
   if (subcommands === true && isTool && usual.length > 0 && rest[1] === usual[0]) return rest.slice(1);
   const isOwn =
     subcommands &&

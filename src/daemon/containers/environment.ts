@@ -3,7 +3,7 @@ import { mergeEnv } from './configuration';
 import type { Container } from './container';
 import { linkVariables } from './link-variables';
 
-/** The home of a user by its name or number, as the image has it; `/` for one that it doesn't know. */
+/** Returns a user's home folder from the image's /etc/passwd, by name or ID, or `/` for an unknown user. */
 function homeOf({ definition }: Container, user = ''): string {
   const [name] = user.split(':');
   if (!name || name === 'root' || name === '0') return '/root';
@@ -11,7 +11,7 @@ function homeOf({ definition }: Container, user = ''): string {
   return accounts.map((line) => line.split(':')).find(([own, , id]) => own === name || id === name)?.[5] ?? '/';
 }
 
-/** The variables of a process: PATH and HOSTNAME first, then the container's own, HOME last. */
+/** Returns a process's variables: PATH and HOSTNAME first, then the container's own, and HOME last. */
 export function environmentOf(
   container: Container,
   extra: readonly string[] = [],

@@ -43,32 +43,34 @@ export interface Exec {
   exitCode: number | undefined;
   pid: number;
   process: Running | undefined;
-  /** No client looks on. */
+  /** True if no client is attached. */
   detached: boolean;
 }
 
-/** An exec as it is stored. */
 export interface StoredExec extends Pick<Exec, 'id' | 'config' | 'running' | 'started' | 'startedAt' | 'pid'> {
   readonly exitCode?: number;
-  /** No client looks on. */
+  /** True if no client is attached. */
   readonly detached?: boolean;
 }
 
-/** How long execs can be asked for after their container stopped. */
+/** How long execs can still be inspected after their container has stopped. */
 const keptFor = 5 * minute;
 
-/** Where the output of an exec goes. */
+/** The input, output and callbacks of an exec. */
 export interface ExecStreams {
   readonly input: Input;
   stdout(text: string): void;
   stderr(text: string): void;
-  /** The process ended; its exit code is in the exec. */
+  /** Called when the process has ended and the exec has its exit code. */
   ended(): void;
-  /** For a client that does not look on: it runs now, or cannot. Without it the refusal is written to `stdout`. */
+  /**
+   * For a detached exec, called when it has started or failed to start. Without this callback, the error is written to
+   * `stdout`.
+   */
   begun?(error?: DaemonError): void;
 }
 
-/** The execs of one node. Those that ended are forgotten some time after their container stopped. */
+/** The execs of one node. Finished execs are dropped some time after their container stops. */
 export class Execs {
   readonly #execs = new Map<string, Exec>();
 
@@ -80,7 +82,7 @@ export class Execs {
     private readonly profile: Profile,
   ) {}
 
-  /** Throws 400 without a command or for an unknown user, and 409 when the container does not run. */
+  /** Creates an exec. Throws 400 for a missing command or unknown user, and 409 if the container isn't running. */
   create(container: Container, config: ExecConfig, reference = container.id): Exec {
     if (!config.Cmd || config.Cmd.length === 0) throw new DaemonError('invalid', 'No exec command specified');
     this.#checkRuns(container, reference);
@@ -114,7 +116,7 @@ export class Execs {
     }
   }
 
-  /** Those of a container as they are to be stored. */
+  /** Returns a container's execs for storage. */
   state(container: Container): readonly StoredExec[] {
     return (container.execs ?? []).map(
       ({ container: _, terminal: __, process: ___, exitCode, detached, ...exec }): StoredExec => ({
@@ -125,7 +127,7 @@ export class Execs {
     );
   }
 
-  /** Takes over execs that were stored. What nobody looked on starts again; the others ended with their clients. */
+  /** Restores stored execs. Detached execs start again, and the others count as killed along with their clients. */
   restore(container: Container, stored: readonly StoredExec[]): void {
     if (stored.length === 0) return;
     container.execs = [];
@@ -155,14 +157,14 @@ export class Execs {
       this.start(exec, { input: noInput, stdout: nowhere, stderr: nowhere, ended: nowhere, begun: nowhere });
   }
 
-  /** Throws 404. */
+  /** Returns an exec by ID, or throws 404. */
   get(id: string): Exec {
     const exec = this.#execs.get(id);
     if (!exec) throw new DaemonError('not found', `No such exec instance: ${id}`);
     return exec;
   }
 
-  /** Runs it; throws 409 when it ran already or its container does not run. */
+  /** Starts an exec. Throws 409 if it has already run or its container isn't running. */
   start(exec: Exec, streams: ExecStreams): void {
     this.#checkRuns(exec.container, exec.container.id, exec);
     if (exec.started)
@@ -175,7 +177,7 @@ export class Execs {
     exec.startedAt = this.containers.sim.now;
     exec.running = true;
     this.#emit(exec, `exec_start: ${commandText(exec.config.Cmd ?? [])}`);
-    // A client that leaves does not end what runs on its terminal.
+    // A command on a terminal keeps running when its client disconnects.
     const terminal = exec.config.Tty ? new Terminal(streams.input, (text) => streams.stdout(text), true) : undefined;
     exec.terminal = terminal;
     const [rows = 0, columns = 0] = exec.config.ConsoleSize ?? [];
@@ -223,7 +225,7 @@ export class Execs {
     });
   }
 
-  /** Why the command cannot be run, in the words of the runtime. */
+  /** Returns the runtime's error if the exec's command can't be started. */
   #refusal(exec: Exec, process: ContainerProcess, program: ReturnType<typeof programOf>): DaemonError | undefined {
     try {
       checkUser(exec.config.User ?? '', exec.container, () => process.fs);
@@ -242,19 +244,19 @@ export class Execs {
     return typeof program === 'function' ? undefined : refuse(program.error);
   }
 
-  /** Its client left by the keys for that; the command runs on. */
+  /** Reports that a client detached with the detach keys. The command keeps running. */
   detached(exec: Exec): void {
     this.#emit(exec, 'exec_detach');
   }
 
-  /** The container stopped: what runs inside is killed. */
+  /** Kills the execs and processes of a container that has stopped. */
   endAll(container: Container): void {
     const execs = container.execs ?? [];
     for (const exec of execs) exec.process?.end(137);
     container.execs = undefined;
     container.processes?.clear();
     container.processes = undefined;
-    // Clients ask for the exit code when all is over.
+    // The execs are kept for a while, since clients fetch the exit code afterwards.
     if (execs.length === 0) return;
     this.after(keptFor, () => {
       for (const { id } of execs) this.#execs.delete(id);
@@ -285,13 +287,13 @@ export class Execs {
   }
 }
 
-/** The exit code of an exec that the runtime refuses: it follows from the reason. */
+/** Derives the exit code of an exec that couldn't start from the runtime's message. */
 function exitCodeOf(why: string): number {
   if (/permission denied|is a directory/.test(why)) return 126;
   return /no such file or directory|executable file not found/.test(why) ? 127 : 128;
 }
 
-/** A command as the events of its exec name it. */
+/** Formats a command as it appears in exec events. */
 export function commandText([name = '', ...rest]: readonly string[]): string {
   return `${name} ${rest.join(' ')}`;
 }

@@ -1,4 +1,4 @@
-// The files, processes and logs that people look at in a container.
+// Tests the files, processes and logs that users inspect in a container.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../swarmscope/sh/testing/run';
 

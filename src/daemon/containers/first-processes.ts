@@ -8,20 +8,20 @@ import { mainOf, runsOwnEntrypoint } from './main-process';
 
 type Listed = Omit<ProcessEntry, 'signal' | 'vanish'>;
 
-/** The number of the process that runs a container's command. The init of `--init` comes before it. */
+/** Returns the PID of a container's command. With `--init`, the init process is PID 1. */
 export const commandPid = ({ hostConfig }: Container): number => (hostConfig.Init ? 7 : 1);
 
-/** The account that an image's script hands its server to, with `gosu`. */
+/** Returns the account to which an image's entrypoint script switches with `gosu`. */
 function serverUser(container: Container): string | undefined {
   const { accounts = {}, tools, entrypointRunsArguments } = container.definition;
   const handsOver = entrypointRunsArguments && tools?.includes('gosu') && runsOwnEntrypoint(container);
   return handsOver ? Object.keys(accounts)[0] : undefined;
 }
 
-/** The processes that a container has from its start: its init, its command, and the workers of a server. */
+/** Returns the processes that a container starts with: its init, its command and a server's workers. */
 export function firstProcesses(container: Container): Listed[] {
   const { definition, argv, startedAt: started } = container;
-  // The image's script has made room for the command that it runs.
+  // The image's entrypoint script has been replaced by the command that it runs.
   const main = mainOf(container);
   const next = container.shellServer?.exec ? container.shellServer : undefined;
   const words = next?.argv ?? (definition.unknown && main.kind === 'program' ? main.argv : unwrapped(definition, argv));
@@ -42,11 +42,13 @@ export function firstProcesses(container: Container): Listed[] {
   return [...(pid > 1 ? [init] : []), own, ...children];
 }
 
-/** The processes of a container now, by the numbers that they have inside. */
+/** Returns a container's current processes, with their PIDs inside the container. */
 export const processesIn = (container: Container): readonly Listed[] =>
   container.processes?.list() ?? (container.isUp ? firstProcesses(container) : []);
 
-/** Lists a server that has taken the place of a container's script by its own title, and with its workers. */
+/**
+ * Updates the process table when a server replaces a container's script: sets the server's title and adds its workers.
+ */
 export function showServer(container: Container, { processes, pid, env, user }: Process): void {
   if (pid !== commandPid(container)) return;
   for (const one of firstProcesses(container))

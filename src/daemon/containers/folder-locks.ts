@@ -8,24 +8,27 @@ import type { Lock } from '../guest';
 import type { Container } from './container';
 import { serverLog } from './server-log';
 
-/** The run of a container that last took the lock, by disk and folder. Servers take theirs again when a stored swarm is opened. */
+/**
+ * The container run that last took each lock, by file system and folder. Servers take their locks again when a stored
+ * swarm is opened.
+ */
 const holders = new WeakMap<FileSystem, Map<string, { readonly container: Container; readonly since: Micros }>>();
 
-/** Takes the lock; false while another container has it. */
+/** Takes a folder's lock. Returns false while another container holds it. */
 function take({ folder }: Lock, container: Container, { cwd }: Process): boolean {
   const { files, path = '' } = container.files?.origin(normalizePath(folder, cwd)) ?? {};
   if (!files || files === container.files) return true;
   const locks = holders.get(files) ?? new Map();
   holders.set(files, locks);
   const { container: other = container, since } = locks.get(path) ?? {};
-  // A machine that is off hasn't noted the end of its containers yet.
+  // A powered-off machine hasn't marked its containers as exited yet.
   const runs = other.isUp && other.status !== 'restarting' && other.heldExit === undefined;
   if (other !== container && runs && other.startedAt === since) return false;
   locks.set(path, { container, since: container.startedAt });
   return true;
 }
 
-/** Whether a server that was stored had waited for its lock. Each other one takes its lock again. */
+/** Returns true if a restored server was waiting for its lock. Any other server takes its lock again. */
 export function wasLockedOut(container: Container, lock: Lock | undefined, process: Process): boolean {
   const words = lock?.waiting?.split('[ERROR]')[1];
   container.isLockedOut = words !== undefined && container.written.at(-1)?.text.endsWith(`${words}\n`) === true;
@@ -33,7 +36,7 @@ export function wasLockedOut(container: Container, lock: Lock | undefined, proce
   return container.isLockedOut;
 }
 
-/** Waits until the server has its data for itself. Gives its exit code where it gives up. */
+/** Waits until a server holds the lock on its data. Returns the server's exit code if it gives up. */
 export function* lockData(
   container: Container,
   lock: Lock | undefined,

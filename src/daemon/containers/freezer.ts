@@ -1,9 +1,12 @@
 import type { Container } from './container';
 
-/** Next steps of the processes in paused containers. They aren't stored: a stored container's program starts again. */
+/**
+ * The deferred steps of processes in paused containers. They aren't stored, since a restored container's program starts
+ * again.
+ */
 const waiting = new WeakMap<Container, (() => void)[]>();
 
-/** Keeps a process's next step until its container goes on; false when the container isn't paused. */
+/** Defers a process's next step until its container is unpaused. Returns false if the container isn't paused. */
 export function freezes(container: Container, step: () => void): boolean {
   if (container.status !== 'paused') return false;
   if (!waiting.has(container)) waiting.set(container, []);
@@ -11,7 +14,7 @@ export function freezes(container: Container, step: () => void): boolean {
   return true;
 }
 
-/** Lets the processes of a container take the steps that were kept. */
+/** Runs the steps that were deferred while a container was paused. */
 export function thaw(container: Container): void {
   const steps = waiting.get(container) ?? [];
   waiting.delete(container);

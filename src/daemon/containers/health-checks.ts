@@ -16,7 +16,7 @@ import { isAssumed, isOneOfMany, programOf } from './main-process';
 
 const nothingToStop = () => {};
 
-/** Begins the health checks of one run of a container, if it has any. `emit` tells an event of the container. */
+/** Starts the health checks for one run of a container, if it has any. `emit` emits a container event. */
 export function watchHealth(
   container: Container,
   context: ContainerContext,
@@ -71,12 +71,12 @@ export function watchHealth(
       context.healthChanged(container, status);
     },
   };
-  // What depends on others may change at any time.
+  // With mounts or a dependency on other services, the result may change at any time.
   const settled = plan.settled && container.mounts.length === 0 && !container.definition.behaviour.needs;
   container.health = new HealthMonitor({ ...plan, settled }, monitored, stored, container.health?.state.log);
 }
 
-/** What the engine tells of a probe that runs at a time: it is an exec like any other (API-72). */
+/** Returns the events of a health check at `time`, which are those of an ordinary exec (API-72). */
 function probeEvents(container: Container, argv: readonly string[], time: Micros, context: ContainerContext) {
   const execID = context.random.stream(`probe ${container.id} ${time}`).hexId();
   const event = (action: string, own = {}): Recorded => {
@@ -88,12 +88,12 @@ function probeEvents(container: Container, argv: readonly string[], time: Micros
   };
 }
 
-/** Commands that look at files and processes, which an image has of its own. */
+/** Matches commands that inspect an image's own files and processes. */
 const looksInside = /(?:^|[\s;&|(])(?:test|\[\[?|cat|find|grep|ls|lsof|netstat|pgrep|pidof|ps|ss|stat|supervisorctl) /;
-/** Texts of clients that do not find a host: it has another name. */
+/** Matches the errors of clients that can't resolve a host name. */
 const unknownHost = /bad address|could not resolve|name does not resolve|ENOTFOUND/i;
 
-/** Bash connects by redirections to files that are none, which is all that such a check wants to know. */
+/** Returns a program for a check that uses Bash's `/dev/tcp/HOST/PORT`. It only tests the connection. */
 function connectionCheck(process: ContainerProcess): Program | undefined {
   const [, host = '', port] = /\/dev\/tcp\/([^/\s]+)\/(\d+)/.exec(process.argv.join(' ')) ?? [];
   if (port === undefined || !process.hasTool('bash')) return undefined;
@@ -103,7 +103,7 @@ function connectionCheck(process: ContainerProcess): Program | undefined {
   };
 }
 
-/** Runs a probe's command inside; the result ends it. */
+/** Runs a health check's command in the container. Returns a function that aborts it. */
 function probe(
   container: Container,
   argv: readonly string[],
@@ -135,13 +135,14 @@ function probe(
     return nothingToStop;
   }
   const running = new Running(program, process, (exitCode) => {
-    // The check looks for something that only the image's makers know; nothing that it surely needs is missing.
+    // A failure is doubtful if the check looks for something specific to the image, and nothing that it surely needs is
+    // missing.
     const isDoubtful =
       exitCode !== 0 &&
       !notes.failed &&
       !unknownHost.test(output) &&
       (notes.guessed || looksInside.test(argv.join(' ')));
-    // Clients of databases answer few questions, and say so.
+    // Simulated database clients support few queries and report that, which doesn't fail the check.
     const passes =
       ((isDoubtful && (notes.guessed || isAssumed(container))) ||
         (exitCode !== 0 && output.includes('this server has no data'))) &&

@@ -12,48 +12,51 @@ export type HealthStatus = 'starting' | 'healthy' | 'unhealthy';
 export interface ProbeResult {
   readonly exitCode: number;
   readonly output: string;
-  /** The lines that the container's web server logged for it. */
+  /** The lines that the container's web server logged for the probe. */
   readonly logged?: CheckWrites;
 }
 
-/** What the monitor needs of its container's node. */
+/** The parts of a node that a health monitor uses. */
 export interface HealthHost {
   readonly now: Micros;
   after(delay: Micros, run: () => void): { cancel(): void };
-  /** Runs the probe's command; `done` once. The result ends it, and may give what it wrote so far. */
+  /**
+   * Runs the probe's command and calls `done` once. Returns a function that aborts the probe and may return its output
+   * so far.
+   */
   probe(done: (result: ProbeResult) => void): () => unknown;
-  /** The same probe would come again and again with the same result, first after `period`; what it gives ends that. */
+  /** Reports that the same result repeats every `period` after `since`. Returns a function that ends the repetition. */
   repeats(since: Micros, period: Micros, result: ProbeResult): () => void;
-  /** Whether the container runs a program whose next answer may be another. */
+  /** Returns true if the container runs a program whose next answer may differ. */
   mayChange?(): boolean;
-  /** The status changed. */
+  /** Called when the health status has changed. */
   changed(status: HealthStatus): void;
 }
 
-/** A row of probes that all end alike. */
+/** A series of probes with the same result, for which no events are scheduled. */
 interface Sleep {
-  /** The last one that the log has. */
+  /** The time of the last probe in the log. */
   readonly since: Micros;
   readonly period: Micros;
   readonly result: ProbeResult;
-  /** The one before the row. Absent in older files: `since`. */
+  /** The time of the probe before the series. Absent in older files, where it equals `since`. */
   readonly began?: Micros;
 }
 
-/** The checks of one run as they are stored. */
+/** The stored health state of one run of a container. */
 export interface StoredHealth {
   readonly status: HealthStatus;
   readonly streak: number;
   readonly log: readonly HealthLog[];
   readonly began: Micros;
   readonly everHealthy: boolean;
-  /** Since when nothing is due, how often a probe would have run, and with which result. */
+  /** Set while probes are skipped because their result can't change. */
   readonly asleep?: Sleep;
-  /** When the next probe is due. */
+  /** The time at which the next probe is due. */
   readonly next?: Micros;
 }
 
-/** Timing of a check with its defaults filled in (ORCH-119). */
+/** A health check's command and timing, with defaults filled in (ORCH-119). */
 export interface HealthPlan {
   readonly argv: readonly string[];
   readonly interval: Micros;
@@ -61,7 +64,9 @@ export interface HealthPlan {
   readonly retries: number;
   readonly startPeriod: Micros;
   readonly startInterval: Micros;
-  /** Its result changes only with the container's files or state: nothing is due while neither changes. */
+  /**
+   * True if the result depends only on the container's files and state, so probes can be skipped while neither changes.
+   */
   readonly settled: boolean;
 }
 
@@ -110,10 +115,10 @@ function areQuiet([name, ...rest]: readonly string[]): boolean {
   return rest.some((word) => /^(https?:\/\/)?(localhost|127\.0\.0\.1)([:/]|$)/.test(word));
 }
 
-/** Whether a check's result changes only with the container's files or state. */
+/** Returns true if a check's result depends only on the container's files and state. */
 function isSettled(argv: readonly string[], line: string | undefined): boolean {
   if (line === undefined) return areQuiet(argv);
-  // Most lines that are not settled say so at once, without being read.
+  // This quick test rules out most command lines without parsing them.
   if (/[$`&(]|\bwhile\b/.test(line.replace(/&&|[12]?>&[12]/g, ''))) return false;
   try {
     return isQuiet(parseShell(line));
@@ -126,13 +131,19 @@ function isSettled(argv: readonly string[], line: string | undefined): boolean {
 const testOf = (own: HealthConfig | undefined, image: HealthConfig | undefined) =>
   own?.Test && own.Test.length > 0 ? own.Test : image?.Test;
 
-/** Whether a task runs only once its container is healthy: also with a check that no engine can run (ORCH-116). */
+/**
+ * Returns true if a task counts as running only once its container is healthy, even with a check that no engine can run
+ * (ORCH-116).
+ */
 export function waitsForHealth(own: HealthConfig | undefined, image: HealthConfig | undefined): boolean {
   const [kind = 'NONE'] = testOf(own, image) ?? [];
   return kind !== 'NONE';
 }
 
-/** Reads a health check; undefined when there is none, or one of a kind that the engine does not know: it never runs (ORCH-116). */
+/**
+ * Parses a health check. Returns undefined if there is none, or if its type is unknown to the engine, which never runs
+ * it (ORCH-116).
+ */
 export function healthPlan(
   own: HealthConfig | undefined,
   image: HealthConfig | undefined,
@@ -157,8 +168,9 @@ export function healthPlan(
 }
 
 /**
- * The health checks of one run of a container (ORCH-117, ORCH-119). When the result cannot change by itself, no event is
- * due: `wake` is called with every change inside, and the probes in between are told as they would have run.
+ * Runs the health checks for one run of a container (ORCH-117, ORCH-119). While the result can't change by itself, no
+ * events are scheduled: every change in the container calls `wake`, and the skipped probes are reported as if they had
+ * run.
  */
 export class HealthMonitor {
   status: HealthStatus = 'starting';
@@ -168,16 +180,16 @@ export class HealthMonitor {
   readonly #began: Micros;
   #log: HealthLog[] = [];
   #timer: { cancel(): void } | undefined;
-  /** When the last probe that was planned is due. */
+  /** The time at which the most recently scheduled probe is due. */
   #next: Micros = 0;
   #stopProbe: (() => void) | undefined;
   #everHealthy = false;
-  /** Since when nothing is due, and with which result. */
+  /** Set while probes are skipped because their result can't change. */
   #asleep: Sleep | undefined;
   #endSleep: (() => void) | undefined;
   #stopped = false;
 
-  /** `earlier`: what the checks of the container's last run found, which stays to be seen. */
+  /** `earlier` is the health log of the container's previous run, which stays visible. */
   constructor(plan: HealthPlan, host: HealthHost, stored?: StoredHealth, earlier: readonly HealthLog[] = []) {
     this.#plan = plan;
     this.#host = host;
@@ -195,7 +207,7 @@ export class HealthMonitor {
     if (stored.next !== undefined) this.#schedule(stored.next - host.now);
   }
 
-  /** A probe that is under way runs again. */
+  /** The state for storage. A probe in progress runs again after a restore. */
   get state(): StoredHealth {
     return {
       status: this.status,
@@ -207,7 +219,7 @@ export class HealthMonitor {
     };
   }
 
-  /** The container stopped, or pauses. Who isn't watched isn't healthy. */
+  /** Stops probing when the container stops or pauses, and marks it unhealthy. */
   stop(): void {
     this.#awake();
     this.#stopped = true;
@@ -216,13 +228,13 @@ export class HealthMonitor {
     this.status = 'unhealthy';
   }
 
-  /** The container goes on. */
+  /** Resumes probing when the container is unpaused. */
   resume(): void {
     this.#stopped = false;
     this.#schedule(this.#wait());
   }
 
-  /** Something changed that the probe may see: the next one runs when it would have been its turn. */
+  /** Resumes skipped probes at their usual interval, after a change that a probe may notice. */
   wake(): void {
     const asleep = this.#asleep;
     if (!asleep || this.#stopped) return;
@@ -231,7 +243,7 @@ export class HealthMonitor {
     this.#schedule(asleep.period - (passed % asleep.period));
   }
 
-  /** As `State.Health` of an inspect (API-41). */
+  /** Returns `State.Health` for an inspect (API-41). */
   view(): NonNullable<ContainerState['Health']> {
     this.#fillLog();
     return { Status: this.status, FailingStreak: this.streak, Log: [...this.#log] };
@@ -318,7 +330,7 @@ export class HealthMonitor {
     if (this.#log.length > shown) this.#log = this.#log.slice(-shown);
   }
 
-  /** Writes down the probes that ran while nothing was due. */
+  /** Adds the skipped probes to the log. */
   #fillLog(): void {
     const asleep = this.#asleep;
     if (!asleep) return;

@@ -3,7 +3,7 @@ import type { LogConfig } from './check-log-config';
 import type { Container } from './container';
 import { networkMode } from './networking';
 
-/** What every container that is not privileged cannot see, and cannot write. */
+/** The paths that are hidden from containers that aren't privileged. */
 const maskedPaths = [
   '/proc/asound',
   '/proc/acpi',
@@ -18,19 +18,19 @@ const maskedPaths = [
   '/sys/firmware',
   '/sys/devices/virtual/powercap',
 ];
-/** Hidden by newer engines only. */
+/** Paths that only newer engines mask. */
 const newlyMasked = new Set(['/proc/interrupts', '/sys/devices/virtual/powercap']);
-/** The newest ones tell them in the order of the alphabet. */
+/** The newest engines list the masked paths alphabetically. */
 const sortedMaskedPaths = [...maskedPaths].sort();
 const oldMaskedPaths = maskedPaths.filter((path) => !newlyMasked.has(path));
 const readonlyPaths = ['/proc/bus', '/proc/fs', '/proc/irq', '/proc/sys', '/proc/sysrq-trigger'];
 
-/** How a container's output is kept. */
+/** Returns the name of a container's logging driver. */
 export function logDriverOf({ hostConfig }: Container): string {
   return (hostConfig.LogConfig as LogConfig | undefined)?.Type || 'json-file';
 }
 
-/** The ports that a task has on its node, as if they had been asked for of the container. */
+/** Returns a task's host-mode ports as a container's port bindings and exposed ports. */
 export function taskPorts({ task }: Container) {
   const ports = (task?.ports ?? []).map(({ protocol, target, published }) => ({
     key: `${target}/${protocol}`,
@@ -45,8 +45,8 @@ export function taskPorts({ task }: Container) {
 }
 
 /**
- * `HostConfig` of an inspect, in the engine's order: what was given, what stands for nothing, and what the engine or the
- * swarm's agent puts where nothing was given.
+ * Returns the `HostConfig` of an inspect in the engine's field order: the given values, zero values, and the defaults
+ * of the engine or the swarm's agent.
  */
 export function hostConfigView(container: Container, profile: Profile): HostConfig {
   const { kernelMemory, showsMore, leanAnswers } = profile;
@@ -129,13 +129,13 @@ export function hostConfigView(container: Container, profile: Profile): HostConf
   };
 }
 
-/** The network that a container is made with; newer engines name it where none was given. */
+/** Returns the `NetworkMode` of an inspect. Newer engines show `bridge` instead of `default`. */
 export function shownNetworkMode(given: HostConfig, { showsMore }: Profile): string {
   const mode = networkMode(given);
   return showsMore && mode === 'default' ? 'bridge' : mode;
 }
 
-/** What the engine puts where a client gave nothing, or a value that stands for nothing. */
+/** Returns the engine's defaults for fields that a client left out or empty. */
 function defaultsOf(container: Container, profile: Profile): HostConfig {
   const { hostConfig: given, name } = container;
   return {
@@ -158,7 +158,7 @@ function defaultsOf(container: Container, profile: Profile): HostConfig {
   };
 }
 
-/** `db:store` of a container is `/db:/web/store`. */
+/** Expands the link `db:store` of the container `web` to `/db:/web/store`. */
 function fullLink(link: string, name: string): string {
   const [other = '', alias = other] = link.split(':');
   return `/${other}:/${name}/${alias}`;

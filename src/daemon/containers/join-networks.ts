@@ -8,8 +8,8 @@ import type { ExtraHost } from './networking';
 import { networkMode, targetOf, wantedNetworks } from './networking';
 
 /**
- * Makes a container's sandbox and connects it to its networks. `find` finds other containers, `addresses` are those of
- * its attachments by network ID. Throws what hinders it; what was connected before stays until it is closed.
+ * Creates a container's sandbox and connects it to its networks. `addresses` holds its swarm attachments by network ID.
+ * On failure it throws, and earlier connections stay until the sandbox is closed.
  */
 export function joinNetworks(
   container: Container,
@@ -53,15 +53,18 @@ export function joinNetworks(
   if (container.hostConfig.Links?.length) hosts.push(...legacyLinks(container, find, context));
   const sandbox = networking.createSandbox(container, hosts);
   container.sandbox = sandbox;
-  // Newer engines join them in any order, and name the interfaces by it.
+  // Newer engines join the networks in random order, and number the interfaces in that order.
   const order = context.profile.interfacesAsJoined ? context.random.range(endpoints) : endpoints;
   for (const options of order) networking.connect(container, sandbox, options);
-  // A task enters names and virtual servers when its agent says so (ORCH-116, ORCH-117).
+  // A task is added to DNS and load balancers only when its agent activates it (ORCH-116, ORCH-117).
   if (task) sandbox.start();
   else sandbox.activate();
 }
 
-/** Throws when a container that one on the default bridge is linked to does not run: then nothing is started in either. */
+/**
+ * Throws if a container on the default bridge links to a container that isn't running, which blocks both start and
+ * exec.
+ */
 export function checkLinks(
   container: Container,
   find: (name: string) => Container | undefined,
@@ -79,7 +82,7 @@ export function checkLinks(
   }
 }
 
-/** `--link` on the default bridge: lines in /etc/hosts, as there is no resolver there (DISC-36). */
+/** Returns the /etc/hosts entries for `--link` on the default bridge, which has no resolver (DISC-36). */
 function legacyLinks(
   container: Container,
   find: (name: string) => Container | undefined,

@@ -2,7 +2,7 @@ import { parseShell, ShellSyntaxError } from '../../unix';
 import { launchers } from '../../unix/programs/launchers';
 import type { CommandNode, SimpleCommandNode, StatementNode, WordNode } from '../../unix/shell/syntax';
 
-/** The text that a word surely is; undefined where a variable or command decides it. */
+/** Returns a shell word's text, or undefined if it depends on a variable or command. */
 export function literalText({ parts }: WordNode): string | undefined {
   let text = '';
   for (const part of parts) {
@@ -31,7 +31,7 @@ function lastOf(command: CommandNode): readonly SimpleCommandNode[] {
     case 'FunctionDef':
       return lastOf(command.body);
     default:
-      // What a loop runs ends again and again.
+      // A command in a loop is expected to exit, so it never counts as the last.
       return [];
   }
 }
@@ -41,7 +41,7 @@ function lastOfAll(statements: readonly StatementNode[]): readonly SimpleCommand
     const isLast = index === statements.length - 1;
     const functions = pipelines.flatMap(({ commands }) => commands.filter(({ type }) => type === 'FunctionDef'));
     if (!isLast && !background) return functions.flatMap(lastOf);
-    // In `server || exit 1` the first one may be the last.
+    // In `server || exit 1`, the first command may be the last to run.
     const from = operators.at(-1) === '||' ? -2 : -1;
     return pipelines.slice(from).flatMap(({ commands }) => commands.flatMap(lastOf));
   });
@@ -51,7 +51,7 @@ type Reader = (path: string) => string | undefined;
 
 const deepest = 5;
 
-/** The text of the script that a command line runs: `sh -c TEXT`, `sh FILE` or the file itself. */
+/** Returns the text of the script that a command line runs: `sh -c TEXT`, `sh FILE` or an executable file. */
 export function scriptOf(words: readonly string[], read: Reader): string | undefined {
   const option = words.findIndex((word) => /^-\w*c$/.test(word));
   if (option >= 0) return words[option + 1];
@@ -60,23 +60,23 @@ export function scriptOf(words: readonly string[], read: Reader): string | undef
     ? words.slice(1).find((word) => !word.startsWith('-'))
     : words.find((word) => word.includes('/'));
   if (file !== undefined) return read(file);
-  // Most images have their own entry script there, and call it by its name.
+  // Most images keep their entrypoint script in these folders and call it by name.
   return words[0]?.endsWith('.sh') ? (read(`/usr/local/bin/${words[0]}`) ?? read(`/usr/bin/${words[0]}`)) : undefined;
 }
 
 /**
- * Whether a script ends in a command, or starts it in the background. A server stands there: what comes before it, such as
- * `npm run migrate && npm start`, has an end.
+ * Returns true if a script ends with a command or starts it in the background, as it would a server. Earlier commands
+ * exit, like the first in `npm run migrate && npm start`.
  */
 export function endsIn(script: string, argv: readonly string[], read: Reader = () => undefined, depth = 0): boolean {
   try {
     return lastOfAll(parseShell(script).statements).some(({ name, args }) => {
       const words = [...(name ? [name] : []), ...args].map(literalText);
       if (words.length > 0 && words.every((word) => word === undefined || argv.includes(word))) return true;
-      // It may stand behind `sudo` and its like.
+      // The command may follow a launcher such as `sudo`.
       const isLaunched = launchers.test(words[0] ?? '') && (words.includes(argv[0]) || words.at(-1) === undefined);
       if (isLaunched && (words.at(-1) ?? argv.at(-1)) === argv.at(-1)) return true;
-      // A script may end in another one.
+      // A script may end by running another script.
       const next =
         depth < deepest &&
         scriptOf(

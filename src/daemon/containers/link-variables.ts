@@ -1,21 +1,21 @@
 import type { Container } from './container';
 
-/** Names of variables that a linked container keeps to itself. */
+/** Variables that a link doesn't pass on. */
 const own = new Set(['HOME', 'PATH']);
 
 const variables = new WeakMap<Container, readonly (readonly [string, string])[]>();
 
-/** Gives a container the variables of its links on the default bridge, as it starts (TALK-3). */
+/** Sets the variables of a container's links on the default bridge when it starts (TALK-3). */
 export function setLinkVariables(container: Container, given: readonly (readonly [string, string])[]): void {
   variables.set(container, given);
 }
 
-/** The variables of a container's links; none without links. */
+/** Returns the variables of a container's links. */
 export function linkVariables(container: Container): readonly (readonly [string, string])[] {
   return variables.get(container) ?? [];
 }
 
-/** What one link gives: the address and ports of the other container, its name, and its own variables. */
+/** Returns the variables of one link: the linked container's address, ports, name and own variables. */
 export function variablesOf(container: Container, alias: string, other: Container, address: string) {
   const prefix = alias.toUpperCase().replaceAll('-', '_');
   const ports = Object.keys(other.config.ExposedPorts ?? {})

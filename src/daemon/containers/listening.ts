@@ -1,4 +1,4 @@
-// Finds the server of a container that listens on a port.
+// Finds which of a container's servers listens on a port.
 
 import type { Micros } from '../../sim';
 import type { HttpRequest } from '../../unix';
@@ -13,7 +13,7 @@ import type { Container, StartedServer } from './container';
 import { mainOf } from './main-process';
 import { hasUnknownSettings } from './unknown-files';
 
-/** The time and the surroundings of a request. */
+/** The current time and the connection to the cluster's other nodes. */
 export interface Around {
   readonly now: Micros;
   readonly wire: Wire;
@@ -22,13 +22,13 @@ export interface Around {
 interface Listening {
   readonly behaviour: Behaviour;
   readonly site: Server | undefined;
-  /** It isn't described. */
+  /** True if the server is unknown, so its answers are assumed. */
   readonly assumed: true | undefined;
-  /** Its program or settings name the port. */
+  /** True if the server's program or settings name the port. */
   readonly isSure: boolean;
 }
 
-/** Programs that run beside applications, and serve no pages. */
+/** Programs that run beside applications and serve no pages. */
 const helpers = /^(?:celery|r?syslogd|sshd|syslog-ng)$/;
 
 export const isReady = (
@@ -37,7 +37,10 @@ export const isReady = (
   now: Micros,
 ): boolean => !isLockedOut && now >= startedAt + (behaviour?.readyAfter ?? 0);
 
-/** A server's site. Mounts from a machine that is assumed show nothing: then the image's description counts. */
+/**
+ * Opens a container's imitated server. Returns undefined if its settings are mounted from an assumed host folder; the
+ * image's description applies then.
+ */
 function siteOf(container: Container, name: string, started: StartedServer | undefined) {
   const process = container.serverProcess(started);
   if (!process || hasUnknownSettings(container)) return undefined;
@@ -46,7 +49,7 @@ function siteOf(container: Container, name: string, started: StartedServer | und
   return owner.site;
 }
 
-/** The server that answers on a port of a container; undefined when none does. */
+/** Returns the server that answers on a container's port, if any. */
 export function serverOn(
   container: Container,
   port: number,
@@ -67,7 +70,7 @@ export function serverOn(
         ? applications()?.open(container, started)
         : undefined;
     const known = site?.listens?.(port, client);
-    // A proxy in the same container knows the port of the application beside it.
+    // A proxy in the same container is assumed to have the right port for the application beside it.
     const isBeside = anyPort && isConfigured && client === '127.0.0.1' && shellServers.length > 1;
     const listens =
       known ?? (isBeside || answersOn(container, { ...behaviour, anyPort }, port, around.wire, isConfigured));

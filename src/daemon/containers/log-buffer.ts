@@ -7,42 +7,42 @@ export type LogStream = 'stdout' | 'stderr';
 export interface LogLine {
   readonly time: Micros;
   readonly stream: LogStream;
-  /** Without the line's end. */
+  /** The text without its line ending. */
   readonly text: string;
-  /** The line goes on in what is written next, if anything is. */
+  /** True if the line has no line ending yet and may continue in the next write. */
   readonly partial?: true;
 }
 
 export interface LogQuery {
   readonly stdout: boolean;
   readonly stderr: boolean;
-  /** Lines at or after. */
+  /** The earliest time of a line, inclusive. */
   readonly since?: Micros;
-  /** Lines at or before. */
+  /** The latest time of a line, inclusive. */
   readonly until?: Micros;
-  /** Only the last so many lines; undefined: all. */
+  /** The number of lines from the end of the log, or undefined for all. */
   readonly tail?: number;
 }
 
-/** What was written at once. */
+/** One write to a log. */
 export interface Chunk {
   readonly time: Micros;
   readonly stream: LogStream;
   readonly text: string;
 }
 
-/** Gives the writes that one character stands for. */
+/** Expands a one-character placeholder in a log into the writes that it stands for. */
 export interface Sayings {
   said(mark: string, time: Micros): readonly Chunk[] | undefined;
 }
 
-/** How many writes a container's log keeps. */
+/** The number of writes that a container's log keeps. */
 const kept = 2_000;
 
-/** Writes within a millisecond count as one, up to this many characters. */
+/** Writes within a millisecond are merged, up to this many characters. */
 const joined = 512;
 
-/** What a container wrote, with times. A write is kept whole: its lines share one text and one time. */
+/** A container's output with timestamps. Each write is stored whole, so its lines share one string and one time. */
 export class LogBuffer {
   #chunks: Chunk[] = [];
   #checks: CheckLog | undefined;
@@ -54,7 +54,7 @@ export class LogBuffer {
     if (text === '') return;
     const chunk = { time, stream, text };
     const last = this.#chunks.at(-1);
-    // Most write once: a list of one has no room to spare.
+    // Most containers write once, and an array literal has no spare capacity.
     if (!last) this.#chunks = [chunk];
     else if (continues(last, chunk)) this.#chunks[this.#chunks.length - 1] = { ...last, text: last.text + text };
     else this.#chunks.push(chunk);
@@ -64,7 +64,7 @@ export class LogBuffer {
     for (const listener of [...this.#listeners]) listener(lines);
   }
 
-  /** The lines asked for, oldest first. */
+  /** Returns the lines that match a query, oldest first. */
   read(query: LogQuery): LogLine[] {
     const lines: LogLine[] = [];
     for (const chunk of this.#chunks) {
@@ -81,7 +81,7 @@ export class LogBuffer {
     return asked(checks ? lines.concat(checks).sort((a, b) => a.time - b.time) : lines, query);
   }
 
-  /** The lines of health checks. They push no other lines out. */
+  /** The log lines of health checks, stored apart so that they don't evict other lines. */
   get checks(): CheckLog {
     this.#checks ??= new CheckLog();
     return this.#checks;
@@ -91,7 +91,7 @@ export class LogBuffer {
     return this.#checks?.rows;
   }
 
-  /** As `follow`, with the lines of health checks. */
+  /** Subscribes to new lines, including those of health checks. */
   followAll(listener: (lines: readonly LogLine[]) => void): () => void {
     const [stop, stopChecks] = [this.follow(listener), this.checks.follow((chunk) => listener(linesOf(chunk)))];
     return () => {
@@ -100,7 +100,7 @@ export class LogBuffer {
     };
   }
 
-  /** Hears what is written from now on; the result ends it. */
+  /** Subscribes to new lines. Returns a function that unsubscribes. */
   follow(listener: (lines: readonly LogLine[]) => void): () => void {
     this.#listeners ??= new Set();
     const listeners = this.#listeners;
@@ -113,12 +113,11 @@ export class LogBuffer {
     return said?.flatMap(linesOf) ?? linesOf(chunk);
   }
 
-  /** All that is kept, oldest first. */
+  /** All retained writes, oldest first. */
   get chunks(): readonly Chunk[] {
     return this.#chunks;
   }
 
-  /** Takes over what was stored. */
   restore(chunks: readonly Chunk[]): void {
     this.#chunks = [...chunks];
   }
@@ -128,21 +127,24 @@ export class LogBuffer {
   }
 }
 
-/** Whether a write joins the one before it. A single character may stand for a text, so it stays alone. */
+/**
+ * Returns true if a write can be merged into the previous one. A single character may be a placeholder, so it isn't
+ * merged.
+ */
 function continues(last: Chunk, { time, stream, text }: Chunk): boolean {
   const isShort = last.text.length > 1 && text.length > 1 && last.text.length + text.length <= joined;
   return isShort && time - last.time < millisecond && last.stream === stream;
 }
 
-/** The lines that a query asks for. */
+/** Returns the lines that match a query. */
 export function asked(lines: readonly LogLine[], query: LogQuery): LogLine[] {
   const wanted = lines.filter((line) => wants(query, line));
   const { tail = wanted.length, until = Infinity } = query;
-  // The tail counts from the end of the log, and not from `until`.
+  // The tail counts from the end of the log, not from `until`.
   return wanted.slice(Math.max(0, wanted.length - tail)).filter(({ time }) => time <= until);
 }
 
-/** Whether a line or chunk is asked for by stream and by `since`. */
+/** Returns true if a line or chunk matches a query's streams and `since`. */
 function wants(query: LogQuery, line: { readonly time: Micros; readonly stream: LogStream }): boolean {
   if (line.stream === 'stdout' ? !query.stdout : !query.stderr) return false;
   return query.since === undefined || line.time >= query.since;

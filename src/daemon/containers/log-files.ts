@@ -8,10 +8,10 @@ import type { LogLine, LogQuery } from './log-buffer';
 import { asked } from './log-buffer';
 import { logOptionsOf } from './log-options';
 
-/** The engine has a folder for each container there. */
+/** The folder in which the engine keeps a subfolder for each container. */
 export const containersFolder = '/var/lib/docker/containers';
 
-/** The file of a container's log on its machine; empty when it has none. */
+/** Returns the host path of a container's log file, or empty if it has none. */
 export function logPathOf(container: Container): string {
   const { id, startedAt } = container;
   return startedAt !== 0 && logDriverOf(container) === 'json-file' ? `${containersFolder}/${id}/${id}-json.log` : '';
@@ -19,10 +19,10 @@ export function logPathOf(container: Container): string {
 
 const whole: LogQuery = { stdout: true, stderr: true };
 
-/** Bytes of a line in the file beside its text. */
+/** The bytes that a line takes in a JSON log file in addition to its text. */
 const aroundLine = 71;
 
-/** The lines in each file of a log that the engine still has, by `max-size` and `max-file`; undefined for a log without a limit. */
+/** Splits a log into the files that `max-size` and `max-file` retain. Returns undefined for a log without a limit. */
 function rotated(container: Container): LogLine[][] | undefined {
   const { 'max-size': limit, 'max-file': count = '1' } = logOptionsOf(container);
   if (limit === undefined || container.startedAt === 0 || logDriverOf(container) !== 'json-file') return undefined;
@@ -40,7 +40,7 @@ function rotated(container: Container): LogLine[][] | undefined {
   return files.slice(-Number(count));
 }
 
-/** The lines of a container's log that a query asks for. */
+/** Returns the lines of a container's log that match a query. */
 export function readLog(container: Container, query: LogQuery): LogLine[] {
   const files = rotated(container);
   return files ? asked(files.flat(), query) : container.logs.read(query);
@@ -55,14 +55,19 @@ function jsonLog(container: Container): string {
     };
     return `${JSON.stringify(line)}\n`;
   });
-  // Go escapes these three.
+  // Go's JSON encoder escapes `<`, `>` and `&`.
   return lines.join('').replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
 }
 
-/** Paths that were shown, for each engine whose log files a client has asked for. Making them costs too much for all. */
+/**
+ * The log paths already reported, for each engine whose log files a client has requested. Generating them for all
+ * engines costs too much.
+ */
 const shown = new WeakMap<Containers, Set<string>>();
 
-/** The present log files of an engine, and null for those that are gone. There are none until a client once `wants` them. */
+/**
+ * Returns an engine's current log files, with null for deleted ones. Returns none until the first call with `wants`.
+ */
 export function logFiles(containers: Containers, wants: boolean): Record<string, LabFile | null> {
   const paths = shown.get(containers) ?? (wants ? new Set<string>() : undefined);
   if (!paths) return {};
@@ -77,11 +82,11 @@ export function logFiles(containers: Containers, wants: boolean): Record<string,
   return files;
 }
 
-/** Empties the log whose file a user wrote or removed. False when the path isn't that of a log. */
+/** Empties the log whose file a user overwrote or removed. Returns false if the path isn't a log file. */
 export function emptyLog(containers: Containers, path: string): boolean {
   const container = path.endsWith('-json.log') ? containers.list().find((one) => logPathOf(one) === path) : undefined;
   if (!container) return false;
-  // That ends the row of checks which still grows.
+  // Waking the monitor ends the current series of repeated health checks.
   container.health?.wake();
   container.logs.checks.rows = [];
   container.logs.restore([]);
