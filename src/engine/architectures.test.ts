@@ -14,7 +14,7 @@ it('machines of other processors say so, and run what was built for them (SCHED-
   expect(await platforms('vfarcic/go-demo')).toEqual([{ architecture: 'amd64', os: 'linux' }]);
   expect(await platforms('nginx')).toContainEqual({ architecture: 'arm64', os: 'linux', variant: 'v8' });
 
-  // As the docker command asks for it after it has looked at the registry.
+  // The docker command sends these platforms after it has queried the registry.
   const Platforms = [{ Architecture: 'amd64', OS: 'linux' }];
   await lab.service('demo', { Image: 'vfarcic/go-demo' }, { replicas: 3, task: { Placement: { Platforms } } });
   await lab.service('everywhere', { Image: 'vfarcic/go-demo' }, { spec: { Mode: { Global: {} } } });

@@ -2,7 +2,7 @@ import type { NetworkAttacher } from '../daemon';
 import { StatusError } from '../swarm/status-error';
 import type { Swarm } from './swarm';
 
-/** Attaches plain containers of a node to the swarm's attachable networks, by name, ID or its beginning (ALLOC-45). */
+/** Attaches a node's plain containers to attachable swarm networks, given by name, ID or ID prefix (ALLOC-45). */
 export function attacher(swarm: Swarm, nodeID: string): NetworkAttacher {
   const { store, control } = swarm;
   return {

@@ -1,4 +1,4 @@
-// A manager that stops leaves its swarm's objects in its log of raft, so a copy of its folder brings them back.
+// A swarm object in a raft log. A manager writes the log when it stops, so a copy of its folder restores the objects.
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec } from '../api';
 import { second } from '../sim';
@@ -14,7 +14,7 @@ interface Saved<Spec> {
 }
 
 interface Backup {
-  /** The ID of the manager that wrote it. */
+  /** The ID of the manager that wrote the backup. */
   readonly own: string;
   readonly node: readonly Pick<StoredNode, 'Description' | 'ID' | 'Spec' | 'Status'>[];
   readonly network: readonly Saved<NetworkSpec>[];
@@ -27,7 +27,7 @@ const kinds = ['network', 'secret', 'config', 'service'] as const;
 
 const sumOf = (text: string): string => toBase64(sha256(new TextEncoder().encode(text)));
 
-/** The text of a manager's log: a checksum, and the objects. */
+/** Returns the text of a manager's raft log: a checksum, then the swarm's objects. */
 export function logOf({ store }: Swarm, own: string): string {
   const specs = <Spec>(objects: Iterable<Saved<Spec>>) => [...objects].map(({ ID, Spec }) => ({ ID, Spec }));
   const backup: Backup = {
@@ -42,7 +42,7 @@ export function logOf({ store }: Swarm, own: string): string {
   return `${sumOf(text)}\n${text}\n`;
 }
 
-/** Reads a log; undefined for one that no manager wrote like this. */
+/** Parses a raft log. Returns undefined if the log is damaged or was not written by a manager. */
 function backupIn(log: string): Backup | undefined {
   const [sum, text = ''] = log.split('\n');
   if (sum !== sumOf(text)) return undefined;
@@ -59,7 +59,7 @@ function backupIn(log: string): Backup | undefined {
   }
 }
 
-/** Lets a swarm's only manager take over the objects of a log that its user has put back. */
+/** Loads the objects of a raft log that the user has restored, if the node is its swarm's only manager. */
 export function takeBackup(engine: NodeEngine): void {
   const { membership, daemon, cluster, locked } = engine;
   if (!membership || locked || daemon.disk.raftLog === '') return;
@@ -70,13 +70,13 @@ export function takeBackup(engine: NodeEngine): void {
   if (!backup) return;
   putNodesBack(swarm, backup, nodeID);
   const later = putObjectsBack(swarm, backup);
-  // Tasks leave their networks first.
+  // Networks are removed later, because tasks must leave them first.
   cluster.sim.after(second, () => {
     for (const id of later) attempt(() => swarm.control.removeNetwork(id));
   });
 }
 
-/** Does something that the swarm may refuse, as it does where an object of the same name differs. */
+/** Runs `work` and ignores a refusal by the swarm, such as a name conflict with a different object. */
 function attempt(work: () => unknown): void {
   try {
     work();
@@ -85,7 +85,7 @@ function attempt(work: () => unknown): void {
   }
 }
 
-/** Gives nodes their labels and availability. A new swarm lists the others as workers that are down. */
+/** Restores the nodes' labels and availability. A new swarm lists the other nodes as workers that are down. */
 function putNodesBack({ store }: Swarm, { node: nodes, own }: Backup, nodeID: string): void {
   const isNew = !store.get('node', own);
   store.update((tx) => {
@@ -99,9 +99,12 @@ function putNodesBack({ store }: Swarm, { node: nodes, own }: Backup, nodeID: st
   });
 }
 
-/** Makes the objects that are missing or differ, with their saved IDs, and removes the others. Gives the networks that are to go. */
+/**
+ * Creates missing or changed objects with their saved IDs, and removes the rest. Returns the networks that are still to
+ * be removed.
+ */
 function putObjectsBack({ store, control }: Swarm, backup: Backup): readonly string[] {
-  /** The IDs of now, by those of the backup. */
+  /** Maps the backup's IDs to the current IDs. */
   const ids = new Map<string, string>();
   const textOf = (spec: object): string => JSON.stringify(spec).replace(/\b[a-z\d]{25}\b/g, (id) => ids.get(id) ?? id);
   for (const kind of kinds)
@@ -125,7 +128,7 @@ function putObjectsBack({ store, control }: Swarm, backup: Backup): readonly str
   make(backup.network, (spec, id) => control.createNetwork(spec, true, id));
   make(backup.secret, control.createSecret);
   make(backup.config, control.createConfig);
-  // A job would count the tasks that have its ID from before.
+  // A restored job would count old tasks with its service ID, so those tasks are removed.
   const jobs = backup.service.filter(
     ({ ID, Spec }) => !ids.has(ID) && (Spec.Mode?.ReplicatedJob ?? Spec.Mode?.GlobalJob),
   );

@@ -2,26 +2,29 @@ import { toBase64 } from '../sim/base64';
 import type { EngineRequest, EngineResponse, StreamSink } from './http';
 import type { InputEntry } from './journal/format';
 
-/** What the client of a request says after it. */
+/** Input, end of input or a disconnect that a client sends after its request. */
 type Later = Omit<InputEntry, 't' | 'of'>;
 
-/** Hands a client's words to the cluster. `hold` gets a promise for their storage, before they have any effect. */
+/**
+ * Passes a client's input to the cluster. Before the input takes effect, `hold` receives a promise that resolves once
+ * it is stored.
+ */
 export type Say = (what: Later, hold: (kept: Promise<void>) => void) => void;
 
-/** What ties a living cluster to its clients beyond request and answer: what they say later, and answers that go on. */
+/** Tracks a live cluster's open client connections: input that follows a request, and streaming responses. */
 export class ClientTies {
   readonly #enter: (act: () => void) => void;
-  /** Answers that go on, such as events and logs: they end with their cluster. */
+  /** Open response streams, such as events and logs. They end with their cluster. */
   readonly #streams = new Set<StreamSink>();
 
-  /** `enter` lets something in at the present virtual time. */
+  /** `enter` runs an action at the current virtual time. */
   constructor(enter: (act: () => void) => void) {
     this.#enter = enter;
   }
 
   /**
-   * Passes on what the client of a request sends later, and that it went away. Returns what ties the answer to the client: its
-   * output waits until `say` has kept the input before it, so that the client never sees a result that a crash takes back.
+   * Forwards a client's later input and its disconnect. Returns a wrapper for the response that delays output until
+   * `say` has stored the preceding input, so that the client never sees a result that a crash would undo.
    */
   listen(request: EngineRequest, say: Say): (answer: EngineResponse) => EngineResponse {
     let waiting: Promise<unknown> | undefined;
@@ -55,7 +58,10 @@ export class ClientTies {
     };
   }
 
-  /** An answer that only shows. A stream that sets timers of the simulation begins in its time, so that they are waited for. */
+  /**
+   * Tracks the stream of a read-only response. The stream starts inside the simulation, so that the timers it sets are
+   * run.
+   */
   show(answer: EngineResponse | Promise<EngineResponse>): EngineResponse | Promise<EngineResponse> {
     if (answer instanceof Promise) return answer.then((late) => this.show(late));
     const { stream } = answer;
@@ -70,7 +76,7 @@ export class ClientTies {
     };
   }
 
-  /** Ends all answers that go on. */
+  /** Ends all open response streams. */
   end(): void {
     for (const sink of [...this.#streams]) sink.end();
     this.#streams.clear();

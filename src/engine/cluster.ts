@@ -31,41 +31,44 @@ import type { Swarm } from './swarm';
 import { engineMetrics } from './system/metrics';
 import { EngineUnreachable } from './unreachable';
 
-/** A cluster as it is stored, without its machines and swarms. */
+/** The stored form of a cluster, without its machines and swarms. */
 export interface StoredCluster {
   readonly config: ClusterConfig;
-  /** Virtual time. */
+  /** The current virtual time. */
   readonly t: Micros;
-  /** How many times it was made from a state, and 1: each time chance has streams of its own, so no ID comes twice. */
+  /** The number of restores from a state, plus 1. Each boot has its own random streams, so that no ID repeats. */
   readonly boot: number;
-  /** How many machines and swarms there ever were. */
+  /** The numbers of machines and swarms ever created. */
   readonly machines: number;
   readonly swarms: number;
   readonly faults: StoredFaults;
   readonly keys: StoredKeys;
   readonly dockerFolder?: LabDockerFolder;
   readonly fabric: StoredFabric;
-  /** Names of images that were made here, and what was pushed. */
+  /** The names of locally created images, and the images that were pushed. */
   readonly givenImages?: GivenImages;
 }
 
-/** Virtual time that a new swarm has before the cluster's clock shows its beginning: all have joined, docker_gwbridge is to come. */
+/**
+ * The virtual time that a new swarm runs before the cluster's start time. By then all nodes have joined, but
+ * docker_gwbridge doesn't exist yet.
+ */
 const settling = second / 2;
 
-// It needs the resolver's messages, which are of this floor.
+// `dnsraw` is installed here because it needs the DNS wire format, which lower layers can't import.
 install({ dnsraw });
 
 /**
- * One simulated cluster, put together from its parts:
+ * One simulated cluster, assembled from its parts:
  *
- * - one clock with its chance (`Simulation`),
- * - one network between the machines, with names and virtual servers (`NetworkFabric`),
- * - one registry and the wires between containers (`Registry`, `Wire`),
- * - a dockerd for each machine (`Daemon`), and what its routes need of it (`NodeEngine`),
- * - what is broken (`Faults`),
- * - and the swarms that the machines form, with managers' store, loops and dispatcher (`Swarm`).
+ * - the clock and the random streams (`Simulation`),
+ * - the network between the machines, with names and virtual servers (`NetworkFabric`),
+ * - the registry and the connections between containers (`Registry`, `Wire`),
+ * - a dockerd for each machine (`Daemon`), and the state that its routes need (`NodeEngine`),
+ * - the injected faults (`Faults`),
+ * - and the machines' swarms, each with a store, control loops and a dispatcher (`Swarm`).
  *
- * State is a function of the configuration and of what is asked of the engines. Only who made it moves its clock.
+ * The state is a function of the configuration and the requests. Only the cluster's owner advances its clock.
  */
 export class Cluster {
   readonly config: ClusterConfig;
@@ -74,31 +77,34 @@ export class Cluster {
   readonly fabric: NetworkFabric;
   readonly registry: Registry;
   readonly wire = new Wire();
-  /** Machines that run while their engines do not, and how those ended. */
+  /** The machines that run without their engines, and how each engine ended. */
   readonly #withoutEngine = new Map<string, 'stopped' | 'killed'>();
   readonly faults: Faults;
-  /** Docker's settings inside the simulation (`/lab/docker`). */
+  /** The Docker client's settings inside the simulation (`/lab/docker`). */
   dockerFolder: LabDockerFolder = {};
-  /** Who keeps its time and journal, if anybody does. */
+  /** Controls the cluster's clock and journal, if it has any such owner. */
   keeper: Keeper | undefined;
-  /** Hear of changed nodes, services and tasks in every swarm, and when other managers lead or are reachable. They only look. */
+  /**
+   * Read-only listeners for changed nodes, services and tasks in every swarm, and for changes of the leader or of
+   * reachable managers.
+   */
   readonly changeListeners = new Set<(changes: readonly Change[] | 'managers') => void>();
-  /** Hear the events of every swarm. */
+  /** Listeners for the events of every swarm. */
   readonly swarmListeners = new Set<(swarm: Swarm, event: EventMessage) => void>();
   readonly #engines = new Map<string, NodeEngine>();
-  /** The same as a list, until a machine comes or goes. */
+  /** The engines as a list, cached until a machine is added or removed. */
   #listed: readonly NodeEngine[] | undefined;
-  /** How many swarms there ever were. */
+  /** The number of swarms ever created. */
   swarmsFormed = 0;
   readonly #inner = new InnerEngines(this);
   readonly #keys: NetworkKeys;
   readonly #boot: number;
-  /** Machines that were stored and not looked at yet. */
+  /** The number of stored machines whose daemons are not restored yet. */
   #sleeping = 0;
-  /** How many machines there ever were: names and addresses of later ones follow. */
+  /** The number of machines ever created. It determines the next machine's name and address. */
   #machines = 0;
 
-  /** A new cluster, made in slices: `pause` gives the host time. */
+  /** Creates a cluster in time slices. `pause` yields to the event loop. */
   static async make(config: ClusterConfig, pause: () => Promise<void>): Promise<Cluster> {
     const cluster = new Cluster(config, undefined, { empty: true });
     for (const _ of cluster.#fill()) await pause();
@@ -106,8 +112,8 @@ export class Cluster {
   }
 
   /**
-   * A new cluster; or a stored one, without its machines and swarms, which come with `restoreMachine` and `Swarm`. `empty`: these are
-   * still to be made.
+   * Creates a cluster, or restores one without its machines and swarms, which `restoreMachine` and `Swarm` add. With
+   * `empty`, the caller creates them later.
    */
   constructor(config: ClusterConfig, stored?: StoredCluster, { empty = false }: { readonly empty?: boolean } = {}) {
     this.config = config;
@@ -134,7 +140,7 @@ export class Cluster {
     if (stored?.givenImages) this.registry.restoreGiven(stored.givenImages);
     this.faults = new Faults(this);
     this.wire.reachable = (from, to, networkID) => {
-      // A container there is about to be asked.
+      // A container on the target machine is about to get a request, which may change its state.
       this.#engines.get(to)?.touch();
       return (
         this.#hasContainers(to) &&
@@ -178,7 +184,7 @@ export class Cluster {
     if (!empty) for (const _ of this.#fill());
   }
 
-  /** Makes the machines and their swarm, in small steps. */
+  /** Creates the machines and their swarm in small steps. */
   *#fill(): Generator<void> {
     for (const machine of machines(this.config)) {
       this.#machines++;
@@ -192,45 +198,45 @@ export class Cluster {
     this.sim.runUntil(start);
   }
 
-  /** The machines in the order in which they came. */
+  /** The machines, in order of creation. */
   get engines(): readonly NodeEngine[] {
     this.#listed ??= [...this.#engines.values()];
     return this.#listed;
   }
 
-  /** A machine by the name that it was made with, or the one that somebody gave it since. */
+  /** Finds a machine by its original name or its current host name. */
   #named(name: string): NodeEngine | undefined {
     return this.#engines.get(name) ?? this.engines.find(({ hostname }) => hostname === name);
   }
 
-  /** A machine by name, or by its ID in its swarm. Throws 404. */
+  /** Returns a machine by its name or its node ID. Throws 404. */
   machine(nameOrId: string): NodeEngine {
     const found = this.#named(nameOrId) ?? this.engines.find(({ membership }) => membership?.nodeID === nameOrId);
     if (!found) throw new EngineError(404, `node ${nameOrId} not found`);
     return found;
   }
 
-  /** The engine that answers at a machine. Throws EngineUnreachable when it is off or not there. */
+  /** Returns a machine's engine. Throws EngineUnreachable if the machine is off or doesn't exist. */
   reach(name: string): NodeEngine {
     const engine = this.#named(name);
     if (!engine || engine.power === 'off') throw new EngineUnreachable(name);
     return engine;
   }
 
-  /** Answers what is asked of the simulation itself when no machine is left. */
+  /** A placeholder engine that serves requests to the simulation itself when no machine is left. */
   get standIn(): NodeEngine {
     const machine = completeNode({}, this.#machines, new Set(), this.config);
     return new NodeEngine(this, machine, this.#randomOf(machine));
   }
 
-  /** The swarm that a client of `engine` means: its own, or the first that has managers. Throws 404. */
+  /** Returns the swarm of `engine`, or else the first swarm that has a manager. Throws 404. */
   managedSwarm(engine: NodeEngine): Swarm {
     const swarm = engine.membership?.swarm ?? this.engines.find((other) => other.isManager)?.membership?.swarm;
     if (!swarm) throw new EngineError(404, 'there is no swarm');
     return swarm;
   }
 
-  /** A new machine, which joins the swarm of the first manager if there is one. Throws 400 and 409. */
+  /** Adds a machine, which joins the first manager's swarm if there is one. Throws 400 and 409. */
   addMachine(wanted: LabAddNode): NodeEngine {
     const taken = new Set(this.engines.map(({ address }) => address));
     const machine = completeNode(wanted, this.#machines, taken, this.config);
@@ -247,8 +253,8 @@ export class Cluster {
   }
 
   /**
-   * Pulls a machine's plug: everything on it stops, and the others find out by and by. With `ended` only its engine ends;
-   * one that is stopped says so to the gossip. Servers save their data first when the end `isOrderly`, as after `poweroff`.
+   * Cuts a machine's power: everything on it stops, and other nodes notice later. With `ended`, only its engine ends; a
+   * stopped engine announces that by gossip. With `isOrderly`, as after `poweroff`, servers save their data first.
    */
   powerOff(name: string, ended?: 'stopped' | 'killed', isOrderly = false): void {
     const engine = this.machine(name);
@@ -271,7 +277,7 @@ export class Cluster {
     this.#powerChanged(engine);
   }
 
-  /** Switches a machine on again; its engine starts unless it is disabled, and is locked if the swarm's managers are. */
+  /** Powers a machine on. Its engine starts unless it is disabled, and is locked if the swarm locks its managers. */
   powerOn(name: string): void {
     const engine = this.machine(name);
     if (engine.power === 'on') return;
@@ -292,7 +298,7 @@ export class Cluster {
     forgetRemovedData(engine.daemon);
   }
 
-  /** Gives machines that are off other addresses. A manager's swarm keeps the one that it has advertised. */
+  /** Changes the addresses of powered-off machines. A manager's swarm keeps the address that the manager advertised. */
   moveMachines(moves: readonly (readonly [engine: NodeEngine, address: string])[]): void {
     for (const [engine] of moves) this.wire.removeNode(engine.address);
     for (const [engine, address] of moves) {
@@ -305,7 +311,7 @@ export class Cluster {
     }
   }
 
-  /** Takes a machine out of the world; its node object stays in the swarm and goes down. */
+  /** Removes a machine from the simulation. Its node object stays in the swarm and goes down. */
   removeMachine(name: string): void {
     const engine = this.machine(name);
     this.powerOff(engine.name);
@@ -316,14 +322,14 @@ export class Cluster {
     this.#listed = undefined;
   }
 
-  /** What the machines reach changed: swarms and fabric are told. */
+  /** Updates the fabric and the swarms after the reachability between machines has changed. */
   reachabilityChanged(): void {
     this.#keys.update(this.#withoutKeys());
     this.fabric.heal();
     for (const plane of ['gossip', 'data', 'esp'] as const) {
       for (const node of this.faults.cutOff(plane)) this.fabric.cut(node, plane);
       for (const [a, b] of this.faults.cutLinks(plane)) this.fabric.setReachable(a, b, false, plane);
-      // VXLAN itself is not encrypted.
+      // Keys don't partition the data plane, because VXLAN itself is not encrypted.
       const groups = this.faults.groups(plane, plane === 'data' ? undefined : (node) => this.#keys.ringOf(node));
       if (groups.length > 1) this.fabric.partition(groups, plane);
     }
@@ -335,7 +341,7 @@ export class Cluster {
     for (const swarm of this.swarms) swarm.reachabilityChanged();
   }
 
-  /** Nodes of swarms that no manager of a majority reaches: nobody gives them new keys (DISC-89). */
+  /** Returns the nodes that get no new keys because no manager with a quorum reaches them (DISC-89). */
   #withoutKeys(): ReadonlySet<string> {
     const members = this.engines.filter(({ membership, power }) => membership && power === 'on');
     const managers = members.filter((node) => node.managedSwarm);
@@ -354,7 +360,7 @@ export class Cluster {
     return this.#engines.get(name)?.power === 'on' || this.#withoutEngine.has(name);
   }
 
-  /** Containers run on when their engine was killed. */
+  /** Containers keep running after their engine is killed. */
   #hasContainers(name: string): boolean {
     return this.#engines.get(name)?.power === 'on' || this.#withoutEngine.get(name) === 'killed';
   }
@@ -367,7 +373,7 @@ export class Cluster {
     membership.swarm.reachabilityChanged();
   }
 
-  /** The swarms that machines are in. */
+  /** The swarms that have at least one machine. */
   get swarms(): ReadonlySet<Swarm> {
     return new Set(this.engines.flatMap(({ membership }) => membership?.swarm ?? []));
   }
@@ -387,12 +393,12 @@ export class Cluster {
     };
   }
 
-  /** How a machine's engine ended that runs without it. */
+  /** Returns how a machine's engine ended, if the machine still runs without it. */
   endOf(name: string): 'stopped' | 'killed' | undefined {
     return this.#withoutEngine.get(name);
   }
 
-  /** A machine that was stored. `fill` gives its new daemon all that it had, when somebody first asks for that. */
+  /** Restores a stored machine lazily: on first use, `fill` loads the stored state into its new daemon. */
   restoreMachine(
     machine: Machine,
     stored: StoredEngine,
@@ -414,7 +420,7 @@ export class Cluster {
     return engine;
   }
 
-  /** Looks at the machines that may have an address, and were stored and not looked at yet. */
+  /** Restores the daemons of sleeping machines that may have an address. Returns true if any machine woke. */
   #wake(address: string, networkIDs: readonly string[] | undefined): boolean {
     const before = this.#sleeping;
     if (before === 0) return false;
@@ -428,7 +434,7 @@ export class Cluster {
     const networks = this.fabric.addNode(machine.name, machine.address, machine.hasNat ? ['eth0', 'eth1'] : undefined);
     const preload = this.config.registry === 'offline' ? recordedImageNames : [];
     const daemon = this.#daemonOf(machine, random, networks, preload);
-    // Images that no registry gave have no digests, but in containerd's store.
+    // Images that weren't pulled from a registry have no digests, except in containerd's image store.
     if (!this.profile.containerdStore) for (const image of daemon.images.list()) image.digests = [];
     daemon.disk.files.write(bootMark, `${Math.max(this.sim.now, this.config.start)}`);
     const engine = new NodeEngine(this, machine, random.stream('engine'));
@@ -488,7 +494,7 @@ export class Cluster {
     }
   }
 
-  /** Lets a machine into a swarm, with the ID that its description names. */
+  /** Runs an init or join so that the machine gets its configured node ID. */
   #enter({ nodeID }: Machine, act: () => void): void {
     if (nodeID === undefined) act();
     else this.sim.random.given.during({ known: { node: [nodeID] }, made: {} }, act);

@@ -3,59 +3,62 @@ import { defaultProfile } from '../api';
 import type { Era } from '../network';
 import type { Micros } from '../sim';
 
-/** A simulated machine. */
+/** The configuration of a simulated machine. */
 export interface NodeConfig {
-  /** The host name; `swarm-N` when absent. */
+  /** The host name. Defaults to `swarm-N`. */
   readonly name?: string;
-  /** An IPv4 address; 192.168.99.101 and following when absent. */
+  /** An IPv4 address. Defaults count up from 192.168.99.101. */
   readonly address?: string;
-  /** See `LabAddNode`. */
+  /** True if the machine is behind NAT; see `LabAddNode`. */
   readonly hasNat?: boolean;
-  /** The ID of its node in the swarm that it joins at first; drawn when absent. */
+  /** The machine's node ID in the first swarm that it joins. Random by default. */
   readonly nodeID?: string;
-  /** What its processors are: `amd64` when absent. */
+  /** The CPU architecture. Defaults to `amd64`. */
   readonly architecture?: Architecture;
   readonly cpus?: number;
   readonly memoryBytes?: number;
   /** Labels of the engine (`engine.labels.x`). */
   readonly labels?: Readonly<Record<string, string>>;
   readonly genericResources?: readonly GenericResource[];
-  /** Names of drivers of cluster volumes (CSI) that the engine has. */
+  /** The names of the engine's cluster volume (CSI) drivers. */
   readonly csiPlugins?: readonly string[];
-  /** Volume and log drivers that the engine has besides its own. */
+  /** The engine's volume and log drivers, besides the built-in ones. */
   readonly plugins?: readonly EnginePlugin[];
-  /** Folders of its disk, whose contents nobody described. */
+  /** Folders that exist on the machine's disk, with unknown contents. */
   readonly folders?: readonly string[];
 }
 
-/** Whether images that no catalogue knows exist (`any`) or not (`strict`), or whether no registry can be reached. */
+/** Whether images outside the catalogue exist (`any`) or not (`strict`). With `offline`, no registry is reachable. */
 export type RegistryMode = (typeof registryModes)[number];
 
 export const registryModes = ['any', 'strict', 'offline'] as const;
 
-/** All that a cluster is made from, besides the requests to it. Plain JSON: it is the journal's first line. */
+/** The configuration of a cluster. It is plain JSON, because it is stored in the journal's first line. */
 export interface ClusterConfig {
   readonly seed: number;
-  /** How many machines, or each of them. */
+  /** The number of machines, or the configuration of each. */
   readonly nodes: number | readonly NodeConfig[];
-  /** How many of them, from the first, are managers when `init` forms a swarm. */
+  /** The number of machines, counted from the first, that become managers when `init` forms a swarm. */
   readonly managers: number;
   readonly profile: ProfileName;
-  /** Form a swarm of this many nodes at the start: all (true), none (false), or the first so many. */
+  /** The machines that form a swarm at the start: all (true), none (false), or the first N. */
   readonly init: boolean | number;
-  /** Virtual time of the beginning. */
+  /** The virtual time at which the cluster starts. */
   readonly start: Micros;
   readonly registry: RegistryMode;
-  /** Processors and GiB of memory of each machine that isn't described itself: 2 and 8 when absent. */
+  /** The default CPU count and memory in GiB of a machine: 2 and 8 if absent. */
   readonly cpus?: number;
   readonly memoryGiB?: number;
-  /** Additions to the image catalogue, as text of the YAML form. */
+  /** Additions to the image catalogue, as YAML text. */
   readonly images?: string;
-  /** Kernel release that the machines show. */
+  /** The kernel release that the machines report. */
   readonly kernelVersion?: string;
-  /** How containers find each other: `1.12`, swarm mode, when absent. In earlier eras there are no swarms (TALK-3 … TALK-5). */
+  /**
+   * The Docker era, which decides how containers find each other. Defaults to `1.12`, swarm mode; earlier eras have no
+   * swarms (TALK-3 … TALK-5).
+   */
   readonly era?: Era;
-  /** The paths between the machines drop overlay packets above so many bytes. No list of faults shows that. */
+  /** Overlay packets above this size in bytes are dropped between machines. The limit isn't listed as a fault. */
   readonly pathMtu?: number;
 }
 
@@ -70,11 +73,11 @@ export const defaultConfig: ClusterConfig = {
   registry: 'any',
 };
 
-/** A machine with every field filled in that has a default. */
+/** A machine's configuration with all defaults applied. */
 export type Machine = Required<Omit<NodeConfig, Rare>> & Pick<NodeConfig, Rare>;
 type Rare = 'hasNat' | 'nodeID' | 'genericResources' | 'csiPlugins' | 'plugins' | 'folders';
 
-/** The machines of a configuration with every field filled in. */
+/** Returns a configuration's machines with all defaults applied. */
 export function machines(config: ClusterConfig): Machine[] {
   const given = typeof config.nodes === 'number' ? Array.from({ length: config.nodes }, () => ({})) : config.nodes;
   const taken = new Set(given.flatMap(({ address }: NodeConfig) => address ?? []));
@@ -85,7 +88,7 @@ export function machines(config: ClusterConfig): Machine[] {
   });
 }
 
-/** Machine number `index` (from 0) as described, with the configuration's defaults and an address that is not `taken`. */
+/** Applies the defaults to machine number `index` (from 0). A default address is never one of `taken`. */
 export function completeNode(
   node: NodeConfig,
   index: number,
@@ -105,7 +108,7 @@ export function completeNode(
   };
 }
 
-/** 192.168.99.101 upward; the 156th goes on in 192.168.100.x, and so on. */
+/** Returns addresses from 192.168.99.101 upward. After .254 they continue in 192.168.100.x, and so on. */
 function defaultAddress(index: number): string {
   if (index < 154) return `192.168.99.${101 + index}`;
   const beyond = index - 154;

@@ -1,14 +1,14 @@
-// Tasks on their nodes, seen through the routes, with the real network between the nodes.
+// Tests tasks on their nodes through the API, with the full simulated network between the nodes.
 import { describe, expect, it } from 'vitest';
 import { Lab } from './testing/lab';
 
 const second = 1e9;
-/** Healthy as soon as the file is there. */
+/** A health check that passes unless /tmp/bad exists. */
 const withHealth = (seconds: number, retries = 1) => ({
   Healthcheck: { Test: ['CMD-SHELL', 'test ! -f /tmp/bad'], Interval: seconds * second, Retries: retries },
 });
 
-/** A container with drill on the network `net`, as a service `util`. */
+/** Starts the service `util` with drill installed on a network, and returns its container. */
 async function asker(lab: Lab, network: string) {
   await lab.service(
     'util',
@@ -41,7 +41,7 @@ describe('tasks on their nodes', () => {
     expect(await lab.addresses(inside, 'nosuch')).toEqual([]);
     const { output } = await lab.exec(inside, ['drill', 'web']);
     expect(output).toContain(`web.\t600\tIN\tA\t${vip}\n`);
-    // Each of the three answers in turn behind the virtual address (DISC-72).
+    // The three tasks answer in turn behind the virtual IP (DISC-72).
     const page = await lab.exec(inside, ['wget', '-qO-', 'http://web']);
     expect(page.exitCode).toBe(0);
   });
@@ -73,7 +73,7 @@ describe('tasks on their nodes', () => {
     const before = await lab.container('web.1.');
     await lab.exec(before, ['touch', '/tmp/bad'], 0.1);
     await lab.run(11);
-    // Out of names for two seconds, then SIGTERM, which sleep as first process does not hear, then KILL after ten.
+    // The task leaves DNS, gets SIGTERM after two seconds, which `sleep` ignores as PID 1, and SIGKILL after ten more.
     expect(await lab.states(web)).toEqual(['running']);
     expect((await lab.container('web.1.')).state).toBe('running');
     await lab.run(14);
@@ -92,7 +92,7 @@ describe('tasks on their nodes', () => {
     const web = await lab.service('web', {});
     await lab.run(30);
     const { id, node } = await lab.container('web.1.');
-    // The answer comes when the container has ended.
+    // The response arrives once the container has exited.
     expect((await lab.askFor(1, 'POST', `/containers/${id}/kill`, node)).status).toBe(204);
     const [fresh, old] = await lab.tasks(web);
     expect(old).toMatchObject({
@@ -140,7 +140,7 @@ describe('tasks on their nodes', () => {
     await lab.change('web', (spec) => {
       spec.Mode.Replicated.Replicas = 1;
     });
-    // For a second nothing happens: the agent broke off its wait for the container's end.
+    // Nothing happens for a second, because the agent cancelled its wait for the container's exit.
     await lab.run(0.9);
     expect(await lab.addresses(inside, 'tasks.web')).toHaveLength(2);
     await lab.run(1.1);
@@ -294,7 +294,7 @@ describe('tasks on their nodes', () => {
     expect((await onNode('swarm-1')) + (await onNode('swarm-3'))).toBe(6);
     expect((await lab.states(web)).filter((state) => state === 'running')).toHaveLength(6);
     expect((await lab.states(web)).filter((state) => state === 'shutdown')).toHaveLength(2);
-    // The network left with its last task.
+    // The node removed the network together with its last task.
     expect((await lab.ask('GET', '/networks/net', undefined, 'swarm-2')).status).toBe(404);
   });
 

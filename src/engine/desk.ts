@@ -8,15 +8,14 @@ import { ClientLine } from './journal/line';
 import type { NodeEngine } from './node-engine';
 import { StreamBuffer } from './stream-buffer';
 
-/** A request that may change something, while its client can still be heard. */
+/** A mutating request whose client may still send input or disconnect. */
 export interface OpenRequest {
   readonly number: number;
   readonly line: ClientLine;
-  /** The answer, once there is one. */
   readonly response: Promise<EngineResponse>;
-  /** The answer, where it was there at once. */
+  /** The response, if it was produced synchronously. */
   readonly atOnce: EngineResponse | undefined;
-  /** The IDs that it gave out so far. */
+  /** The IDs that the request has generated so far. */
   readonly made: Ids;
 }
 
@@ -28,8 +27,8 @@ interface OpenLine {
 }
 
 /**
- * Where requests that may change something are numbered and begun, in a living cluster and in a replay alike. An
- * answer's stream begins at the virtual time of the answer, into a buffer, whenever the client's line is ready.
+ * Numbers and starts mutating requests, both in a live cluster and in a replay. A response's stream starts at the
+ * response's virtual time and writes into a buffer, however late the client's connection is ready.
  */
 export class Desk {
   readonly #open = new Map<number, OpenLine>();
@@ -37,7 +36,9 @@ export class Desk {
   #next: number;
   #inFlight = 0;
 
-  /** `changed` hears how many requests wait for something in the simulation; the first one has the number `next`. */
+  /**
+   * `changed` receives the number of requests that wait for the simulation. `next` is the number of the first request.
+   */
   constructor(
     readonly cluster: Cluster,
     readonly door: Door,
@@ -48,12 +49,12 @@ export class Desk {
     this.#next = next;
   }
 
-  /** Number that the next request gets. */
+  /** The number that the next request gets. */
   get next(): number {
     return this.#next;
   }
 
-  /** Begins a request on a line of its own; it gives out the `known` IDs. Throws EngineUnreachable. */
+  /** Starts a request on its own connection. The request reuses the `known` IDs. Throws EngineUnreachable. */
   begin(node: string, request: EngineRequest, known?: Ids): OpenRequest {
     const engine = engineFor(this.cluster, node, request);
     const number = this.#next++;
@@ -77,34 +78,34 @@ export class Desk {
     return { number, line, response, atOnce, made: slip.made };
   }
 
-  /** Leaves a request out that was refused: it has its number all the same. */
+  /** Skips the number of a refused request. */
   skip(): void {
     this.#next++;
   }
 
-  /** Takes back the number of the last request, which has its answer: the next attempt at it gets the same. */
+  /** Releases the number of the last request, which must be answered already, so that a retry gets the same number. */
   takeBack(): void {
     this.#next--;
   }
 
-  /** Whether an exec or an attached client is connected, whose request has this number or a later one. */
+  /** Returns true if an exec or attach session is open whose request number is `from` or later. */
   hasSession(from: number): boolean {
     return [...this.#open].some(([number, { takesInput }]) => takesInput && number >= from);
   }
 
-  /** The line of a request that can still be heard. What is said there may change something on the machine. */
+  /** Returns the connection of an open request, and marks its machine as changed, since input may change it. */
   line(number: number): ClientLine | undefined {
     const open = this.#open.get(number);
     open?.engine.touch();
     return open?.line;
   }
 
-  /** Numbers of the requests whose clients can still be heard. */
+  /** The numbers of the requests whose clients may still send input or disconnect. */
   get listening(): readonly number[] {
     return [...this.#open.keys()];
   }
 
-  /** Answers all that is still open with a refusal: the cluster is no more. */
+  /** Fails all open requests with status 500, because the cluster has closed. */
   abandon(why: string): void {
     for (const { line, give } of this.#open.values()) {
       line.gone();

@@ -9,22 +9,22 @@ import type { BodyKind } from './router/request-types';
 import { Router } from './router/router';
 import { atLeast, parseVersion, splitPath, versionRefusal } from './router/version';
 
-/** What became of a request: an answer, and whether the request may have changed something. */
+/** A routed request that is ready to run. `writes` is true if it may change state. */
 export interface Handling {
   readonly writes: boolean;
-  /** Begins to handle it; to be called once, with the request or with the same from another line. */
+  /** Runs the handler. Call it once, with the original request or a copy on another connection. */
   readonly begin: (request: EngineRequest) => EngineResponse | Promise<EngineResponse>;
 }
 
 const json = { 'Content-Type': 'application/json' };
-/** What engines before 1.12 do not know (TALK-4, TALK-5). */
+/** The routes that engines before 1.12 lack (TALK-4, TALK-5). */
 const ofSwarmMode = /^\/(?:swarm|services|tasks|nodes|secrets|configs)(?:\/|$)/;
 
 const notFound: EngineResponse = { status: 404, headers: {}, json: { message: 'page not found' } };
 
 /**
- * The one door: finds the route of a request and turns whatever comes of it into Docker's own answer.
- * Knows versions, headers and errors (API-1…11), nothing of what the routes do.
+ * The single entry point of the Engine API: routes a request and turns the result into Docker's response. It handles
+ * versions, headers and errors (API-1…11), and knows nothing of what the routes do.
  */
 export class Door {
   readonly #router: Router<NodeEngine>;
@@ -33,7 +33,7 @@ export class Door {
     this.#router = new Router(routes);
   }
 
-  /** Finds out what a request asks for; the work waits for `begin`. */
+  /** Routes a request. The handler doesn't run until `begin` is called. */
   open(engine: NodeEngine, request: EngineRequest): Handling {
     const clean = cleanPath(request.path);
     if (clean !== undefined) return answer({ status: 301, headers: { Location: clean } });
@@ -84,14 +84,14 @@ export class Door {
   }
 }
 
-/** Whether an engine is new enough to have a route. */
+/** Returns true if an engine is new enough to have a route. */
 function isThere({ since = 0 }: Route<NodeEngine>, { apiVersion }: Profile): boolean {
   return atLeast(parseVersion(apiVersion), `1.${since}`);
 }
 
 type Answer = EngineResponse | Promise<EngineResponse>;
 
-/** Runs a handler; where it can only wait, it is run again at the virtual time at which there is an end to that. */
+/** Runs a handler. If it throws WaitingError, it runs again at the virtual time at which the wait ends. */
 function handle(
   run: () => Answer,
   give: (response: EngineResponse) => EngineResponse,
@@ -117,7 +117,7 @@ function answer(response: EngineResponse): Handling {
   return { writes: false, begin: () => response };
 }
 
-/** Headers that every answer has (API-4), before the route's own. A HEAD keeps the head only. */
+/** Adds the common headers (API-4), which the route's own headers override. Drops the body of a HEAD response. */
 function finish(response: EngineResponse, request: EngineRequest, headers: Readonly<Record<string, string>>) {
   const own = response.json !== undefined && !hasType(response.headers) ? json : {};
   const whole = { ...response, headers: { ...(response.bare ? {} : headers), ...own, ...response.headers } };
@@ -129,7 +129,7 @@ function hasType(headers: Readonly<Record<string, string>>): boolean {
   return Object.keys(headers).some((name) => name.toLowerCase() === 'content-type');
 }
 
-/** Clients older than 1.24 get errors as plain text. */
+/** Builds an error response. Clients older than API 1.24 get plain text. */
 function refused(
   status: number,
   message: string,

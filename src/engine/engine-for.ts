@@ -3,8 +3,8 @@ import type { EngineRequest } from './http';
 import type { NodeEngine } from './node-engine';
 
 /**
- * The engine that a request to a node is for. What is asked of the simulation itself is answered although the machine is
- * off or was removed: else no user could switch the last one on again, or make a new one. Throws EngineUnreachable.
+ * Returns the engine that serves a request to a node. `/lab` requests are served even if the machine is off or removed,
+ * so that a user can still power on the last machine or add one. Throws EngineUnreachable.
  */
 export function engineFor(cluster: Cluster, node: string, request: EngineRequest): NodeEngine {
   if (/^(\/v[\d.]+)?\/lab\//.test(request.path)) {

@@ -2,13 +2,13 @@ import type { Random } from '../sim';
 
 const base32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
-/** An engine's ID as 20.10 writes it: twelve groups of four base-32 digits. */
+/** Generates an engine ID in the format of 20.10: twelve groups of four base-32 digits. */
 export function groupedEngineId(random: Random): string {
   const digit = () => base32[random.integer(0, 31)];
   return Array.from({ length: 12 }, () => `${digit()}${digit()}${digit()}${digit()}`).join(':');
 }
 
-/** An engine's ID as newer engines write it: a UUID. */
+/** Generates an engine ID in the format of newer engines: a UUID. */
 export function uuidEngineId(random: Random): string {
   const hex = random.hexId(32);
   const variant = '89ab'[random.integer(0, 3)];

@@ -1,4 +1,4 @@
-/** The door's own form of HTTP: what the routes are written against. No sockets here; listeners translate. */
+/** An HTTP request as the routes see it. It is independent of sockets; the listeners translate. */
 
 import type { FarBytes } from '../formats/far-bytes';
 import type { Slip } from '../sim';
@@ -6,52 +6,55 @@ import type { BodyKind } from './router/request-types';
 
 export interface EngineRequest {
   readonly method: string;
-  /** Path with query, with or without the `/v1.NN` prefix (API-1). */
+  /** The path and query, with or without the `/v1.NN` prefix (API-1). */
   readonly path: string;
-  /** Names in lower case. */
+  /** The request headers, with lower-case names. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** Raw bytes from a socket, a text, or (in-process) a value that is taken as parsed JSON. */
+  /** The body: raw bytes from a socket, a text, or (in-process) a value that counts as parsed JSON. */
   readonly body?: unknown;
-  /** Aborted when the client goes away. */
+  /** Aborts when the client disconnects. */
   readonly signal?: AbortSignal;
-  /** The client's side of a hijacked connection (exec, attach): bytes that it sends, and its end of input. */
+  /** The client's input on a hijacked connection (exec, attach): its bytes and its end. */
   readonly input?: { onData(listener: (chunk: Uint8Array) => void): void; onEnd(listener: () => void): void };
-  /** Notes the IDs that it gives out, and has those that it must give out. */
+  /** Records the IDs that the request generates, and holds those that a replay must reuse. */
   readonly slip?: Slip;
-  /** No time passes where it goes: what it would wait for never comes. */
+  /** True if the target cluster's clock stands still, so that the request must not wait for anything. */
   readonly still?: boolean;
 }
 
-/** Where a streaming answer goes; `write` after the client left is ignored. */
+/** Receives a streaming response. Writes after the client has disconnected are ignored. */
 export interface StreamSink {
   write(chunk: string | Uint8Array): void;
   end(): void;
-  /** Called once when the client goes away or `end` was called. */
+  /** Registers a listener that runs once, when the client disconnects or `end` is called. */
   onClose(listener: () => void): void;
 }
 
 export interface EngineResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
-  /** Sent as JSON with a newline after it. */
+  /** A body that is sent as JSON, followed by a newline. */
   readonly json?: unknown;
-  /** The members of the list in `json` never change: an object that is sent again has the same text as before. */
+  /** True if the elements of the list in `json` are immutable, so that their JSON text can be cached. */
   readonly lasting?: boolean;
-  /** Nobody else can change what is in `json`: it need not be copied. */
+  /** True if no other code can change `json`, so that it needs no copy. */
   readonly own?: boolean;
   readonly text?: string;
   readonly bytes?: Uint8Array | FarBytes;
-  /** Called after the head was sent. With `hijack` the connection turns raw (API-60). */
+  /** Starts the stream after the headers are sent. With `hijack`, the connection becomes raw (API-60). */
   readonly stream?: (sink: StreamSink) => void;
   readonly hijack?: boolean;
-  /** Only the headers of this answer are sent, not those that every answer has. */
+  /** True if only this response's own headers are sent, without the common ones. */
   readonly bare?: boolean;
 }
 
-/** An answer with this header leaves its raw line to the listener's BuildKit. The value names the engine's profile. */
+/**
+ * A response with this header hands its raw connection to the listener's BuildKit server. The value is the engine's
+ * profile name.
+ */
 export const builderHeader = 'swarmscope-builder';
 
-/** A refusal with Docker's own status and text (API-7, API-8). */
+/** An API error with Docker's own status and message (API-7, API-8). */
 export class EngineError extends Error {
   constructor(
     readonly status: number,
@@ -63,8 +66,8 @@ export class EngineError extends Error {
 }
 
 /**
- * A refusal that may pass: the request waits, and is handled again once `wait` says that it can be; with an error it is
- * refused for good (CTRL-4). A handler throws it before it has changed anything.
+ * A temporary error: the request waits, and is handled again when `wait` calls back. If the callback gets an error, the
+ * request fails (CTRL-4). A handler must throw this before it changes anything.
  */
 export class WaitingError extends EngineError {
   constructor(
@@ -77,28 +80,28 @@ export class WaitingError extends EngineError {
   }
 }
 
-/** What a handler gets. `E` is the node's engine. */
+/** The argument of a route handler. `E` is the node's engine. */
 export interface RouteContext<E> {
   readonly engine: E;
   readonly request: EngineRequest;
   readonly params: Readonly<Record<string, string>>;
   readonly query: URLSearchParams;
-  /** The version asked for, as [major, minor]; the server's own without prefix. */
+  /** The requested API version as [major, minor], or the server's version if the path has no prefix. */
   readonly apiVersion: readonly [number, number];
   /**
-   * The body as JSON; throws EngineError 400 as API-10 says. With a kind it is read as Go reads that type: fields in any
-   * case, nothing but what is known, and wrong types refused.
+   * Parses the body as JSON, or throws EngineError 400 (API-10). With `kind`, it decodes like Go: field names are
+   * case-insensitive, unknown fields are dropped, and wrong types are refused.
    */
   readonly json: <T>(kind?: BodyKind) => T;
 }
 
 export interface Route<E> {
   readonly method: string;
-  /** `/containers/{id}/json`; `{name*}` takes slashes too. */
+  /** The path pattern, such as `/containers/{id}/json`. `{name*}` also matches slashes. */
   readonly path: string;
-  /** The minor version of the API that brought it; older ones don't have it. */
+  /** The minor API version that introduced the route. */
   readonly since?: number;
-  /** Whether the request can change the simulation's state: then it goes into the journal before it is answered. */
+  /** True if the request can change the simulation's state. Such a request is journaled before it is answered. */
   readonly writes: boolean;
   readonly handle: (context: RouteContext<E>) => EngineResponse | Promise<EngineResponse>;
 }

@@ -1,2 +1,4 @@
-/** Additions to the image catalogue, from a configuration's text. Throws CatalogueError with the place that is wrong. */
+/**
+ * Parses a configuration's additions to the image catalogue. Throws CatalogueError with the position of the mistake.
+ */
 export { parseCatalogue as readImages } from '../daemon';

@@ -6,16 +6,19 @@ import type { Cluster } from './cluster';
 import { EngineError } from './http';
 import type { NodeEngine } from './node-engine';
 
-/** Folders in which a simulated machine has files of its own. */
+/** The folders in which a simulated machine has its own files, so that mounts must not cover them. */
 const ofEngine = /^\/(?:$|etc(?:$|\/(?:docker|host))|var(?:$|\/lib$|\/lib\/docker|\/run)|run\b)/;
 
 const idFile = '/var/lib/docker/engine-id';
-/** A machine has this file while its container is gone, and a named volume has its engine's data. */
+/** This file marks a machine whose container was removed while a named volume keeps its engine's data. */
 const keptMark = '/run/docker/kept';
 const isKept = (engine: NodeEngine): boolean =>
   engine.power === 'off' && engine.quietly(({ disk }) => disk.files.exists(keptMark));
 
-/** Whether a machine can take another address. Other nodes know a manager by its address, and a worker by its certificate. */
+/**
+ * Returns true if a machine can change its address. Other nodes know a manager by its address, and a worker by its
+ * certificate.
+ */
 const mayMove = ({ membership }: NodeEngine): boolean =>
   !membership?.swarm.isManager(membership.nodeID) || [...membership.swarm.store.all('node')].length < 2;
 
@@ -23,21 +26,24 @@ const hasEngine = ({ definition, extraTools, hostConfig }: Container): boolean =
   contentsOf(definition).tools.has('dockerd') ||
   Boolean(extraTools?.has('dockerd') || (definition.anyTool && hostConfig.Privileged));
 
-/** The ID of an engine's network that has another machine's address. */
+/** Returns the ID of the daemon's network whose subnet contains a machine's address. */
 const networkAround = ({ address }: NodeEngine, { networks }: Daemon): string | undefined =>
   networks.list().find(({ subnets }) => subnets.some(({ subnet }) => overlaps(subnet, `${address}/32`)))?.id;
 
-/** Whether a machine may be a container's on an engine. Its own name, and the usual addresses of machines, rule that out. */
+/**
+ * Returns true if a machine could belong to one of the daemon's containers. The daemon's own host name and the default
+ * machine addresses rule that out.
+ */
 const mayBeWithin = ({ name, address }: NodeEngine, { hostname }: Daemon): boolean =>
   name !== hostname && !address.startsWith('192.168.99.');
 
-/** Lets a machine show the folders that its container mounts. */
+/** Makes a container's mounts visible on the disk of its inner machine. */
 function showFolders(machine: NodeEngine, container: Container, daemon: Daemon): void {
   for (const { target } of container.mounts)
     if (!ofEngine.test(target)) machine.daemon.disk.showFolder(target, daemon.containers.filesOf(container));
 }
 
-/** Gives a new machine the flags and settings of its container's engine. */
+/** Copies the dockerd flags and settings of a container to its new inner machine. */
 function configure({ daemon: { disk } }: NodeEngine, { argv }: Container, settings: string | undefined): void {
   if (argv.some((word) => word.startsWith('--')))
     disk.files.write('/etc/default/docker', `DOCKER_OPTS="${argv.slice(1).join(' ')}"\n`);
@@ -45,17 +51,20 @@ function configure({ daemon: { disk } }: NodeEngine, { argv }: Container, settin
 }
 
 /**
- * Engines within containers, as `docker:dind` has them: each is a machine of the simulation, with the name and address of its
- * container, made with the first request to it. It runs while the container does, and is cut off while that is paused
- * or has left its network. A new container with the same name and volume gets the same machine; a manager of several
- * nodes needs the same address as well.
+ * Manages engines inside containers, as in `docker:dind`. Each is a simulated machine with its container's name and
+ * address, created by the first request to it. It runs while the container runs, and is cut off while the container is
+ * paused or disconnected. A new container with the same name and volume gets the same machine; a manager of several
+ * nodes also needs the same address.
  */
 export class InnerEngines {
   readonly #followed = new WeakSet<Container>();
 
   constructor(private readonly cluster: Cluster) {}
 
-  /** The machine that a container's engine is. Throws EngineError when its name or address is taken. */
+  /**
+   * Returns the name of a container's inner machine, which is created if needed. Throws EngineError if its name or
+   * address is taken.
+   */
   machineOf(container: Container, daemon: Daemon): string {
     const { hostname, sandbox } = container;
     const { cluster } = this;
@@ -73,7 +82,7 @@ export class InnerEngines {
     if (own && address !== undefined && own.address !== address) {
       const other = cluster.engines.find((one) => one.address === address);
       if (other && !isKept(other)) throw new EngineError(409, `there is a node at ${address} already`);
-      // Containers that start again in another order get each other's addresses.
+      // Containers that restart in another order get each other's addresses.
       cluster.moveMachines([[own, address], ...(other ? [[other, own.address] as const] : [])]);
     }
     own?.daemon.disk.files.remove(keptMark);
@@ -81,14 +90,14 @@ export class InnerEngines {
     if (!known) cluster.addMachine({ name: hostname, join: false, ...(address !== undefined && { address }) });
     else if (known.power === 'off') cluster.powerOn(hostname);
     const machine = cluster.machine(hostname);
-    // A container may have the name of a machine outside: that one keeps its folders.
+    // An outer machine that merely shares the container's name keeps its own folders.
     if (machine.address === address) showFolders(machine, container, daemon);
     if (!known) configure(machine, container, files.read(settingsFile));
     if (!this.#followed.has(container)) this.#follow(machine, container, daemon, sandbox?.endpoints[0]?.networkID);
     return hostname;
   }
 
-  /** Finds the machines of a stored engine's containers and volumes again. */
+  /** Reconnects a restored daemon's containers and volumes to their inner machines. */
   restore(daemon: Daemon): void {
     const { cluster } = this;
     for (const container of daemon.containers.list()) {
@@ -96,11 +105,11 @@ export class InnerEngines {
       const { hostname, isUp, status } = container;
       const machine = cluster.engines.find((one) => one.name === hostname && mayBeWithin(one, daemon));
       const network = machine && networkAround(machine, daemon);
-      // An overlay leaves an engine with its last container.
+      // A stopped container's network may be missing, because a node drops an overlay with its last container.
       if (!machine || !(network ?? (!isUp && machine.power === 'off'))) continue;
       showFolders(machine, container, daemon);
       this.#follow(machine, container, daemon, network);
-      // In swarms of earlier releases, a machine may have missed the end or the pause of its container.
+      // In swarms stored by earlier releases, a machine may have missed its container's exit or pause.
       if (machine.power === 'on' && status !== 'running')
         cluster.sim.after(0, () => {
           if (container.status === 'paused') this.#cut(hostname, true);
@@ -118,7 +127,7 @@ export class InnerEngines {
     return containers.list().some((one) => one.isUp && one.hostname === hostname);
   }
 
-  /** Lets a machine run, pause and end with its container, which reaches the others over `network`. */
+  /** Makes a machine start, pause and stop with its container, which reaches other machines over `network`. */
   #follow(machine: NodeEngine, container: Container, daemon: Daemon, network: string | undefined): void {
     const { cluster } = this;
     const { name } = machine;
@@ -137,7 +146,7 @@ export class InnerEngines {
       if (Type === 'network' && Actor.ID === network && Actor.Attributes.container === container.id)
         part('network', Action === 'disconnect' && container.isUp);
       if (Type !== 'container' || Actor.ID !== container.id) return;
-      // A user may have removed the machine, or another container of its name has.
+      // The machine may have been removed by the user, or by another container of the same name.
       if (!cluster.engines.some((one) => one.name === name)) {
         stop();
         this.#followed.delete(container);
@@ -146,7 +155,7 @@ export class InnerEngines {
       if (/^(?:pause|unpause|die)$/.test(Action)) part('pause', Action === 'pause');
       if (Action === 'die') {
         part('network', false);
-        // An engine that is asked to end stops its containers first.
+        // An engine that shuts down gracefully stops its containers first.
         if (container.exitCode !== 137) cluster.powerOff(name, 'stopped');
         cluster.powerOff(name);
       } else if (Action === 'start') cluster.powerOn(name);
@@ -159,7 +168,7 @@ export class InnerEngines {
     });
   }
 
-  /** Starts a kept machine with the next container of its name. */
+  /** Starts a kept machine when the next container with its name starts. */
   #awaitNext({ name }: NodeEngine, daemon: Daemon): void {
     const stop = daemon.events.subscribe(({ Type, Action, Actor }) => {
       const next = Type === 'container' && Action === 'start' ? daemon.containers.find(Actor.ID) : undefined;
@@ -169,13 +178,13 @@ export class InnerEngines {
       try {
         this.machineOf(next, daemon);
       } catch (error) {
-        // The container starts although its address is taken: its first `docker` reports that.
+        // The container starts even if its address is taken. Its first `docker` command reports the conflict.
         if (!(error instanceof EngineError)) throw error;
       }
     });
   }
 
-  /** Pulls a machine's cable, or puts it back. */
+  /** Adds or removes the fault that cuts a machine off the network. */
   #cut(node: string, isCut: boolean): void {
     const { faults } = this.cluster;
     const known = faults

@@ -16,7 +16,7 @@ class MemorySink implements JournalSink {
   }
 }
 
-/** Everything that the managers and the engines show, as text. */
+/** Returns all visible state of the managers and the engines, as text. */
 function dump(live: LiveCluster): string {
   const { engines, sim } = live.cluster;
   const { store } = live.cluster.managedSwarm(engines[0]!);
@@ -45,7 +45,7 @@ describe('LiveCluster', () => {
   it('no route changes anything for a question: those come at times that the journal does not tell', () => {
     const questions = allRoutes().filter(({ method }) => method === 'GET' || method === 'HEAD');
     expect(questions.length).toBeGreaterThan(50);
-    // A WebSocket is opened by GET, whatever is said on it then: who attaches by it is no asker.
+    // A WebSocket attach is a GET, but it can send input, so it counts as a write.
     const speaking = new Set(questions.filter(({ writes }) => writes).map(({ path }) => path));
     expect([...speaking]).toEqual(['/containers/{id}/attach/ws']);
   });
@@ -61,7 +61,7 @@ describe('LiveCluster', () => {
     const start = ask(live, 'POST', '/containers/c1/start');
     await run(5);
     await start;
-    // These wait for the simulation while others come.
+    // These requests wait for the simulation while others arrive.
     const restart = ask(live, 'POST', '/containers/c1/restart?t=3');
     await run(1);
     await ask(live, 'POST', '/services/create', spec('other', 2));
@@ -86,7 +86,7 @@ describe('LiveCluster', () => {
     expect(sink.lines).toHaveLength(before);
     await ask(live, 'POST', '/services/create', spec('web', 1));
     expect(JSON.parse(sink.lines.at(-1)!)).toMatchObject({ node: 'swarm-1', method: 'POST', path: '/services/create' });
-    // Who attaches by WebSocket may speak.
+    // A WebSocket attach can send input, so it is journaled.
     const attach = '/v1.41/containers/nosuch/attach/ws?stdin=1';
     await ask(live, 'GET', attach);
     expect(JSON.parse(sink.lines.at(-1)!)).toMatchObject({ method: 'GET', path: attach });

@@ -46,37 +46,43 @@ import type { Stage } from './stage';
 export interface LiveOptions extends PlayerOptions {
   readonly host: HostTimers;
   readonly config: ClusterConfig;
-  /** Where the journal is kept; without one it is in memory only. */
+  /** Stores the journal. Without a sink, the journal is only in memory. */
   readonly sink?: JournalSink;
-  /** Where histories are kept that were left; in memory without it. */
+  /** Stores abandoned histories. By default they are kept in memory. */
   readonly branches?: Branches;
-  /** Virtual seconds a wall second; 0: as fast as it can. */
+  /** Virtual seconds per wall second; 0 means as fast as possible. */
   readonly speed?: number;
   readonly paused?: boolean;
-  /** Opens containers' resolvers on sockets, where there are any. */
+  /** Opens containers' resolvers on sockets, if the host has sockets. */
   readonly openDns?: DnsOpener;
-  /** The wall clock in microseconds since the epoch, for the virtual time at which a reset cluster begins. */
+  /** Returns the wall time in microseconds since the epoch. A reset cluster starts at this time. */
   readonly wallClock?: () => Micros;
-  /** Bytes that the program may take for its objects: how much of the past can be shown at once hangs on it. */
+  /** The heap limit in bytes, which determines how much of the past can be held at once. */
   readonly memory?: number;
-  /** What happens is remembered from the start, so that whoever looks back need not wait. */
+  /** If true, the past is recorded from the start, so that the timeline opens without a replay. */
   readonly remembers?: boolean;
-  /** So many events of the simulation are a long way to play again: by then a stored state becomes the journal's beginning. */
+  /** After this many simulation events, a stored state becomes the journal's origin, to keep replays short. */
   readonly longWay?: number;
-  /** Hears what is wrong with the journal that it comes back from, before the readable part takes its place; `whole`: nothing can be read. */
+  /**
+   * Called with a restored journal's damage, before its readable part replaces it. `whole` is true if nothing is
+   * readable.
+   */
   readonly damaged?: (damage: string, whole: boolean) => void | Promise<void>;
-  /** Hears when the journal cannot be kept any more (why), and when it can again. Until then nothing can be changed. */
+  /**
+   * Called with the error when journal writes start to fail, and with undefined when they work again. Changes are
+   * refused meanwhile.
+   */
   readonly troubled?: (trouble: Error | undefined) => void;
 }
 
-/** So many entries that were played again are a reason to store the state at once. */
+/** After a replay of this many entries, the state is stored at once. */
 const manyPlayed = 100;
-/** Events that a usual machine runs in five seconds. */
+/** The number of events that a typical machine simulates in five seconds. */
 const usualWay = 1_000_000;
 
 /**
- * A cluster that lives: its time passes, its requests are written down, and it can be brought back from what was
- * written. State is a function of seed, configuration and journal: the same lines give the same bytes.
+ * A running cluster: its clock advances, its requests are journaled, and it can be restored from the journal. The state
+ * is a function of seed, configuration and journal, so the same lines produce the same bytes.
  */
 export class LiveCluster implements Keeper {
   readonly #journal: Journal;
@@ -89,15 +95,15 @@ export class LiveCluster implements Keeper {
   #memory: Memory | undefined;
   readonly branches: Branches;
   readonly resolvers: Resolvers;
-  /** Whoever listens for the nodes' engines writes down where. */
+  /** The listen address of each node's engine, as registered by the listeners. */
   readonly hosts = new Map<string, string>();
   #touches = 0;
-  /** Events of the simulation that had run where the journal begins. */
+  /** The number of simulation events that had run at the journal's origin. */
   #begun = 0;
   #run!: Run;
   #past: Past | undefined;
   readonly #ties = new ClientTies((act) => void this.pacer.enter(act));
-  /** Requests wait while one cluster takes another's place. */
+  /** Requests wait for this promise while the cluster is being replaced. */
   #ready: Promise<void> = Promise.resolve();
 
   private constructor(options: LiveOptions) {
@@ -123,22 +129,25 @@ export class LiveCluster implements Keeper {
     this.#ownIds = new OwnIds(this.#journal, options.host);
   }
 
-  /** A new cluster; its journal begins with its configuration. */
+  /** Creates a cluster, whose journal starts with its configuration. */
   static async create(options: LiveOptions): Promise<LiveCluster> {
     const live = new LiveCluster(options);
     await live.#begin(options.config, options);
     return live;
   }
 
-  /** The cluster that the sink holds, or a new one. Throws ForeignJournal for what isn't ours, and leaves it as it is. */
+  /**
+   * Opens the cluster that the sink holds, or creates one. Throws ForeignJournal for a foreign file, and leaves it
+   * unchanged.
+   */
   static async open(options: LiveOptions): Promise<{ readonly live: LiveCluster; readonly damage?: string }> {
     const kept = await options.sink?.read?.();
     return kept ? LiveCluster.restore(kept, options, kept) : { live: await LiveCluster.create(options) };
   }
 
   /**
-   * The cluster that a journal tells of, as it was when the journal ended. What is damaged is told in `damage`: then
-   * the cluster is what could be read, and the sink holds only that. A journal without a head gives a new cluster.
+   * Restores a cluster as it was at the end of a journal. For a damaged journal it returns `damage`, and both the
+   * cluster and the sink get only the readable part. A journal without a header results in a new cluster.
    */
   static async restore(
     lines: Lines,
@@ -158,7 +167,7 @@ export class LiveCluster implements Keeper {
     await live.#install(played.run, { speed, paused }, entries);
     if (goesOn && entries.length === 0 && header.state !== undefined) live.#saver.isStored(played.run);
     live.#past = live.#lookBack(played.recorder);
-    // A program that is killed soon each time would have more to play again each time.
+    // Otherwise a program that is always killed early would have more to replay each time.
     if (goesOn && entries.length >= manyPlayed) live.#saver.tend(played.run);
     return { live, ...(damage !== undefined && { damage }) };
   }
@@ -171,7 +180,10 @@ export class LiveCluster implements Keeper {
     return this.#stage.host;
   }
 
-  /** A number that grows with every request that may change something, with what its client says later, and with each new cluster. */
+  /**
+   * A counter that increases with every mutating request, its client's later input, and every replacement of the
+   * cluster.
+   */
   get touches(): number {
     return this.#touches;
   }
@@ -180,7 +192,7 @@ export class LiveCluster implements Keeper {
     return this.#run.pacer;
   }
 
-  /** The journal since this run's beginning: a head and one line an entry. */
+  /** The journal since this run's origin: a header and one line per entry. */
   get journal(): readonly string[] {
     const { now } = this.cluster.sim;
     const passed = now - this.#journal.written >= millisecond;
@@ -195,12 +207,12 @@ export class LiveCluster implements Keeper {
     return this.#journal.whole(this.cluster.sim.now);
   }
 
-  /** Why nothing can be changed at present: the journal cannot be kept. */
+  /** The journal's write error, which currently blocks all changes. */
   get trouble(): Error | undefined {
     return this.#journal.trouble;
   }
 
-  /** What was: made when it is first asked for, and forgotten when nobody has asked for a while. */
+  /** The cluster's past. It is built on first use, and released after a while without use. */
   get past(): Past {
     this.#past ??= this.#lookBack();
     return this.#past;
@@ -233,19 +245,19 @@ export class LiveCluster implements Keeper {
     return recorder;
   }
 
-  /** Handles a request to a node's engine at the present virtual time. Rejects with EngineUnreachable. */
+  /** Handles a request to a node's engine at the current virtual time. Rejects with EngineUnreachable. */
   async request(node: string, request: EngineRequest): Promise<EngineResponse> {
     for (;;) {
       await this.#ready;
       const at = request.headers?.[momentHeader];
       if (at !== undefined) return this.#look(at, node, request);
       const shows = onlyShows(request);
-      // Where somebody moves the clock, it goes on although it is paused.
+      // A cluster that was opened paused has its clock advanced by its owner, so its time doesn't count as still.
       const still = shows && this.pacer.paused && !this.#options.paused;
       const enter = () => this.#enter(node, still ? { ...request, still } : request);
       const { answer } = await (shows ? this.pacer.ask(enter) : this.pacer.enter(enter));
       if (answer) return answer;
-      // First it has to be again what the journal tells.
+      // After a failed write, wait until the cluster has rolled back to the stored journal.
       await this.#ready;
       try {
         await this.#journal.settle();
@@ -255,7 +267,7 @@ export class LiveCluster implements Keeper {
     }
   }
 
-  /** A question about an earlier moment. */
+  /** Handles a read of an earlier moment. */
   async #look(at: string, node: string, request: EngineRequest): Promise<EngineResponse> {
     const moment = readMoment(at);
     if (!moment)
@@ -263,7 +275,7 @@ export class LiveCluster implements Keeper {
     return this.past.request(moment, node, { ...request, still: true });
   }
 
-  /** Without an answer the request was not handled: it changes something, and the journal takes no line. */
+  /** Handles a request now. Returns no answer if the request is mutating and the journal can't be written. */
   #enter(node: string, request: EngineRequest): { readonly answer?: EngineResponse | Promise<EngineResponse> } {
     const { cluster, desk } = this.#run;
     const engine = engineFor(cluster, node, request);
@@ -285,7 +297,7 @@ export class LiveCluster implements Keeper {
     return { answer: kept.then(([answer]) => tie(answer), unkept) };
   }
 
-  /** A request that waited gave its IDs out later: they are written down before it is answered. */
+  /** Journals the IDs that a request generated after waiting, before it is answered. */
   async #noteLate({ number, response, made }: OpenRequest): Promise<void> {
     const run = this.#run;
     const before = JSON.stringify(made);
@@ -294,7 +306,7 @@ export class LiveCluster implements Keeper {
     await this.#journal.append({ t: run.cluster.sim.now, of: number, ids: made });
   }
 
-  /** What the client says later enters like a request, and is written down like one. */
+  /** Returns a function that delivers and journals a client's later input, like a request. */
   #sayer(number: number): Say {
     const run = this.#run;
     return (what, hold) =>
@@ -303,7 +315,7 @@ export class LiveCluster implements Keeper {
         this.#touches++;
         const entry = { t: run.cluster.sim.now, of: number, ...what };
         const keep = () => this.#saver.keepInput(run, number, () => run === this.#run);
-        // Where it cannot be kept, the cluster goes back to a time before it, and the connection ends.
+        // If the write fails, the cluster rolls back to before the input, and the connection ends.
         const kept = this.#journal
           .append(entry)
           .then(keep)
@@ -313,11 +325,11 @@ export class LiveCluster implements Keeper {
       });
   }
 
-  /** Changes speed or pause; the journal keeps it, so that a restored cluster goes on alike. */
+  /** Changes the clock's speed or pause, and journals it so that a restored cluster continues the same way. */
   async setClock(change: { readonly speed?: number; readonly paused?: boolean }): Promise<void> {
     this.pacer.set(change);
     const { speed, paused } = this.pacer;
-    // How fast time goes is no part of the state: where that cannot be written, it is so all the same.
+    // The speed isn't part of the state, so it applies even if the write fails.
     await this.#journal.append({ t: this.cluster.sim.now, speed, paused }).catch(() => {});
   }
 
@@ -336,8 +348,8 @@ export class LiveCluster implements Keeper {
   }
 
   /**
-   * Puts the cluster of another journal in this one's place. Throws the damage as an error, and changes nothing then.
-   * With `keep` the history so far is kept among `branches`; gives its ID there.
+   * Replaces the cluster with that of another journal. If the journal is damaged, it throws and changes nothing. With
+   * `keep`, it saves the current history as a branch and returns the branch's ID.
    */
   async load(lines: Lines, options: { readonly keep?: boolean } = {}): Promise<string | undefined> {
     let id: string | undefined;
@@ -350,12 +362,12 @@ export class LiveCluster implements Keeper {
     return id;
   }
 
-  /** Goes back to a moment: everything after it is forgotten. */
+  /** Rewinds to a moment, and discards everything after it. */
   rewind(to: Moment): Promise<void> {
     return this.#alone(() => this.#return(to, 'the cluster was rewound'));
   }
 
-  /** Goes back to a moment and on from there; the history so far is kept among `branches`. Gives its ID there. */
+  /** Continues from an earlier moment. Saves the current history as a branch, and returns the branch's ID. */
   async fork(to: Moment): Promise<string> {
     let id = '';
     await this.#alone(async () => {
@@ -365,15 +377,15 @@ export class LiveCluster implements Keeper {
     return id;
   }
 
-  /** Returns to a history that was left; the present one takes its place among `branches`. */
+  /** Switches to a branch. The current history becomes a branch in its place. */
   async switchTo(branch: string): Promise<void> {
     await this.load(await this.branches.read(branch), { keep: true });
     await this.branches.remove(branch);
   }
 
   /**
-   * Does what further lines of a journal tell that another program keeps. Throws when they do not go on from here: then
-   * it is to be loaded anew.
+   * Applies further lines of a journal that another process owns. Throws if they don't continue from here; the journal
+   * must then be reloaded.
    */
   follow(lines: readonly string[]): Promise<void> {
     return this.#alone(async () => {
@@ -395,15 +407,15 @@ export class LiveCluster implements Keeper {
     });
   }
 
-  /** Writes down how far virtual time has come, if it has moved since the last line. Now and then it stores the state, too. */
+  /** Journals the virtual time if it has advanced since the last line, and stores the state if that is due. */
   async checkpoint(): Promise<void> {
-    // While nothing happens, the cluster's own clock stands at the last event.
+    // Catch up first, because an idle cluster's clock stays at its last event.
     await this.pacer.enter(() => {});
     this.#saver.tend(this.#run);
     await this.#noteTime();
   }
 
-  /** Stores the state now, in place of the journal so far. */
+  /** Replaces the journal so far with the current state. */
   store(): Promise<void> {
     return this.#saver.store(this.#run);
   }
@@ -411,26 +423,26 @@ export class LiveCluster implements Keeper {
   async #noteTime(): Promise<void> {
     const { now } = this.cluster.sim;
     if (this.trouble || now - this.#journal.written < millisecond) return;
-    // What hinders it is told as trouble.
+    // The journal itself reports a failed write.
     await this.#journal.append({ t: now }).catch(() => {});
   }
 
-  /** Goes on without keeping the journal anywhere. */
+  /** Keeps the cluster running without storing its journal. */
   release(): Promise<void> {
     return this.#journal.release();
   }
 
-  /** Tries again to keep the journal; rejects when that is still not possible. */
+  /** Retries the failed journal writes. Rejects if they still fail. */
   async settle(): Promise<void> {
     await this.#ready;
     await this.#journal.settle();
   }
 
-  /** Stops time, writes down how far it came, and lets the sink go. */
+  /** Stops the clock, journals the time, and closes the sink. */
   async close(): Promise<void> {
     await this.resolvers.closeAll();
     const stop = () => this.pacer.close();
-    // A large cluster that was just opened has nothing new: its machines need not come first.
+    // A large cluster that was just opened has no changes, so closing needn't wait for its machines.
     await (this.pacer.isBehind ? this.pacer.ask(stop) : this.pacer.enter(stop));
     this.#past?.close();
     this.#ownIds.stop();
@@ -460,7 +472,7 @@ export class LiveCluster implements Keeper {
     this.#past = undefined;
   }
 
-  /** Lines were lost that changed something: the cluster is again what the journal tells. */
+  /** Rolls the cluster back to the stored journal, after mutating entries failed to be written. */
   #goBack(): Promise<void> {
     return this.#alone(async () => {
       const { now } = this.cluster.sim;
@@ -476,7 +488,7 @@ export class LiveCluster implements Keeper {
     const { config } = this.cluster;
     const pace = this.#pace();
     const t = Math.max(to.t, config.start);
-    // A cluster that was looked at there goes on; else one is brought there.
+    // Reuses a replica that is already at that moment, or else replays one to it.
     const { run, entries, remember, chapter } = await this.past.take({ ...to, t });
     const { lines, header, origin } = chapter ?? this.#journal;
     this.#retire(why);
@@ -487,7 +499,9 @@ export class LiveCluster implements Keeper {
     await this.#install(run, pace);
   }
 
-  /** The journal's beginning came from a file of the past, which may go: from now on it is read where the journal is kept. */
+  /**
+   * Reads the journal's origin from the sink from now on, because the archive file that it came from may be deleted.
+   */
   async #readFromSink(entries: readonly string[], written: Micros): Promise<void> {
     const there = await this.#options.sink?.read?.();
     const { header } = this.#journal;
@@ -507,8 +521,8 @@ export class LiveCluster implements Keeper {
   }
 
   /**
-   * Makes the stored state the journal's beginning once the way from the last one is long: so who goes back, or looks at an earlier
-   * moment, needs not wait for all that happened since the program began.
+   * Makes the stored state the journal's origin once the replay from the last origin is long. A rewind or a read of the
+   * past then needn't replay the whole run.
    */
   async #comeNearer(): Promise<void> {
     const { executed } = this.cluster.sim;
@@ -524,7 +538,7 @@ export class LiveCluster implements Keeper {
     this.#past = undefined;
   }
 
-  /** What happened before a journal of an earlier format was translated stays visible. */
+  /** Keeps the timeline of a journal that was converted from an earlier format. */
   async #keepSeen({ seen = [] }: Played): Promise<void> {
     let past = this.#options.sink?.past;
     if (!past) {
@@ -545,7 +559,7 @@ export class LiveCluster implements Keeper {
     this.#past = this.#lookBack(recorder);
   }
 
-  /** From here on this is the cluster. The clients of its past are gone. */
+  /** Makes a run the current cluster, and disconnects the clients left over from its replay. */
   async #install(
     run: Run,
     pace: { readonly speed: number; readonly paused: boolean },
@@ -568,19 +582,19 @@ export class LiveCluster implements Keeper {
     if (listening.length > 0) await run.pacer.enter(end);
     run.pacer.set(pace);
     run.pacer.start();
-    // A large cluster is there before all of its machines are, and before its clock is where it was.
+    // A large cluster opens before all its machines are restored, and before its clock has caught up.
     const { engines, sim } = run.cluster;
     if (engines.some(({ asleep }) => asleep)) run.pacer.returnTo(Math.max(sim.now, this.#journal.written));
   }
 }
 
-/** Whether a sink holds the journal that these lines are of. */
+/** Returns true if a sink holds the journal that these lines come from. */
 async function isThere(lines: Lines, sink: JournalSink | undefined): Promise<boolean> {
   const there = await sink?.read?.();
   return there !== undefined && (await beginningOf(there))[0] === (await beginningOf(lines))[0];
 }
 
-/** About how many objects a cluster has. */
+/** Estimates the number of objects in a cluster. */
 function sizeOf(cluster: Cluster): number {
   const swarm = cluster.engines.find(({ membership }) => membership)?.membership?.swarm;
   return (swarm?.store.count('task') ?? 0) + 5 * cluster.engines.length;

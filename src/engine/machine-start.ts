@@ -3,7 +3,10 @@ import { hasDataRoot } from '../daemon/engine-settings';
 import { bootMark, socketMark, unitMark } from '../formats/paths';
 import { predefinedNames } from '../network/controller/predefined';
 
-/** Starts a machine's system, without the timers that aren't enabled. Gives whether systemd starts the engine, too. */
+/**
+ * Boots a machine's system, and stops the systemd timers that aren't enabled. Returns true if systemd also starts the
+ * engine.
+ */
 export function boot({ disk: { files }, sim }: Daemon): boolean {
   const has = (unit: string, state: 'disabled' | 'masked') => files.exists(unitMark(unit, state));
   const starts = (unit: string) => !has(unit, 'disabled') && !has(unit, 'masked');
@@ -18,17 +21,20 @@ export function boot({ disk: { files }, sim }: Daemon): boolean {
   return starts('docker');
 }
 
-/** An engine that finds its folder empty has no objects. Images in containerd's store go with containerd's folder. */
+/**
+ * Removes an engine's objects if its data folder was emptied. Images in containerd's store go only with containerd's
+ * folder.
+ */
 export function forgetRemovedData(daemon: Daemon): void {
   const { containers, disk, events, images, networks, plugins, profile, volumes } = daemon;
-  // A user who has kept a copy beside the folder may bring it back.
+  // Keep the objects if the user made a copy beside the folder, which may be moved back.
   if (hasDataRoot(disk.files) || disk.files.list('/var/lib').some((name) => /^docker[._-]/.test(name))) return;
   const [isEmpty, hasNoStore] = [disk.renew('/var/lib/docker'), disk.renew('/var/lib/containerd')];
   if (!isEmpty) return;
   for (const container of containers.list()) containers.remove(container, { force: true, volumes: true }, () => {});
   for (const { name, users } of volumes.list()) if (users.size === 0) volumes.remove(name, true);
   const kept = [...predefinedNames, ...(disk.hasSwarm ? ['docker_gwbridge'] : [])];
-  // A network may take its settings from another one.
+  // Networks that take their configuration from another one are removed first.
   const local = networks.list().filter(({ name, scope }) => scope === 'local' && !kept.includes(name));
   for (const { id } of local.sort((a, b) => Number(!a.configFrom) - Number(!b.configFrom))) networks.remove(id);
   for (const { Name } of plugins.state) plugins.remove(Name, true);

@@ -32,21 +32,21 @@ export const workersCannot =
 const noMember = 'This node is not part of a swarm';
 const badAdvertise = 'advertise address must be a non-zero IP address or network interface (with optional port number)';
 
-/** Nodes gossip here, by TCP and UDP. */
+/** The port on which nodes gossip, by TCP and UDP. */
 const gossipPort = 7946;
 
-/** How long a node takes until its new swarm knows it. */
+/** The time until a swarm knows a node that joins it. */
 const joinDelay = 600 * millisecond;
 
-/** How long an engine waits for a manager that doesn't answer (CTRL-41). */
+/** The time that an engine waits for a manager that doesn't respond (CTRL-41). */
 const joinLimit = 20 * second;
 const joinTimeout =
   'Timeout was reached before node joined. The attempt to join the swarm will continue in the background. Use the "docker info" command to see the current swarm status of your node.';
 
-/** How often a node that isn't ready yet is looked at. */
+/** The interval for polling a node that isn't ready yet. */
 const lookAgain = 100 * millisecond;
 
-/** How one node comes into a swarm and out of it (CTRL-24, 25, 41, 51). */
+/** Handles one node's swarm init, join, leave and unlock (CTRL-24, 25, 41, 51). */
 export class MembershipOffice {
   readonly #engine: NodeEngine;
 
@@ -54,7 +54,7 @@ export class MembershipOffice {
     this.#engine = engine;
   }
 
-  /** Begins a swarm; gives the node's ID. With ForceNewCluster, this manager becomes the only one (CTRL-9). */
+  /** Creates a swarm and returns the node's ID. With ForceNewCluster, this manager becomes the only one (CTRL-9). */
   init(request: InitRequest): string {
     const engine = this.#engine;
     const { membership } = engine;
@@ -84,7 +84,7 @@ export class MembershipOffice {
     checkDataPathPort(request);
     checkFreePort(request, engine);
     const swarm = new Swarm(engine.cluster);
-    // Who says nothing about pools is shown the default one; the docker command says that there are none.
+    // A request without pools gets the default pool in its spec. The docker command sends an empty list instead.
     const chosen = pools
       ? { DefaultAddrPool: pools }
       : { DefaultAddrPool: defaultAddressPool, SubnetSize: defaultSubnetSize };
@@ -94,7 +94,7 @@ export class MembershipOffice {
     const { disk } = engine.daemon;
     const { raftLog } = disk;
     this.#startDaemon();
-    // The engine answers when the node is ready, and its managers know what it is.
+    // The engine responds only once the node is ready and the managers have its description.
     swarm.dispatcher.writeDown();
     if (request.ForceNewCluster && raftLog !== '') {
       disk.keepRaftLog(raftLog);
@@ -103,14 +103,14 @@ export class MembershipOffice {
     return nodeID;
   }
 
-  /** Gives an answer when the managers know that the node is ready: an engine has none earlier. */
+  /** Returns `answer` once the managers know that the node is ready. A real engine doesn't respond earlier. */
   whenReady<Answer>(nodeID: string, answer: Answer): Answer | Promise<Answer> {
     const { membership, cluster } = this.#engine;
     if (membership?.swarm.store.get('node', nodeID)?.Status.State === 'ready' || !membership) return answer;
     return new Promise((resolve) => cluster.sim.after(lookAgain, () => resolve(this.whenReady(nodeID, answer))));
   }
 
-  /** Joins the swarm that one of the addresses leads to. Resolves when the node is known there. */
+  /** Joins the swarm at one of the remote addresses. Resolves once the swarm knows the node. */
   async join(request: JoinRequest): Promise<void> {
     const { sim } = this.#engine.cluster;
     const wait = (time: number) => new Promise<void>((resolve) => sim.after(time, resolve));
@@ -127,14 +127,14 @@ export class MembershipOffice {
     await wait(joinDelay);
   }
 
-  /** Whether packets to a manager get lost on their way. A rule with REJECT answers them. */
+  /** Returns true if packets to a manager are silently dropped. A REJECT rule answers them instead. */
   #isDropped(remote: string): boolean {
     const [own, other] = [this.#engine, this.#engineAt(remote)];
     const rejects = ({ daemon }: NodeEngine) => daemon.disk.files.read(filterFile)?.includes('REJECT');
     return !!other && !own.cluster.faults.reaches(own.name, other.name, 'control') && ![own, other].some(rejects);
   }
 
-  /** Joins without waiting. */
+  /** Joins a swarm without the usual delay. */
   joinNow(request: JoinRequest): void {
     const engine = this.#engine;
     if (engine.membership) throw new EngineError(503, alreadyMember);
@@ -153,7 +153,7 @@ export class MembershipOffice {
     }
     if (token === '') throw new StatusError('InvalidArgument', 'A valid join token is necessary to join this cluster');
     if (token === swarm.store.cluster?.JoinTokens.Manager) checkFreePort(request, engine);
-    // A node advertises the address from which it reaches the manager, also in the place of one that it can't read.
+    // Without a valid advertise address, a node advertises the address from which it reaches the manager.
     const [host] = placeOf(remotes[0]!);
     const near = engine.moreAddresses.find((one) => isCidr(one) && isCidr(`${host}/32`) && overlaps(one, `${host}/32`));
     const { AdvertiseAddr: given = '' } = request;
@@ -164,7 +164,10 @@ export class MembershipOffice {
     this.#startDaemon();
   }
 
-  /** Leaves the swarm: tasks and overlays go, the node object stays and goes down. A manager must be forced (CTRL-24). */
+  /**
+   * Leaves the swarm: tasks and overlays are removed, and the node object stays and goes down. A manager needs `force`
+   * (CTRL-24).
+   */
   leave(force: boolean): void {
     const engine = this.#engine;
     const { membership } = engine;
@@ -176,7 +179,7 @@ export class MembershipOffice {
       );
     }
     const { swarm, nodeID } = membership;
-    // A manager that does not run because its certificate ended may go as it likes.
+    // A manager that isn't running because its certificate expired may leave without force.
     const manages = swarm.isManager(nodeID) && !engine.expired;
     if ((manages || engine.isStrayManager) && !force) throw new EngineError(503, swarm.leaveRefusal(nodeID));
     engine.daemon.attacher = undefined;
@@ -191,7 +194,7 @@ export class MembershipOffice {
     engine.wasManager = false;
   }
 
-  /** Opens a locked manager's state (CTRL-51). */
+  /** Unlocks a locked manager (CTRL-51). */
   unlock(key: string): void {
     const engine = this.#engine;
     if (!engine.locked) {
@@ -218,17 +221,17 @@ export class MembershipOffice {
     engine.daemon.disk.keepSwarm(swarm.isManager(nodeID) ? 'manager' : 'worker');
   }
 
-  /** The daemon has the part in its swarm that it had when it was stored. */
+  /** Restores the daemon's stored swarm membership. */
   restore(agent: StoredAgent): void {
     const engine = this.#engine;
     const { swarm, nodeID } = engine.membership!;
     engine.daemon.attacher = swarm.attacherFor(nodeID);
     engine.daemon.agent.restore(agent, joining(swarm, nodeID, engine));
-    // Earlier releases had no such files.
+    // Earlier releases stored no swarm files on the disk.
     if (!engine.daemon.disk.hasSwarm) engine.daemon.disk.keepSwarm(swarm.isManager(nodeID) ? 'manager' : 'worker');
   }
 
-  /** The swarm whose manager listens at an address, if this machine reaches it. */
+  /** Returns the swarm whose manager listens at an address, if this machine can reach it. */
   #dial(remote: string): Swarm | undefined {
     const { cluster, name } = this.#engine;
     const other = this.#engineAt(remote);
@@ -243,7 +246,7 @@ export class MembershipOffice {
     const isKnown =
       /^[\d.]+$|:/.test(name) || cluster.engines.some((engine) => [engine.name, engine.hostname].includes(name));
     const host = isKnown ? name : this.#resolved(name);
-    // That address leads each machine of VirtualBox to itself.
+    // On every VirtualBox machine, the NAT address leads to the machine itself.
     if (host === natAddress && this.#engine.machine.hasNat) return undefined;
     const isOwn = (engine: NodeEngine) =>
       [engine.address, engine.name, engine.hostname].includes(host) || engine.hasMore(host);
@@ -254,7 +257,7 @@ export class MembershipOffice {
     );
   }
 
-  /** The address of a name, where the engine runs in a container that can look it up. */
+  /** Resolves a name, if the engine runs in a container that can look it up. */
   #resolved(name: string): string {
     const { cluster, name: own } = this.#engine;
     const container = cluster.engines
@@ -268,7 +271,7 @@ function joining({ dispatcher, store }: Swarm, nodeID: string, engine: NodeEngin
   return {
     dispatcher,
     nodeID,
-    // A worker may start again at another address.
+    // A worker may restart with another address.
     get address() {
       return engine.swarmAddress;
     },
@@ -282,7 +285,10 @@ function joining({ dispatcher, store }: Swarm, nodeID: string, engine: NodeEngin
   };
 }
 
-/** Where a node wants to be found, unless that is where it is found anyway: an interface stands for the machine's address. */
+/**
+ * Returns the address that a node advertises, or undefined if it is the default. An interface name stands for the
+ * machine's address.
+ */
 function advertisedBy(
   { AdvertiseAddr = '', ListenAddr = '' }: InitRequest & JoinRequest,
   { machine: { address: own, hasNat }, daemon }: NodeEngine,
@@ -296,7 +302,7 @@ function advertisedBy(
 
 const smallestSubnet = 29;
 
-/** The pools as they were given, without blanks. Without any the subnet size is not looked at (ALLOC-10, recorded). */
+/** Validates and trims the requested address pools. Without pools, the subnet size is ignored (ALLOC-10, recorded). */
 function checkedPools({ DefaultAddrPool, SubnetSize }: InitRequest): readonly string[] | undefined {
   if (!DefaultAddrPool) return undefined;
   const size = SubnetSize || defaultSubnetSize;
@@ -311,7 +317,7 @@ function checkedPools({ DefaultAddrPool, SubnetSize }: InitRequest): readonly st
   });
 }
 
-/** Refuses a port for VXLAN that can't be one (CTRL-43). */
+/** Throws for a VXLAN port outside the valid range (CTRL-43). */
 function checkDataPathPort({ DataPathPort: port = 0 }: InitRequest): void {
   if (port === 0 || (port >= 1024 && port <= 49_151)) return;
   throw new EngineError(500, `Datapath port number is not in valid range (1024-49151) : ${port}`);

@@ -20,16 +20,16 @@ import { managerPort } from './swarm';
 
 type SubnetConfig = NonNullable<NonNullable<NetworkCreateRequest['IPAM']>['Config']>[number];
 
-/** A machine with every field filled in. */
+/** A machine's configuration with all defaults applied. */
 export type { Machine };
 
-/** A node's place in a swarm. */
+/** A node's membership in a swarm. */
 export interface Membership {
   readonly swarm: Swarm;
   readonly nodeID: string;
 }
 
-/** What an engine says that manages no swarm (CTRL-60). */
+/** Docker's error message on an engine that manages no swarm (CTRL-60). */
 export const initOrJoin =
   'This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect this node to swarm and try again.';
 const managerStarts =
@@ -38,7 +38,7 @@ const lockedText =
   'Swarm is encrypted and needs to be unlocked before it can be used. Please use "docker swarm unlock" to unlock it.';
 const expiredText = 'Swarm certificates have expired. To replace them, leave the swarm and join again.';
 
-/** An engine as it is stored, without its daemon. */
+/** The stored form of an engine, without its daemon. */
 export interface StoredEngine {
   readonly engineId: string;
   readonly oldEngineId: string;
@@ -46,23 +46,23 @@ export interface StoredEngine {
   readonly unlockKey?: string;
   readonly expired?: boolean;
   readonly wasManager?: boolean;
-  /** Where its swarm finds it, when that is not the machine's own address: `10.0.0.1:2377`. */
+  /** The advertised address, such as `10.0.0.1:2377`, if it isn't the machine's own. */
   readonly advertised?: string;
-  /** Further addresses of the machine, as `10.0.0.2/24`. */
+  /** The machine's additional addresses, such as `10.0.0.2/24`. */
   readonly moreAddresses?: readonly string[];
-  /** Its host name, when that is not the one that the machine was made with. */
+  /** The host name, if it differs from the machine's original name. */
   readonly hostname?: string;
   readonly power: 'on' | 'off';
 }
 
-/** One machine's engine as the routes see it: its daemon, its networks, its place in a swarm. */
+/** One machine's engine as the routes see it: its daemon, networks and swarm membership. */
 export class NodeEngine {
   readonly cluster: Cluster;
   machine: Machine;
   #daemon: Daemon | undefined;
-  /** Makes the daemon of a machine that was stored, and gives it all that it had. */
+  /** Creates and restores the daemon of a stored machine. */
   #wake: (() => void) | undefined;
-  /** Pictures of what is on the machine that are still to be drawn. */
+  /** The lazy snapshots of the machine that aren't taken yet. */
   #undrawn: (() => void)[] = [];
   #slowness = 1;
   #cut: boolean | undefined;
@@ -70,22 +70,24 @@ export class NodeEngine {
   readonly oldEngineId: string;
   readonly membershipOffice: MembershipOffice;
   membership: Membership | undefined;
-  /** The manager's state is sealed until somebody unlocks it (CTRL-50). */
+  /** True while the manager's state is locked (CTRL-50). */
   locked = false;
-  /** The key that its swarm had when its manager ended last: a rotation doesn't reach a manager that is down (CTRL-52). */
+  /**
+   * The swarm's unlock key when this manager last stopped. A rotation doesn't reach a manager that is down (CTRL-52).
+   */
   unlockKey: string | undefined;
-  /** The engine started with a certificate that had ended: its part of the swarm does not run (CTRL-42). */
+  /** True if the engine started with an expired certificate, so that its swarm component doesn't run (CTRL-42). */
   expired = false;
-  /** It was a manager when its engine ended, and has heard nothing else from its swarm since. */
+  /** True if the node was a manager when its engine stopped, and hasn't heard from its swarm since. */
   wasManager = false;
-  /** As `StoredEngine` has it. */
+  /** The advertised address, if it isn't the machine's own. */
   advertised: string | undefined;
   moreAddresses: readonly string[];
-  /** The machine's present name. `name` is the one that the simulation knows it by, and never changes. */
+  /** The machine's current host name. `name` identifies it in the simulation and never changes. */
   hostname: string;
-  /** The machine runs, and its engine with it. */
+  /** `on` while both the machine and its engine run. */
   power: 'on' | 'off' = 'on';
-  /** The answers that go on until their clients leave, or the engine ends. */
+  /** The open response streams, which end when their clients disconnect or the engine stops. */
   readonly #streams = new Set<StreamSink>();
 
   constructor(cluster: Cluster, machine: Machine, random: Random, stored?: StoredEngine) {
@@ -104,14 +106,14 @@ export class NodeEngine {
     this.membershipOffice = new MembershipOffice(this);
   }
 
-  /** The daemon. A machine that was stored has it from when it is first asked for. */
+  /** The daemon. For a stored machine it is restored on first access. */
   get daemon(): Daemon {
     this.wake();
     this.touch();
     return this.#daemon!;
   }
 
-  /** What a look at the daemon gives that changes nothing. */
+  /** Reads from the daemon without marking the machine as changed. */
   quietly<T>(look: (daemon: Daemon) => T): T {
     this.wake();
     return look(this.#daemon!);
@@ -123,29 +125,29 @@ export class NodeEngine {
     daemon.disk.files.live = (path) => (path === raftLogFile ? this.raftLog : undefined);
   }
 
-  /** The log of raft that a copy of its folder gets now; empty unless it is a manager. */
+  /** The raft log that a copy of the machine's folder would get now. Empty unless the node is a manager. */
   get raftLog(): string {
     return this.managedSwarm ? logOf(this.managedSwarm, this.membership!.nodeID) : '';
   }
 
-  /** It was stored, and nobody has looked at it yet. */
+  /** True if the machine was stored and its daemon isn't restored yet. */
   get asleep(): boolean {
     return this.#wake !== undefined;
   }
 
-  /** Looks at what it had when it was stored, unless that was done. */
+  /** Restores a stored machine's daemon, unless that has happened already. */
   wake(): void {
     const wake = this.#wake;
     if (!wake) return;
     this.#wake = undefined;
-    // It has to be there whole before somebody draws it.
+    // Hold back the pending snapshots until the daemon is fully restored.
     const undrawn = this.#undrawn;
     this.#undrawn = [];
     wake();
     this.#undrawn = undrawn;
   }
 
-  /** Something on the machine is about to change: pictures of it are drawn first. */
+  /** Takes the pending snapshots. Call it before anything on the machine changes. */
   touch(): void {
     if (this.#undrawn.length === 0) return;
     const undrawn = this.#undrawn;
@@ -153,7 +155,7 @@ export class NodeEngine {
     for (const draw of undrawn) draw();
   }
 
-  /** Gives a picture of what is on the machine now. It is drawn when it is first wanted, or before something changes. */
+  /** Returns a lazy snapshot of the machine's current state. It is taken on first use, or before the next change. */
   drawLater<T>(draw: () => T): () => T {
     let drawn: { readonly picture: T } | undefined;
     const once = (): void => {
@@ -167,7 +169,7 @@ export class NodeEngine {
     };
   }
 
-  /** `wake` sets the daemon, and is called when that is first asked for. `cut`: as `cutOff` had it. */
+  /** Defers restoring the daemon: `wake` sets it on first access. `cut` is the stored `cutOff` state. */
   sleep(wake: () => void, cut: boolean): void {
     this.#wake = wake;
     this.#cut = cut;
@@ -177,14 +179,14 @@ export class NodeEngine {
     return this.daemon.networks;
   }
 
-  /** Packets to the managers do or do not get through. */
+  /** Sets whether the node is cut off from the managers. */
   cutOff(cut: boolean): void {
     if (this.#cut === cut) return;
     this.#cut = cut;
     this.daemon.agent.cutOff(cut);
   }
 
-  /** Work takes so many times as long. */
+  /** The factor by which work on this machine takes longer. */
   set slowness(slowness: number) {
     this.#slowness = slowness;
     if (this.#daemon) this.#daemon.slowness = slowness;
@@ -214,17 +216,17 @@ export class NodeEngine {
     return this.machine.address;
   }
 
-  /** Whether an address is one of its further ones. */
+  /** Returns true if an address is one of the machine's additional addresses. */
   hasMore(address: string): boolean {
     return this.moreAddresses.some((one) => one.startsWith(`${address}/`));
   }
 
-  /** Where other nodes of its swarm find it, with the port of its managers. */
+  /** The address and manager port at which other nodes of the swarm reach this node. */
   get remoteAddress(): string {
     return this.advertised ?? `${this.address}:${managerPort}`;
   }
 
-  /** The address that its swarm has for it. */
+  /** The node's address as its swarm knows it. */
   get swarmAddress(): string {
     return splitHostPort(this.remoteAddress)[0];
   }
@@ -233,7 +235,7 @@ export class NodeEngine {
     return this.cluster.profile;
   }
 
-  /** How containers find each other (TALK-3 … TALK-5). */
+  /** The Docker era, which decides how containers find each other (TALK-3 … TALK-5). */
   get era(): Era {
     return this.cluster.fabric.old?.era ?? '1.12';
   }
@@ -245,7 +247,7 @@ export class NodeEngine {
     return this.daemon.agent.pending ? 'pending' : 'active';
   }
 
-  /** Whether this node's manager takes part in its swarm. */
+  /** True if this node is an active manager of its swarm. */
   get isManager(): boolean {
     return this.managedSwarm !== undefined;
   }
@@ -254,19 +256,22 @@ export class NodeEngine {
     return this.membership?.swarm.store.cluster?.DataPathPort ?? vxlanPort;
   }
 
-  /** Whether its swarm removed this manager while it was off: it goes on as one that finds no leader (CTRL-23). */
+  /** True if the swarm removed this manager while it was off. It then acts as a manager without a leader (CTRL-23). */
   get isStrayManager(): boolean {
     return this.wasManager && this.power === 'on' && !this.expired;
   }
 
-  /** The swarm that this node helps to manage. */
+  /** The swarm that this node is an active manager of. */
   get managedSwarm(): Swarm | undefined {
     const { membership } = this;
     if (!membership || this.locked || this.expired) return undefined;
     return membership.swarm.isManager(membership.nodeID) ? membership.swarm : undefined;
   }
 
-  /** The swarm, with its leader in reach. Throws what CTRL-5, CTRL-51 and CTRL-60…62 say otherwise. */
+  /**
+   * Returns the managed swarm if its leader is reachable. Otherwise throws the errors of CTRL-5, CTRL-51 and
+   * CTRL-60…62.
+   */
   manager(): Swarm {
     if (this.locked || this.expired) throw new EngineError(503, this.swarmError);
     if (!this.membership) throw new EngineError(503, initOrJoin);
@@ -278,12 +283,15 @@ export class NodeEngine {
     }
     const why = swarm.leaderless(nodeID);
     if (!why) return swarm;
-    // The quorum is lost: nothing to wait for.
+    // The quorum is lost, so there is nothing to wait for.
     if (why.code === 'Unknown') throw why;
     throw new WaitingError(500, why.message, (done) => swarm.raft.whenWritable(done, nodeID));
   }
 
-  /** The same error, or what there is to wait for: a leader that cannot write yet lets its clients wait (CTRL-5). */
+  /**
+   * Converts an uncommitted write's error to a WaitingError, since a leader that can't write yet makes clients wait
+   * (CTRL-5). Other errors pass through.
+   */
   patient(error: unknown): unknown {
     const { membership } = this;
     if (!(error instanceof UncommittedError) || !membership) return error;
@@ -292,7 +300,10 @@ export class NodeEngine {
     });
   }
 
-  /** What `look` sees: at once, or where a manager must wait for its leader, when that has an end, good or bad (CTRL-4). */
+  /**
+   * Returns the result of `look`. If a manager must wait for its leader, it runs when that wait succeeds or fails
+   * (CTRL-4).
+   */
   afterWaiting<T>(look: () => T): T | Promise<T> {
     const { membership, managedSwarm: swarm } = this;
     const why = membership && swarm?.leaderless(membership.nodeID);
@@ -308,7 +319,7 @@ export class NodeEngine {
     });
   }
 
-  /** Why an overlay cannot be made on this node (CTRL-63; a worker has words of its own). */
+  /** Returns the error message for creating an overlay on this node. A worker has its own message (CTRL-63). */
   noOverlayHere(): string {
     const { checksNetworks } = this.profile;
     return this.membership && !this.locked && !this.expired && !checksNetworks
@@ -328,10 +339,10 @@ export class NodeEngine {
     return this.expired ? expiredText : '';
   }
 
-  /** Hears the engine's own events and, on a manager, the swarm's; the result ends it. */
+  /** Subscribes to the engine's events and, on a manager, the swarm's. Returns a function that unsubscribes. */
   subscribeEvents(listener: (event: EventMessage) => void): () => void {
     const stop = this.daemon.events.follow(listener);
-    // The node may come to manage a swarm later, or another one.
+    // Check on each event, because the node may become a manager later, or of another swarm.
     const ofSwarms = (swarm: Swarm, event: EventMessage) => {
       if (this.managedSwarm === swarm) listener(event);
     };
@@ -343,7 +354,7 @@ export class NodeEngine {
     };
   }
 
-  /** Lets a stream end with the engine. */
+  /** Registers a stream to be ended when the engine stops. */
   hold(sink: StreamSink): void {
     this.#streams.add(sink);
     sink.onClose(() => this.#streams.delete(sink));
@@ -353,7 +364,7 @@ export class NodeEngine {
     for (const sink of [...this.#streams]) sink.end();
   }
 
-  /** A network of this node alone. Throws NetworkError. */
+  /** Creates a network that is local to this node. Throws NetworkError. */
   createLocalNetwork(
     request: NetworkCreateRequest,
     driver: string,
@@ -364,7 +375,7 @@ export class NodeEngine {
     const six = configs(true);
     const four = configs(false);
     const withoutIPv4 = request.EnableIPv4 === false;
-    // What nobody named is chosen.
+    // Subnets that the request doesn't specify are allocated automatically.
     const chosen = !configuration.configOnly;
     const subnets: (SubnetConfig & { readonly ipv6?: true })[] = withoutIPv4 ? [] : [...four];
     if (chosen && !withoutIPv4 && four.length === 0) subnets.push({});

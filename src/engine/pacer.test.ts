@@ -3,7 +3,7 @@ import { Simulation, second } from '../sim';
 import type { HostTimers } from './pacer';
 import { Pacer } from './pacer';
 
-/** A host whose time moves by hand. */
+/** A host whose time the test advances. */
 class HandHost implements HostTimers {
   time = 0;
   readonly timers: { at: number; run: () => void }[] = [];
@@ -17,7 +17,7 @@ class HandHost implements HostTimers {
     };
   };
   drain = () => new Promise<void>((resolve) => setImmediate(resolve));
-  /** Lets wall time pass, running what becomes due. */
+  /** Advances the wall time, and runs the timers that become due. */
   async pass(microseconds: number): Promise<void> {
     const end = this.time + microseconds;
     for (;;) {
@@ -74,7 +74,7 @@ describe('Pacer', () => {
       return sim.now;
     });
     expect(order).toEqual(['event', 'request']);
-    // More than the lag that is made up for: what passed before the event is lost.
+    // The lag exceeds what the pacer catches up on, so the time before the event is dropped.
     expect(at).toBe(1_001 * second);
     host.time += second;
     expect(await pacer.enter(() => sim.now)).toBe(1_002 * second);
@@ -83,7 +83,7 @@ describe('Pacer', () => {
   it('does not let a request wait for a machine that is too slow: it comes in between two moments', async () => {
     const { sim, host, pacer } = setup();
     const order: number[] = [];
-    // Two events each millisecond, and each takes five of them.
+    // Schedules two events per millisecond, each of which takes five milliseconds.
     for (let count = 0; count < 200; count++) {
       sim.after(Math.floor(count / 2) * 1_000, () => {
         order.push(count);
@@ -103,7 +103,7 @@ describe('Pacer', () => {
     expect(order).toHaveLength(200);
   });
 
-  /** A moment of many events, each of which takes a millisecond of the wall. */
+  /** Schedules many events at one moment, each taking a millisecond of wall time. */
   function longMoment(options: { paused?: boolean } = {}) {
     const made = setup(options);
     const { sim, host, pacer } = made;
@@ -121,7 +121,7 @@ describe('Pacer', () => {
     const ask = () => pacer.ask(() => sim.executed);
     const first = [ask(), ask(), ask()];
     await host.pass(0.5 * second);
-    // What one event causes in a small cluster has happened by then.
+    // In a small cluster, all effects of one event have happened by then.
     expect(await first[0]).toBeGreaterThanOrEqual(40);
     expect(await first[2]).toBeLessThan(60);
     const before = sim.executed;

@@ -1,61 +1,70 @@
 import type { Micros, Simulation } from '../sim';
 import { millisecond, second } from '../sim';
 
-/** What the pacer needs of the machine that it runs on. Wall time in microseconds; any origin will do. */
+/** The host's clock and timers. Wall time is in microseconds, from any origin. */
 export interface HostTimers {
   now(): Micros;
-  /** Calls `run` once after so many milliseconds; returns what takes the call back. */
+  /** Calls `run` once after a delay. Returns a function that cancels the call. */
   schedule(milliseconds: number, run: () => void): () => void;
-  /** Resolves when every promise that could go on has gone on: a turn of the host's event loop. */
+  /** Resolves after a turn of the host's event loop, when all ready promise callbacks have run. */
   drain(): Promise<void>;
 }
 
-/** Longest stretch of simulation without giving the host its turn; the goal is half of a frame. */
+/** The longest time spent simulating before yielding to the event loop: about half a frame. */
 const sliceTarget = 8 * millisecond;
-/** How long a request waits for what is due before it: where the machine cannot simulate so fast, it comes at an earlier time. */
+/**
+ * The longest time that a request waits for due events. If the host can't keep up, the request enters at an earlier
+ * virtual time.
+ */
 const patience = 25 * millisecond;
-/** How long a question waits for what is due before it. */
+/** The longest time that a read waits for due events. */
 const questionPatience = 4 * millisecond;
 /**
- * After a change questions wait for so many events, however slow the machine is: who has just changed something in a small
- * cluster sees what came of it.
+ * After a change, reads wait for this many events however slow the host is, so that a client of a small cluster sees
+ * the change's effects.
  */
 const reactions = 40;
-/** While questions follow on each other, events still get a slice after so long. */
+/** During a run of reads, events still get a time slice after this long. */
 const longestStandstill = 4 * sliceTarget;
-/** How far virtual time may lag behind before it is taken as lost, as after the machine slept. */
+/** The largest lag of virtual time that is caught up on. A larger one, as after the host slept, is dropped. */
 const mostLag = 2 * second;
-/** The host's longest timer is about 24 days. */
+/** The host's longest timer delay, about 24 days. */
 const longestWait = 2 ** 31 - 1;
 
 /**
- * Maps wall time to virtual time, and is the only one who moves the clock of a living cluster. It sleeps until the
- * next event is due and schedules nothing when nothing is. Everything from outside goes through `enter`, one after
- * the other, each at the present virtual time with all that was due before it done: so the same requests at the same
- * virtual times give the same cluster again. Questions change nothing, so they need not wait for that: `ask`.
+ * Maps wall time to virtual time, and is the only code that advances a live cluster's clock. It sleeps until the next
+ * event, and sets no timer if there is none. All outside input goes through `enter` in order, at the current virtual
+ * time and after all due events, so the same requests at the same times reproduce the cluster. Reads change nothing, so
+ * `ask` needn't wait for all due events.
  */
 export class Pacer {
   readonly #sim: Simulation;
   readonly #host: HostTimers;
   #speed: number;
   #paused: boolean;
-  /** Wall and virtual time that belong together. */
+  /** A wall time and the virtual time that corresponds to it. */
   #wallAnchor: Micros;
   #virtualAnchor: Micros;
   #cancelTimer: (() => void) | undefined;
   #queue: Promise<void> = Promise.resolve();
   #waiting = 0;
-  /** Where the clock stood before: it gets there again before anything enters, however long that takes. */
+  /**
+   * A restored clock's earlier position. The clock must reach it again before any change enters, however long that
+   * takes.
+   */
   #reached: Micros | undefined;
-  /** How many events had run when something entered last. */
+  /** The number of events that had run at the last `enter`. */
   #enteredAfter = 0;
-  /** When the last slice ended. */
+  /** The wall time at which the last slice ended. */
   #ranAt: Micros;
   #closed = false;
-  /** Requests that wait for something in the simulation before they go on; while there are any, each event drains. */
+  /**
+   * The number of requests that wait for the simulation. While there are any, promise callbacks are drained after each
+   * event.
+   */
   inFlight = 0;
 
-  /** `speed`: virtual seconds a wall second; 0 stands for "as fast as it can". */
+  /** `speed` is in virtual seconds per wall second; 0 means as fast as possible. */
   constructor(sim: Simulation, host: HostTimers, options: { readonly speed?: number; readonly paused?: boolean } = {}) {
     this.#sim = sim;
     this.#host = host;
@@ -74,12 +83,12 @@ export class Pacer {
     return this.#paused;
   }
 
-  /** Whether anything has its turn, or waits for one. */
+  /** True while any action is running or queued. */
   get isBusy(): boolean {
     return this.#waiting > 0;
   }
 
-  /** Begins to let time pass. */
+  /** Starts the clock. */
   start(): void {
     this.#anchor();
     this.#plan();
@@ -94,14 +103,14 @@ export class Pacer {
     this.#plan();
   }
 
-  /** No time passes any more; what waits to enter is still let in. */
+  /** Stops the clock. Queued actions still run. */
   close(): void {
     this.#closed = true;
     this.#cancelTimer?.();
     this.#cancelTimer = undefined;
   }
 
-  /** Lets `act` in at the present virtual time, after those who came before. Its result is not waited for. */
+  /** Queues `act` to run at the current virtual time. The queue doesn't wait for a promise that `act` returns. */
   enter<T>(act: () => T): Promise<T> {
     return this.#inTurn(async () => {
       await this.#advance(this.#present(), this.isBehind ? undefined : patience);
@@ -113,8 +122,8 @@ export class Pacer {
   }
 
   /**
-   * Lets `act` in, which must change nothing. While time passes it does not wait for long: it may come between two events of
-   * one moment. Where somebody moves the clock, it comes between moments as others do.
+   * Queues a read-only `act`. While the clock runs, it waits only briefly, and may run between two events of one
+   * moment. If the clock is advanced explicitly, it runs between moments like other actions.
    */
   ask<T>(act: () => T): Promise<T> {
     const asked = this.#host.now();
@@ -138,8 +147,8 @@ export class Pacer {
   }
 
   /**
-   * Brings the clock to the present without a turn of its own, where nothing is due and nobody waits for a turn. False
-   * otherwise: then `enter` is the way.
+   * Advances the clock to the present synchronously, if no event is due and nothing is queued. Otherwise returns false,
+   * and the caller must use `enter`.
    */
   catchUp(): boolean {
     if (this.#waiting > 0) return false;
@@ -150,7 +159,7 @@ export class Pacer {
     return true;
   }
 
-  /** Moves the clock to a virtual time that is not past, whatever speed and pause say. */
+  /** Advances the clock to a virtual time that isn't in the past, regardless of speed and pause. */
   advanceTo(time: Micros): Promise<void> {
     return this.#inTurn(async () => {
       await this.#advance(time);
@@ -158,13 +167,13 @@ export class Pacer {
     });
   }
 
-  /** The clock stood at this time before, with all done that was due. It gets there again by and by, while questions are answered. */
+  /** Catches up in the background to a time that the clock had reached before. Reads are answered meanwhile. */
   returnTo(time: Micros): void {
     this.#reached = time;
     this.#plan();
   }
 
-  /** Whether it is still on its way to where the clock stood before. */
+  /** True while the clock is still catching up to its earlier position. */
   get isBehind(): boolean {
     return this.#reached !== undefined && (this.#sim.now < this.#reached || this.#isDue(this.#reached));
   }
@@ -182,13 +191,13 @@ export class Pacer {
     return result;
   }
 
-  /** The virtual time that belongs to the present wall time. */
+  /** Returns the virtual time that corresponds to the current wall time. */
   #present(): Micros {
     if (this.isBehind) return this.#reached!;
     if (this.#paused || this.#closed || this.#speed === 0) return this.#sim.now;
     const wall = this.#host.now();
     const virtual = this.#virtualAnchor + Math.floor((wall - this.#wallAnchor) * this.#speed);
-    // What lags too far behind is lost: the machine slept, or cannot simulate so fast.
+    // Drop a lag that is too large: the host slept, or can't simulate this fast.
     const lag = virtual - this.#sim.now;
     const next = this.#sim.next;
     if (next !== undefined && next < virtual && lag > mostLag * Math.max(1, this.#speed)) {
@@ -205,8 +214,8 @@ export class Pacer {
   }
 
   /**
-   * Runs what is due by a time, in slices; ends with all of it done and the clock there. After `longest` microseconds of the
-   * wall it ends on the way, at a moment of which all is done; and as soon as it `mayEnd()`, between any two events.
+   * Runs the events due by `time` in slices, and sets the clock to it. After `longest` wall microseconds, it stops
+   * early at the end of a moment. Once `mayEnd()` is true, it stops between any two events.
    */
   async #advance(time: Micros, longest = Number.POSITIVE_INFINITY, mayEnd = () => false): Promise<void> {
     let until = time;
@@ -236,14 +245,14 @@ export class Pacer {
     return next !== undefined && next <= until;
   }
 
-  /** Gives the host its turn. */
+  /** Yields to the event loop. */
   #rest(): Promise<void> {
     return new Promise((resolve) => {
       this.#host.schedule(0, resolve);
     });
   }
 
-  /** Sets the timer for the next event, if time passes and there is one. */
+  /** Sets the timer for the next event, if there is one and the clock is running. */
   #plan(): void {
     this.#cancelTimer?.();
     this.#cancelTimer = undefined;
@@ -263,9 +272,9 @@ export class Pacer {
   async #wake(): Promise<void> {
     const { isBehind } = this;
     if (this.#closed || (this.#paused && !isBehind)) return;
-    // Who waits meanwhile goes on where this ends.
+    // Stop early if another action is queued, since it continues from there.
     if (this.#speed > 0 || isBehind) return this.#advance(this.#present(), patience, () => this.#waiting > 1);
-    // As fast as it can: one slice of whole moments, then the others' turn.
+    // At unlimited speed, run one slice of whole moments and then yield.
     const began = this.#host.now();
     while (this.#host.now() - began < sliceTarget) {
       const next = this.#sim.next;

@@ -2,7 +2,7 @@ import type { ImageDefinition } from '../daemon';
 import type { Micros } from '../sim';
 import { minute, timestamp } from '../sim';
 
-/** Images of the recorded engines, in the order in which they came there, one after the other. */
+/** The images that the recorded engines had, in the order in which they were imported. */
 export const recordedImageNames: readonly string[] = [
   'busybox',
   'alpine',
@@ -13,13 +13,13 @@ export const recordedImageNames: readonly string[] = [
   'vfarcic/docker-flow-proxy',
 ];
 
-/** How long before the cluster's start the first came there, and how long each took. */
+/** How long before the cluster's start the first image was imported, and how long each import took. */
 const before = 5 * minute;
 const each = 791_794;
 
 /**
- * What those images hold: one and the same small system, which serves a page on port 80, says so, and stops when it is
- * told to. They stand in for the catalogue's where no registry can be reached.
+ * Defines the recorded engines' images. All hold the same small system, which serves a page on port 80, logs that, and
+ * exits on SIGTERM. They replace the catalogue's images when no registry is reachable.
  */
 export const recordedImages = (start: Micros): readonly ImageDefinition[] =>
   recordedImageNames.map((name, index) => ({

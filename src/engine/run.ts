@@ -10,13 +10,15 @@ import { Pacer } from './pacer';
 import type { Stage } from './stage';
 import { EngineUnreachable } from './unreachable';
 
-/** One course of a cluster: the simulation, what moves its clock, and the desk where requests come in. */
+/** One run of a cluster: its simulation, its pacer and its request runner. */
 export class Run {
   readonly pacer: Pacer;
   readonly desk: Desk;
   readonly #stage: Stage;
 
-  /** Without a pace, time stands still unless somebody moves it. `requests` came before. */
+  /**
+   * Without `pace`, the clock moves only when it is advanced explicitly. `requests` is the number of earlier requests.
+   */
   constructor(
     readonly cluster: Cluster,
     stage: Stage,
@@ -33,8 +35,8 @@ export class Run {
   }
 
   /**
-   * Does what an entry of a journal tells, at its time: the same entries give the same bytes. `answered` gets a request's
-   * answer; `late` are IDs that it gave out after it had waited. Returns the answer, where it was there at once.
+   * Replays a journal entry at its time; the same entries produce the same bytes. `answered` receives a request's
+   * response, and `late` holds the IDs that it generated after waiting. Returns the response if it was synchronous.
    */
   async again(
     entry: JournalEntry,
@@ -46,7 +48,7 @@ export class Run {
     return isRequest(entry) ? await this.pacer.enter(() => this.#repeat(entry, answered, late)) : undefined;
   }
 
-  /** What the client of a request said later. */
+  /** Delivers a client's later input to its request. */
   deliver(entry: InputEntry): void {
     const line = this.desk.line(entry.of);
     if (!line) return;

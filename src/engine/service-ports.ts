@@ -2,13 +2,13 @@ import type { ServiceSpec } from '../api';
 import type { StoredService } from '../swarm/objects';
 import type { Store } from '../swarm/store';
 
-/** What a service is told: variables, arguments, labels and its health check. */
+/** Returns a service's settings as text: variables, arguments, labels and health check. */
 function toldOf({ Spec }: StoredService): string {
   const { Env, Command, Args, Labels, Healthcheck } = Spec.TaskTemplate.ContainerSpec ?? {};
   return JSON.stringify([Env, Command, Args, Labels, Healthcheck, Spec.Labels]);
 }
 
-/** The program that a service runs, with its settings. */
+/** Returns a service's image, command and variables as text, for comparison. */
 function programOf({ Spec }: StoredService): string {
   const { Image, Command, Args, Env } = Spec.TaskTemplate.ContainerSpec ?? {};
   return JSON.stringify([Image, Command, Args, Env]);
@@ -17,8 +17,8 @@ function programOf({ Spec }: StoredService): string {
 const escaped = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /**
- * Whether the services of a swarm name a port of a service: a proxy reads it from the service's own labels, and others have it
- * beside the service's name in their settings (`http://shop:3000`), or publish it for the same program.
+ * Returns true if a swarm's services mention a port of a service: in the service's own labels, for a proxy; beside its
+ * name in their settings (`http://shop:3000`); or by publishing the port for the same program.
  */
 export function namesPort(store: Store, serviceID: string, port: number): boolean {
   const service = store.get('service', serviceID);
@@ -30,13 +30,13 @@ export function namesPort(store: Store, serviceID: string, port: number): boolea
   const publishes = (other: StoredService) =>
     other.Spec.EndpointSpec?.Ports?.some(({ TargetPort }) => TargetPort === port) &&
     programOf(other) === programOf(service);
-  // A page may publish a wrong port, and compare that service with a right one.
+  // Ignore other services if this one publishes ports: a tutorial may compare a wrong port with a right one.
   const hasOwn = Boolean(service.Spec.EndpointSpec?.Ports?.length);
   for (const other of store.all('service')) if (place.test(toldOf(other)) || (!hasOwn && publishes(other))) return true;
   return false;
 }
 
-/** Whether a service has this name or alias. */
+/** Returns true if any service has this name or alias. */
 export const hasService = (store: Store, name: string): boolean =>
   [...store.all('service')].some(({ Spec }) => namesOf(Spec).includes(name));
 

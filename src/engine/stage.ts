@@ -2,10 +2,10 @@ import type { Door } from './door';
 import type { Blobs } from './journal/blobs';
 import type { HostTimers } from './pacer';
 
-/** What every cluster needs that is played or lives here. */
+/** The dependencies that live and replayed clusters share. */
 export interface Stage {
   readonly host: HostTimers;
   readonly door: Door;
-  /** Large bodies of requests. */
+  /** Stores large request bodies. */
   readonly blobs: Blobs;
 }

@@ -1,8 +1,8 @@
 import type { StreamSink } from './http';
 
 /**
- * A sink that takes what a handler writes before the client's line is there, and hands it on once it is. So a stream
- * begins at the virtual time of its request, whenever the socket is ready.
+ * Buffers a handler's output until the client's connection is ready. So a stream starts at its request's virtual time,
+ * however late the socket is ready.
  */
 export class StreamBuffer implements StreamSink {
   readonly #held: (string | Uint8Array)[] = [];
@@ -29,14 +29,14 @@ export class StreamBuffer implements StreamSink {
     else this.#listeners.push(listener);
   }
 
-  /** The client went away, or all was said. Listeners hear it once. */
+  /** Closes the buffer after a disconnect or the stream's end, and calls the listeners once. */
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
     for (const listener of this.#listeners.splice(0)) listener();
   }
 
-  /** The client's line is there. Its going away is told through `gone`, if given, or directly. */
+  /** Attaches the client's sink. Its disconnect calls `gone`, which by default closes the buffer. */
   connect(target: StreamSink, gone: () => void = () => this.close()): void {
     this.#target = target;
     for (const chunk of this.#held.splice(0)) target.write(chunk);

@@ -1,4 +1,5 @@
-// Reads the addresses that `swarm init` and `swarm join` are given (CTRL-41).
+// Returns true for a network interface's name. This file parses the addresses of `swarm init` and `swarm join`
+// (CTRL-41).
 import { IPv6 } from 'ipaddr.js';
 import type { InitRequest, JoinRequest } from '../api';
 import { cardName } from '../api';
@@ -9,7 +10,9 @@ import { managerPort } from './swarm';
 
 export const isCard = (name: string): boolean => cardName.test(name) || name === 'docker0';
 
-/** The host and the port of an address. An IPv6 address has its shortest form, and brackets only in front of a port. */
+/**
+ * Splits an address into host and port. An IPv6 host is shortened, and has brackets in the input only before a port.
+ */
 export function placeOf(text: string): readonly [host: string, port?: string] {
   const [host, port] = splitHostPort(text);
   const six = !host.includes('%') && IPv6.isValid(host) ? IPv6.parse(host) : undefined;
@@ -20,7 +23,10 @@ export function placeOf(text: string): readonly [host: string, port?: string] {
 export const listensEverywhere = ({ ListenAddr = '' }: InitRequest): boolean =>
   ['', '0.0.0.0', '::'].includes(placeOf(ListenAddr)[0]);
 
-/** A manager takes its machine's only address as its own where it advertises a foreign one. An IPv4 address is taken for the author's. */
+/**
+ * Throws if a manager advertises a foreign address while its machine has several of its own. An IPv4 address passes, as
+ * it may be the author's machine's.
+ */
 export function checkOwnAddress(request: InitRequest, { machine }: NodeEngine): void {
   const [host] = placeOf(request.AdvertiseAddr ?? '');
   if (machine.hasNat && host.includes(':') && !/^(?:::1$|fe80:)/.test(host) && listensEverywhere(request))
@@ -30,7 +36,7 @@ export function checkOwnAddress(request: InitRequest, { machine }: NodeEngine): 
     );
 }
 
-/** Whether a text is an address other than 0.0.0.0 and ::, or an interface. It may have a port. */
+/** Returns true for an interface or an address other than 0.0.0.0 and ::, with an optional port. */
 export function isAdvertisable(text: string): boolean {
   const [host] = placeOf(text);
   if (host.includes(':')) return host !== '::' && !host.includes('%') && IPv6.isValid(host);
@@ -45,14 +51,14 @@ export function checkListenPort({ ListenAddr = '' }: InitRequest & JoinRequest):
   if (Number(port) > 65_535) throw new EngineError(500, `${cannotListen}: address ${port}: invalid port`);
 }
 
-/** A new manager can't listen on a port that a container publishes. */
+/** Throws if a container already publishes the port that a new manager would listen on. */
 export function checkFreePort({ ListenAddr = '' }: InitRequest & JoinRequest, { daemon }: NodeEngine): void {
   const [, port = managerPort] = /:(\d+)$/.exec(ListenAddr) ?? [];
   if (/^(?:0\.0\.0\.0)?(?::|$)/.test(ListenAddr) && daemon.containers.ports.find('tcp', Number(port)))
     throw new EngineError(500, `${cannotListen} 0.0.0.0:${port}: bind: address already in use`);
 }
 
-/** Any name passes, since the author's machine may have such an interface. */
+/** Validates the data path address. Any name passes, since the author's machine may have such an interface. */
 export function checkDataPathAddress({ DataPathAddr = '' }: InitRequest & JoinRequest): void {
   if (DataPathAddr === '0.0.0.0' || /^[^:]*:\d+$/.test(DataPathAddr))
     throw new EngineError(
@@ -61,7 +67,7 @@ export function checkDataPathAddress({ DataPathAddr = '' }: InitRequest & JoinRe
     );
 }
 
-/** A manager's address as `HOST:PORT`. Throws for one that the engine can't dial. */
+/** Normalizes a manager's address to `HOST:PORT`. Throws if the engine couldn't dial it. */
 export function remoteOf(given: string): string {
   const text = given.replace(/^tcp:\/\//, '');
   if (text.startsWith('[')) return text.endsWith(']') ? `${text}:${managerPort}` : text;

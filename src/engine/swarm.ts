@@ -36,26 +36,26 @@ import { SwarmEvents } from './events/swarm-events';
 import { EngineError } from './http';
 import type { NodeEngine } from './node-engine';
 
-/** Where a swarm's managers are reached (CTRL-43). */
+/** The default port of a swarm's managers (CTRL-43). */
 export const managerPort = 2377;
 
-/** A swarm as it is stored, without the objects in its managers' store. */
+/** The stored form of a swarm, without the objects in its store. */
 export interface StoredSwarm {
-  /** It was the so many-th swarm of its cluster, from 1. */
+  /** The swarm's sequence number in its cluster, from 1. */
   readonly number: number;
   /** The raft index. */
   readonly index: number;
   readonly raft: StoredRaft;
   readonly dispatcher: StoredDispatcher;
   readonly certificates: StoredCertificates;
-  /** It has had a leader before. */
+  /** True if the swarm has had a leader before. */
   readonly hadLeader: boolean;
   readonly events: readonly EventMessage[];
 }
 
 /**
- * One swarm, put together: the managers' store, who leads, and the leader's loops. They meet in the store only.
- * The nodes' daemons know its dispatcher, the routes its control API.
+ * One swarm, assembled from the managers' store, raft, and the leader's control loops, which share only the store. The
+ * nodes' daemons use its dispatcher, and the routes use its control API.
  */
 export class Swarm {
   readonly random: Random;
@@ -73,13 +73,13 @@ export class Swarm {
   readonly #rootRotation: RootRotation;
   readonly #certificates: Certificates;
   #orchestrators: ControlLoop[] = [];
-  /** Loops that are about to start after the swarm was restored. */
+  /** The timers that start the control loops after the swarm was restored. */
   #resuming: readonly Timer[] = [];
   readonly #counts: TaskCounts;
   readonly number: number;
   #hadLeader = false;
 
-  /** `number`: the so many-th swarm of the cluster. Streams of chance are named by it. */
+  /** `number` is the swarm's sequence number in its cluster, and names its random streams. */
   constructor(cluster: Cluster, number = ++cluster.swarmsFormed) {
     const { sim, profile } = cluster;
     this.#cluster = cluster;
@@ -128,8 +128,8 @@ export class Swarm {
   }
 
   /**
-   * Goes on as it was stored, once its store has its objects. The leader's loops start with the next events: what they find
-   * to do is not to be seen before time goes on.
+   * Resumes a stored swarm, once its store has its objects. The leader's loops start with the next events, so that
+   * their work isn't visible before time advances.
    */
   restore({ index, raft, dispatcher, certificates, hadLeader, events }: StoredSwarm): void {
     this.store.index = index;
@@ -145,7 +145,7 @@ export class Swarm {
     this.#resuming = others.map((loop) => this.store.after(0, () => loop.start(true)));
   }
 
-  /** `swarm init` on a machine; gives its node's ID. */
+  /** Runs `swarm init` for a machine, and returns its node ID. */
   begin(request: InitRequest, engine: NodeEngine): string {
     const entering = {
       addr: engine.swarmAddress,
@@ -160,7 +160,7 @@ export class Swarm {
     return node.ID;
   }
 
-  /** `swarm join` with a token; gives the new node's ID. Throws as CTRL-41 says. */
+  /** Runs `swarm join` with a token, and returns the new node's ID. Throws the errors of CTRL-41. */
   admit(token: string, engine: NodeEngine, availability: NodeAvailability): string {
     this.raft.check();
     const node = joinNode({ store: this.store, random: this.random }, token, {
@@ -171,7 +171,7 @@ export class Swarm {
     return node.ID;
   }
 
-  /** What a daemon needs to attach plain containers to the swarm's networks (ALLOC-45). */
+  /** Returns the attacher with which a daemon attaches plain containers to the swarm's networks (ALLOC-45). */
   attacherFor(nodeID: string): NetworkAttacher {
     return attacher(this, nodeID);
   }
@@ -180,27 +180,27 @@ export class Swarm {
     return this.raft.isMember(nodeID);
   }
 
-  /** Why a manager's requests wait or fail now, if they do: no leader in its reach (CTRL-5). */
+  /** Returns the error for a manager's requests if it can't reach a leader (CTRL-5). */
   leaderless(nodeID: string): StatusError | undefined {
     return this.raft.errorFor(nodeID);
   }
 
-  /** What raft knows of a node (CTRL-31). */
+  /** Returns a node's raft status (CTRL-31). */
   managerStatus(nodeID: string): ManagerStatus | undefined {
     return this.raft.status(nodeID);
   }
 
-  /** Managers as the nodes know them. */
+  /** Returns the managers' IDs and addresses, as the nodes know them. */
   remoteManagers(): readonly { readonly NodeID: string; readonly Addr: string }[] {
     return this.raft.members.map((NodeID) => ({ NodeID, Addr: this.raft.status(NodeID)?.Addr ?? '' }));
   }
 
-  /** Why a manager may not simply leave (CTRL-24). */
+  /** Returns the reason why a manager may not leave without force (CTRL-24). */
   leaveRefusal(nodeID: string): string {
     return leaveRefusal(this.raft, nodeID);
   }
 
-  /** A manager's process stopped: with its machine, or because it left by force. The last one takes the swarm along. */
+  /** Marks a manager as stopped, with its machine or by a forced leave. The swarm ends with its last manager. */
   managerDown(nodeID: string): void {
     this.raft.setReachable(nodeID, false);
   }
@@ -209,22 +209,22 @@ export class Swarm {
     this.raft.setReachable(nodeID, true);
   }
 
-  /** Whether a manager that starts again is sealed (CTRL-50). */
+  /** Returns true if a manager is locked when it restarts (CTRL-50). */
   locksManager(nodeID: string): boolean {
     return this.isManager(nodeID) && this.store.cluster?.Spec.EncryptionConfig?.AutoLockManagers === true;
   }
 
-  /** Whether a node was away for so long that its certificate ended (CTRL-42). */
+  /** Returns true if a node was away for so long that its certificate expired (CTRL-42). */
   hasExpired(nodeID: string): boolean {
     return this.#certificates.hasExpired(nodeID);
   }
 
-  /** One manager goes on alone with all objects; the others are managers no more (CTRL-9). */
+  /** Makes one manager the only one. It keeps all objects, and the others stop being managers (CTRL-9). */
   forceNewCluster(nodeID: string): void {
     this.raft.forceNewCluster(nodeID);
   }
 
-  /** Cables and power changed: heartbeats get through, or not (ORCH-101), and so do the managers' votes. */
+  /** Updates which heartbeats (ORCH-101) and raft votes get through, after a change of links or power. */
   reachabilityChanged(): void {
     const members = this.#cluster.engines.filter(({ membership }) => membership?.swarm === this);
     const managers = members.filter(({ membership }) => this.isManager(membership!.nodeID));
@@ -232,13 +232,13 @@ export class Swarm {
       engine.power === 'on' && !engine.locked && !this.hasExpired(engine.membership!.nodeID);
     const majority = this.#largestPart(managers.filter(works));
     for (const engine of managers) this.raft.setReachable(engine.membership!.nodeID, majority.has(engine));
-    // During an election, any manager of the majority stands for the next leader.
+    // During an election, any manager of the majority stands in for the next leader.
     const [next] = majority.size * 2 > this.raft.members.length ? majority : [];
     const leader = managers.find((engine) => engine.membership!.nodeID === this.raft.leader) ?? next;
     for (const engine of members) {
       const { nodeID } = engine.membership!;
       const reaches = ({ name }: NodeEngine) => this.#cluster.faults.reaches(name, engine.name, 'control');
-      // Other managers pass on what is meant for the leader.
+      // Other managers forward a node's messages to the leader.
       const cable = leader === undefined || reaches(leader) || (majority.has(leader) && [...majority].some(reaches));
       const through = works(engine) && cable;
       this.#certificates.setReachable(nodeID, through && this.raft.hasQuorum);
@@ -248,7 +248,7 @@ export class Swarm {
     this.#tell('managers');
   }
 
-  /** The managers that reach one another, on the side where most of them are; the leader's where it is even. */
+  /** Returns the largest group of managers that reach one another. In a tie, the leader's group wins. */
   #largestPart(managers: readonly NodeEngine[]): ReadonlySet<NodeEngine> {
     const partOf = (engine: NodeEngine) =>
       managers.filter((other) => this.#cluster.faults.reaches(engine.name, other.name, 'control'));
@@ -261,12 +261,15 @@ export class Swarm {
     return new Set(largest);
   }
 
-  /** What is in use of a network's subnets; undefined while it isn't allocated. */
+  /** Returns the usage of a network's subnets, or undefined while it isn't allocated. */
   usage(networkID: string): Readonly<Record<string, SubnetStatus>> | undefined {
     return this.#allocator.usage(networkID);
   }
 
-  /** Stops the loops that make and place tasks, so that a copy of a swarm can be put into the store. The result starts them again. */
+  /**
+   * Stops the loops that create and place tasks, so that a copied swarm can be written into the store. Returns a
+   * function that restarts them.
+   */
   hold(): () => void {
     const loops = (): ControlLoop[] => [this.#allocator, this.#scheduler, ...this.#orchestrators];
     for (const loop of loops()) loop.stop();
@@ -275,14 +278,17 @@ export class Swarm {
       const random = this.random.stream([...this.store.all('task')].map(({ ID }) => ID).join());
       this.#orchestrators = createOrchestrators({ ...this.#orchestration, random });
       for (const loop of loops()) {
-        // The old tasks of a stuck update may break its new constraints, and still run.
+        // Don't enforce constraints at once: a stuck update's old tasks may violate the new ones and still run.
         if (loop instanceof ConstraintEnforcer) loop.watch();
         else loop.start(true);
       }
     };
   }
 
-  /** While the loops are held: gives the nodes' load balancers addresses that the stored services and tasks leave free. */
+  /**
+   * Reallocates the nodes' load balancer addresses around those of the stored services and tasks. Call it during
+   * `hold`.
+   */
   allocateAgain(): void {
     this.store.update((tx) => {
       for (const node of [...this.store.all('node')]) tx.update('node', { ...node, Attachments: [] });
@@ -291,7 +297,7 @@ export class Swarm {
     this.#allocator.stop();
   }
 
-  /** Why a task is where it is, or what holds it. */
+  /** Explains a task's placement, or what keeps it from being placed. */
   explain(task: StoredTask): TaskExplanation {
     const explanation = this.#scheduler.explain(task.ID);
     const waits = task.Status.State === 'new' ? this.#allocator.explainNew(task.ID) : undefined;
@@ -303,18 +309,20 @@ export class Swarm {
     return { ...explanation, message: waits, remedies: allocationRemedies(this.store, task, waits) };
   }
 
-  /** The network whose lack of addresses holds a task back. */
+  /** Returns the network whose lack of free addresses blocks a task. */
   fullNetworkOf(task: StoredTask): StoredNetwork | undefined {
     if (task.Status.State === 'new') return fullNetwork(this.store, this.#allocator.explainNew(task.ID) ?? '');
     return networksWithoutBalancer(this.store, task).find(() => this.#isStuck(task));
   }
 
-  /** A node's address comes within moments, or when there is room. */
+  /**
+   * Returns true if a task's status is over a second old. A node gets its address sooner, unless the network is full.
+   */
   #isStuck({ Status }: StoredTask): boolean {
     return this.#cluster.sim.now - parseTimestamp(Status.Timestamp) > second;
   }
 
-  /** A promoted node gets the folder of raft, and a demoted one loses it. */
+  /** Adds the raft folder to a promoted node's disk, and removes it from a demoted node's. */
   #keepRoles(changes: readonly Change[]): void {
     for (const change of changes) {
       if (change.kind !== 'node' || change.action !== 'update' || change.object.Role === change.previous.Role) continue;
@@ -328,7 +336,7 @@ export class Swarm {
     for (const listener of this.#cluster.changeListeners) listener(changed);
   }
 
-  /** A leader begins: its loops start afresh from the store (CTRL-8). */
+  /** Starts a new leader's control loops afresh from the store (CTRL-8). */
   #lead(): void {
     this.#completePools();
     this.#orchestrators = createOrchestrators(this.#orchestration);
@@ -338,7 +346,7 @@ export class Swarm {
     this.#tell('managers');
   }
 
-  /** A swarm that began without pools of its own shows the default one from its second leader on. */
+  /** A swarm created without address pools reports the default pool from its second leader on. */
   #completePools(): void {
     const { cluster } = this.store;
     if (this.#hadLeader && cluster && cluster.DefaultAddrPool.length === 0) {

@@ -12,7 +12,7 @@ import { recorded } from './testing/recorded';
 
 const bridge = { driver: 'bridge', internal: false, attachable: false, ipv6: false, options: {}, labels: {} };
 
-/** A wire on one sandbox of a testbed; it is asked at the testbed's time. */
+/** Creates a `ContainerWire` for a testbed's sandbox, on the testbed's clock. */
 function wireOf(bed: Testbed, sandbox: Sandbox | undefined, network?: string) {
   const state = { executed: -1, touches: 0, seen: -1, sandbox };
   const wire = new ContainerWire({
@@ -32,7 +32,7 @@ function wireOf(bed: Testbed, sandbox: Sandbox | undefined, network?: string) {
   return { wire, touch: () => state.touches++, state };
 }
 
-/** The container of the recordings and its neighbour, on one bridge. */
+/** Sets up the container of the recordings and its neighbour, on one bridge. */
 function recordedPlace(profile: ProfileName = '20.10') {
   const bed = new Testbed({ profile, nodes: 1 });
   const node = bed.nodes[0]!;
@@ -85,7 +85,7 @@ function decode(message: Uint8Array | undefined) {
   };
 }
 
-/** As a client sees it: quickly where that is possible. */
+/** Sends a query as the listener does: by the fast path where possible. */
 function ask(wire: ContainerWire, message: Uint8Array, transport: DnsTransport = 'udp') {
   return (transport === 'udp' ? wire.quick(message) : undefined) ?? wire.answer(message, transport).message;
 }
@@ -94,7 +94,7 @@ describe('recorded messages', () => {
   it.each(recorded)('DISC-10, DISC-11, DISC-15, DISC-21: %s', (_what, message, reply) => {
     const { wire } = recordedPlace();
     expect(hex(wire.answer(bytes(message), 'udp').message)).toBe(reply);
-    // Asked again, the prepared answer is the same.
+    // A repeated query gets the same answer from the cache.
     expect(hex(ask(wire, bytes(message)))).toBe(reply);
   });
 

@@ -11,62 +11,61 @@ import { emptyReply, forwardedReply, refusal, replyFlags } from './write-message
 
 export type DnsTransport = 'udp' | 'tcp';
 
-/** What the questions of one container's resolver are answered from. */
+/** The context in which one container's resolver answers queries. */
 export interface WireSurroundings {
-  /** Brings the clock to the present; false when something is to be done first, and nothing may be answered yet. */
+  /** Advances the clock to the present. Returns false if other work must run before any query is answered. */
   catchUp(): boolean;
   now(): Micros;
-  /** Whether anything happened since the last call that may change an answer: an event, a request, another cluster. */
+  /** Returns true if an event, a request or a replaced cluster may have changed an answer since the last call. */
   changed(): boolean;
-  /** Who answers now; undefined while there is no such container that runs. */
+  /** Returns the container's sandbox, or undefined while the container isn't running. */
   sandbox(): Sandbox | undefined;
-  /** Only this network of the container is looked in. */
+  /** Restricts lookups to this network of the container. */
   readonly network: string | undefined;
-  /** For the order of answers: a stream that nothing in the simulation draws from. */
+  /** Shuffles the answers. The simulation itself never draws from this random stream. */
   readonly random: Random;
-  /** Memory for a reply; what was in it before does not matter. */
+  /** Allocates memory for a reply. The memory need not be zeroed. */
   readonly allocate: (size: number) => Uint8Array;
 }
 
-/** A reply that may have to wait. */
+/** A DNS reply with its delay. */
 export interface WireReply {
-  /** Undefined: silence. */
+  /** The reply's bytes, or undefined if the resolver stays silent. */
   readonly message: Uint8Array | undefined;
-  /** Virtual time that it takes. */
+  /** The virtual time until the reply arrives. */
   readonly took: Micros;
 }
 
-/** A local answer, ready to be written: what is shared by all who ask alike. */
+/** A cached local answer, shared by all queries with the same question. */
 interface Prepared {
   /** The question section in lower case. */
   readonly key: Uint8Array;
   readonly name: string;
   readonly type: number;
-  /** Data of all records, one after the other, each `size` octets; shuffled in place. */
+  /** The data of all records, concatenated, `size` octets each. It is shuffled in place. */
   data: Uint8Array;
   size: number;
   count: number;
-  /** Of the wire when this was looked up. */
+  /** The wire's generation at the time of the lookup. */
   generation: number;
 }
 
-/** Answers that are kept ready; who asks for more names than that pays for it. */
+/** The maximum number of cached answers. A full cache is cleared. */
 const mostPrepared = 4_096;
 const smallestUdp = 512;
 const largestTcp = 65_535;
-/** Payload size that upstreams state, as recorded. */
+/** The EDNS payload size that upstream servers advertise, as recorded. */
 const upstreamUdpSize = 8_192;
-/** Type, class, TTL and length of a record. */
+/** The octets that a record's type, class, TTL and length take. */
 const fixedSize = 10;
 const silence: WireReply = { message: undefined, took: 0 };
 
-/** Octets of names in lower case. */
+/** Maps each octet of a name to lower case. */
 const folded = Uint8Array.from({ length: 256 }, (_, octet) => (octet >= 0x41 && octet <= 0x5a ? octet + 0x20 : octet));
 
 /**
- * One container's embedded resolver on the wire: octets in, octets out. Local answers are kept ready, and are given as
- * long as nothing happened that could change them; addresses are shuffled anew for every answer (DISC-12). Asking
- * leaves no mark on the simulation.
+ * One container's embedded resolver in DNS wire format. Local answers are cached until something happens that could
+ * change them, and addresses are shuffled for every answer (DISC-12). Queries don't change the simulation.
  */
 export class ContainerWire {
   readonly #surroundings: WireSurroundings;
@@ -80,12 +79,12 @@ export class ContainerWire {
   }
 
   /**
-   * The reply to a plain question of a name that was asked for before, by UDP; undefined when it takes more to find it
-   * (`answer`), which says nothing about the message.
+   * The fast path: answers a plain UDP query from the cache. Returns undefined if the message, valid or not, needs
+   * `answer`.
    */
   quick(message: Uint8Array): Uint8Array | undefined {
     const { length } = message;
-    // One question, plain opcode, no records but an OPT: all else is rare.
+    // The fast path takes only the usual case: one question, the standard opcode, and no record except OPT.
     if (length < 17 || (message[2]! & 0xf8) !== 0 || message[4] !== 0 || message[5] !== 1) return undefined;
     if ((message[6]! | message[7]! | message[8]! | message[9]! | message[10]!) !== 0) return undefined;
     let hash = 0x811c9dc5;
@@ -111,18 +110,18 @@ export class ContainerWire {
     if (!prepared || !isKey(prepared.key, message, end)) return undefined;
     if (!this.#surroundings.catchUp() || !this.#isPresent()) return undefined;
     if (prepared.generation !== this.#generation && !this.#refresh(prepared)) return undefined;
-    // RD and CD are copied, RA is set.
+    // The flags RD and CD are copied from the query, and RA is set.
     return this.#write(message, end, prepared, limit, 0x80 | (message[2]! & 0x01), 0x80 | (message[3]! & 0x10), 0x02);
   }
 
-  /** The reply to any message. The clock must stand at the present (`catchUp`). */
+  /** Returns the reply to any message. Call `catchUp` first, so that the clock is current. */
   answer(message: Uint8Array, transport: DnsTransport): WireReply {
     const read = readMessage(message);
     if (read.kind === 'ignore') return silence;
     if (read.kind === 'refuse') return { message: refusal(message, read.rcode, read.question), took: 0 };
     const { question, edns } = read;
     const limit = transport === 'tcp' ? largestTcp : Math.max(smallestUdp, edns?.size ?? 0);
-    // Nobody is there who could answer; a real one's port would be closed.
+    // The container isn't running. On a real engine the port would be closed.
     if (!this.#isPresent()) {
       return { message: emptyReply(message, question, 'REFUSED', replyFlags(message, false)), took: 0 };
     }
@@ -155,7 +154,10 @@ export class ContainerWire {
     };
   }
 
-  /** Looks who answers, and whether what is ready is still the truth. False while nobody answers. */
+  /**
+   * Looks up the sandbox again and invalidates the cache if anything changed. Returns false while the container isn't
+   * running.
+   */
   #isPresent(): boolean {
     const { now, changed, sandbox } = this.#surroundings;
     if (changed() || now() >= this.#steadyUntil) {
@@ -166,7 +168,7 @@ export class ContainerWire {
     return this.#sandbox !== undefined;
   }
 
-  /** Looks a prepared answer up again; false when it is none of this node's any more. */
+  /** Repeats the lookup of a cached answer. Returns false if the node no longer answers the name locally. */
   #refresh(prepared: Prepared): boolean {
     const { network } = this.#surroundings;
     const type = typeName(prepared.type);
@@ -189,7 +191,7 @@ export class ContainerWire {
     return prepared;
   }
 
-  /** A reply with the question up to `end` of `message` in it, and as many whole records as fit (DISC-18). */
+  /** Writes a reply with the question, which ends at `end` of `message`, and as many whole records as fit (DISC-18). */
   #write(
     message: Uint8Array,
     end: number,
@@ -201,7 +203,7 @@ export class ContainerWire {
   ): Uint8Array {
     const { data, size, count } = prepared;
     const nameSize = end - 4 - headerSize;
-    // The owner is the name as it was asked; a pointer to it where all would not fit otherwise (DISC-11, DISC-18).
+    // Each record repeats the queried name, or points to it if the records wouldn't fit otherwise (DISC-11, DISC-18).
     const isTight = end + count * (nameSize + fixedSize + size) > limit && this.#sandbox!.compresses && nameSize > 2;
     const ownerSize = isTight ? 2 : nameSize;
     const recordSize = ownerSize + fixedSize + size;
@@ -242,7 +244,7 @@ export class ContainerWire {
     return out;
   }
 
-  /** Each order is equally likely, whatever the order was before (DISC-12). */
+  /** Shuffles the records in place, so that every order is equally likely (DISC-12). */
   #shuffle(data: Uint8Array, size: number, count: number): void {
     for (let index = count - 1; index > 0; index--) {
       const other = this.#surroundings.random.integer(0, index);
@@ -258,7 +260,7 @@ export class ContainerWire {
 /** TTL of local answers (DISC-11). */
 const localTtl = 600;
 
-/** Local answers have records of one type and size: addresses, or one pointer. */
+/** Stores records in a cached answer. Local records share one type and size: they are addresses, or one PTR record. */
 function fill(prepared: Prepared, answers: readonly DnsRecord[]): void {
   const parts = answers.map(({ type, data }) => {
     const { head, name } = recordData(type, data);
@@ -278,7 +280,10 @@ function keyOf(question: Question): Uint8Array {
   return key;
 }
 
-/** Whether the question section of a message, which ends at `end`, is a key. Lengths of labels are below letters. */
+/**
+ * Returns true if a message's question section, which ends at `end`, matches a cache key. Case folding can't change
+ * label lengths, which are below 'A'.
+ */
 function isKey(key: Uint8Array, message: Uint8Array, end: number): boolean {
   const size = end - headerSize;
   if (key.length !== size) return false;
@@ -288,7 +293,7 @@ function isKey(key: Uint8Array, message: Uint8Array, end: number): boolean {
   return true;
 }
 
-/** The header of a message with its question written out in full. */
+/** Returns a message's header followed by its uncompressed question. */
 function asked(message: Uint8Array, { name, type, class: klass }: Question): Uint8Array {
   const plain = new Uint8Array(headerSize + name.length + 4);
   plain.set(message.subarray(0, headerSize));
@@ -297,7 +302,7 @@ function asked(message: Uint8Array, { name, type, class: klass }: Question): Uin
   return plain;
 }
 
-/** Flags of the recorded upstream: it copies the operation and RD, and nothing else. */
+/** Returns the flags of the recorded upstream server, which copies only the opcode and RD from the query. */
 function upstreamFlags(message: Uint8Array): Flags {
   return { opcode: (message[2]! >> 3) & 0xf, rd: (message[2]! & 0x01) !== 0, ra: true };
 }

@@ -1,19 +1,19 @@
-/** Octets of a name on the wire with its final root label, at most. */
+/** The maximum length of a name in wire format, in octets, including the root label. */
 const longestName = 255;
-/** Pointers that are followed in one name, at most. */
+/** The maximum number of compression pointers that are followed in one name. */
 const mostPointers = 126;
 
-/** A name read from a message. */
+/** A domain name read from a DNS message. */
 export interface WireName {
-  /** Labels with their lengths, uncompressed, the root's included. */
+  /** The uncompressed labels with their lengths, including the root label. */
   readonly bytes: Uint8Array;
-  /** Where the message goes on after it. */
+  /** The offset in the message after the name. */
   readonly end: number;
 }
 
 /**
- * Reads a name, following pointers in either direction as the engine's DNS library does; undefined when it is cut off,
- * longer than 255 octets, has a reserved label type, or goes round in circles.
+ * Reads a name, following pointers in either direction as the engine's DNS library does. Returns undefined if the name
+ * is truncated, exceeds 255 octets, has a reserved label type, or loops.
  */
 export function readName(message: Uint8Array, from: number): WireName | undefined {
   const bytes: number[] = [];
@@ -45,10 +45,10 @@ export function readName(message: Uint8Array, from: number): WireName | undefine
   return { bytes: Uint8Array.from(bytes), end: end < 0 ? at : end };
 }
 
-/** Characters that have a backslash before them in a name's text. */
+/** The characters that are escaped with a backslash in a name's text. */
 const special = new Set([...'."\\();@ '].map((char) => char.charCodeAt(0)));
 
-/** The text of an uncompressed name, with its final dot; octets that are no printable ASCII as `\DDD`. */
+/** Formats an uncompressed name with its final dot. Octets that aren't printable ASCII become `\DDD`. */
 export function nameText(bytes: Uint8Array): string {
   if (bytes.length <= 1) return '.';
   let text = '';
@@ -65,7 +65,10 @@ export function nameText(bytes: Uint8Array): string {
   return text;
 }
 
-/** The labels of a name's text, backslashes understood. Undefined for what is no name: too long, or an empty label. */
+/**
+ * Splits a name's text into labels and resolves backslash escapes. Returns undefined if the name is too long or has an
+ * empty label.
+ */
 export function labelsOf(text: string): readonly Uint8Array[] | undefined {
   const labels: Uint8Array[] = [];
   let label: number[] = [];
@@ -95,7 +98,7 @@ export function labelsOf(text: string): readonly Uint8Array[] | undefined {
   return labels;
 }
 
-/** A name's text as octets, uncompressed. Throws RangeError for what is no name. */
+/** Encodes a name in uncompressed wire format. Throws RangeError if the name is invalid. */
 export function nameBytes(text: string): Uint8Array {
   const labels = labelsOf(text);
   if (!labels) throw new RangeError(`${text} is no domain name`);

@@ -3,13 +3,13 @@ import { millisecond } from '../../sim';
 import type { HostTimers, Pacer } from '../pacer';
 import type { ContainerWire, DnsTransport } from './container-wire';
 
-/** Messages that wait to be looked at; more are dropped, as a full socket buffer drops them. */
+/** The maximum number of queued messages. Further ones are dropped, as by a full socket buffer. */
 const mostWaiting = 1_024;
-/** Replies that take virtual time, at most. */
+/** The maximum number of replies that wait for virtual time to pass. */
 const mostLate = 4_096;
-/** Longest stretch of answering without giving the host its turn. */
+/** The longest time spent answering before yielding to the event loop. */
 const sliceTarget = 4 * millisecond;
-/** How often somebody whose reply takes time looks whether a stopped clock goes on, in milliseconds. */
+/** The interval, in milliseconds, at which a delayed reply polls a paused clock. */
 const stoppedWait = 100;
 
 type Reply = (message: Uint8Array | undefined) => void;
@@ -20,7 +20,7 @@ interface Waiting {
   readonly reply: Reply;
 }
 
-/** What paces the answers: the cluster's clock, and the host's. */
+/** The clocks that time the replies: the cluster's and the host's. */
 export interface Pace {
   readonly pacer: Pacer;
   readonly host: HostTimers;
@@ -28,8 +28,8 @@ export interface Pace {
 }
 
 /**
- * The messages that come to one open resolver. Those that can be answered at once are; others wait for their turn at
- * the cluster's present, and are worked off in slices, so that a flood of them costs the host no more than that.
+ * Queues the DNS messages of one open resolver. Cached answers are sent at once. Other messages are answered at the
+ * cluster's current time, in time slices, so that a flood can't block the host.
  */
 export class Questions {
   readonly #wire: ContainerWire;
@@ -44,12 +44,12 @@ export class Questions {
     this.#pace = pace;
   }
 
-  /** The reply to a UDP message, where it takes no more than a look; else undefined, and `ask` is the way. */
+  /** Returns the cached reply to a UDP message, or undefined if the caller must use `ask`. */
   quick(message: Uint8Array): Uint8Array | undefined {
     return this.#wire.quick(message);
   }
 
-  /** Answers a message by and by: `reply` is called once, with undefined for silence. */
+  /** Queues a message. `reply` is called once, with undefined if the message gets no reply. */
   ask(message: Uint8Array, transport: DnsTransport, reply: Reply): void {
     if (this.#closed || this.#waiting.length >= mostWaiting) {
       reply(undefined);
@@ -61,7 +61,7 @@ export class Questions {
     void this.#drain();
   }
 
-  /** Nothing is answered any more. */
+  /** Drops all pending messages and stops answering. */
   close(): void {
     this.#closed = true;
     for (const late of this.#late) late.cancel();
@@ -94,7 +94,7 @@ export class Questions {
     else reply(undefined);
   }
 
-  /** Calls `run` when virtual time has come that far, whatever becomes of its speed meanwhile. */
+  /** Calls `run` when the virtual time reaches `due`, even if the clock's speed changes meanwhile. */
   #wait(due: Micros, run: () => void): void {
     const late = { cancel: () => {} };
     this.#late.add(late);

@@ -10,7 +10,7 @@ const question = (name: string, header = '010000010000000000000000'.slice(0, 20)
 const address = (name: string, last: string) =>
   `123481800001000100000000${hexName(name)}00010001${hexName(name)}00010001000002580004ac1200${last}`;
 
-/** `c1` and `c2` on a bridge; `c1` has the tool as a file of its own, and a folder of the machine. */
+/** Creates `c1` and `c2` on a bridge. `c1` has `dnsraw` as a file, and mounts a folder of the machine. */
 async function place() {
   const lab = await Lab.create({ profile: '20.10', registry: 'any' });
   await lab.must('POST', '/networks/create', { Name: 'br', IPAM: { Config: [{ Subnet: '172.18.0.0/16' }] } });

@@ -6,16 +6,16 @@ import { Random, second } from '../../sim';
 import type { DnsTransport, WireReply } from './container-wire';
 import { ContainerWire } from './container-wire';
 
-/** How long the program waits for each reply. */
+/** The time that `dnsraw` waits for each reply. */
 const patience: Micros = 2 * second;
-/** How long the resolver waits for the first message of a connection, and for each one after it: as recorded. */
+/** The resolver's TCP timeouts for the first message and for each later one, as recorded. */
 const firstWait: Micros = 2 * second;
 const idleWait: Micros = 8 * second;
 
 /**
- * `dnsraw [-t] HEX...`, for those who bring that small tool into a container to see how its resolver takes malformed
- * messages: sends each as it is to 127.0.0.11, by UDP or over one TCP connection, and prints the replies as hexadecimal
- * digits, a line each; `timeout` after two seconds, `closed` when there is no connection any more.
+ * `dnsraw [-t] HEX...` shows how a container's resolver handles malformed messages. It sends each message unchanged to
+ * 127.0.0.11, by UDP or over one TCP connection, and prints each reply as a line of hex digits. It prints `timeout`
+ * after two seconds, and `closed` once the connection has ended.
  */
 export const dnsraw: Program = function* (process) {
   const tcp = process.argv[1] === '-t';
@@ -33,7 +33,7 @@ export const dnsraw: Program = function* (process) {
 
 type Ask = (message: Uint8Array, transport: DnsTransport) => WireReply;
 
-/** The resolver of the container, at this moment. */
+/** Returns a function that queries the container's resolver at the current time. */
 function askerOf(process: Process): Ask {
   const wire = new ContainerWire({
     catchUp: () => true,
@@ -57,12 +57,12 @@ function* overUdp(process: Process, messages: readonly Uint8Array[], ask: Ask): 
   }
 }
 
-/** Octets are a stream here: messages have their length before them, and may come in pieces or together. */
+/** Sends the pieces as a TCP stream. Each message is prefixed by its length, and pieces may split or join messages. */
 function* overTcp(process: Process, pieces: readonly Uint8Array[], ask: Ask): Generator<Wait, void, void> {
   const { sim } = process;
   let sent: number[] = [];
   let closesAt = sim.now + firstWait;
-  /** Replies on their way, in the order of the questions. */
+  /** The pending replies, in the order of the queries. */
   let coming: { readonly at: Micros; readonly hex: string }[] = [];
   for (const piece of pieces) {
     if (sim.now < closesAt) sent.push(...piece);
@@ -82,7 +82,7 @@ function* overTcp(process: Process, pieces: readonly Uint8Array[], ask: Ask): Ge
   }
 }
 
-/** Where the first message of a stream ends; undefined while some of it is missing. */
+/** Returns the end offset of a stream's first message, or undefined while that message is incomplete. */
 function endOf(sent: readonly number[]): number | undefined {
   const end = 2 + (sent[0] ?? 0) * 256 + (sent[1] ?? 0);
   return sent.length >= 2 && sent.length >= end ? end : undefined;

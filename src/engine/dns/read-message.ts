@@ -2,16 +2,16 @@ import { readName } from './name';
 
 export const headerSize = 12;
 
-/** What is to be done with a message that came in. */
+/** The result of parsing an incoming DNS message. */
 export type ReadMessage =
-  /** Nothing: answering would only help those who abuse it. */
+  /** Send no reply, because a reply would only invite abuse. */
   | { readonly kind: 'ignore' }
-  /** The header alone, and the question if it was understood, with the code. */
+  /** Reply with the error code, the header, and the question if it could be parsed. */
   | { readonly kind: 'refuse'; readonly rcode: 'FORMERR' | 'NOTIMP'; readonly question: Question | undefined }
   | { readonly kind: 'question'; readonly question: Question; readonly edns: { readonly size: number } | undefined };
 
 export interface Question {
-  /** The name uncompressed, in the case it was asked. */
+  /** The uncompressed name, in the letter case of the query. */
   readonly name: Uint8Array;
   readonly type: number;
   readonly class: number;
@@ -21,9 +21,9 @@ const opcodeQuery = 0;
 const opcodeNotify = 4;
 
 /**
- * Judges a message as the engine's DNS library does (DISC-10, and as recorded): responses and stumps get silence, other
- * operations NOTIMP, what cannot be read FORMERR. Flags that a question should not have, extra bytes behind it and
- * missing records are overlooked.
+ * Validates a message as the engine's DNS library does (DISC-10, and as recorded). Responses and incomplete headers get
+ * no reply, other opcodes get NOTIMP, and malformed messages FORMERR. Unexpected flags, trailing bytes and missing
+ * records are ignored.
  */
 export function readMessage(message: Uint8Array): ReadMessage {
   if (message.length < headerSize || (message[2]! & 0x80) !== 0) return ignore;
@@ -55,7 +55,7 @@ function formatError(question: Question | undefined): ReadMessage {
   return { kind: 'refuse', rcode: 'FORMERR', question };
 }
 
-/** Type and class count as 0 where the message ends before them, and a class of which half is there. */
+/** Parses the question. A type or class that the message lacks counts as 0, and so does a half-present class. */
 function readQuestion(message: Uint8Array): { readonly question: Question; readonly end: number } | undefined {
   const name = readName(message, headerSize);
   if (!name) return undefined;
@@ -77,11 +77,11 @@ function readQuestion(message: Uint8Array): { readonly question: Question; reado
 
 interface Section {
   readonly end: number;
-  /** Of its last OPT record. */
+  /** The EDNS size of the section's last OPT record. */
   readonly edns: { readonly size: number } | undefined;
 }
 
-/** Reads over up to `count` records; fewer are there when the message ends. Undefined when one is broken. */
+/** Skips up to `count` records, or fewer if the message ends. Returns undefined if a record is malformed. */
 function readRecords(message: Uint8Array, from: number, count: number): Section | undefined {
   let at = from;
   let edns: Section['edns'];
@@ -102,7 +102,10 @@ function readRecords(message: Uint8Array, from: number, count: number): Section 
 
 const typeOpt = 41;
 
-/** Whether the data of a record, which goes to the end of `message`, is what its type has. Unknown types have anything. */
+/**
+ * Returns true if a record's data, which runs to the end of `message`, is valid for its type. Unknown types accept any
+ * data.
+ */
 function isData(type: number, message: Uint8Array, start: number): boolean {
   const size = message.length - start;
   const isName = (at: number, rest = 0) => {
@@ -144,7 +147,7 @@ function areOptions(message: Uint8Array, start: number): boolean {
   return true;
 }
 
-/** The EDNS options whose form is looked at: long-lived queries, leases, client subnets, extended errors. */
+/** Validates an EDNS option. Only long-lived queries, leases, client subnets and extended errors are checked. */
 function isOption(code: number, data: Uint8Array): boolean {
   switch (code) {
     case 1:

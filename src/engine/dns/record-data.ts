@@ -3,20 +3,20 @@ import { joinBytes } from '../../formats/octets';
 import { nameBytes } from './name';
 import { typeNumber } from './types';
 
-/** A record's type as a number and its data as octets, with what may be compressed in it. */
+/** A record's numeric type and wire-format data, with its compressible names kept apart. */
 export interface RecordData {
   readonly type: number;
-  /** Octets before the name. */
+  /** The octets before `name`. */
   readonly head: Uint8Array;
-  /** A name that may be compressed, uncompressed here. */
+  /** A trailing name that may be compressed. It is stored uncompressed. */
   readonly name: Uint8Array | undefined;
-  /** The names with which `head` begins. Only newer engines compress these. */
+  /** The names at the start of `head`. Only newer engines compress them. */
   readonly leading?: readonly Uint8Array[];
 }
 
 const none = new Uint8Array();
 
-/** Octets of a record from its presentation form; throws RangeError for what cannot be of its type. */
+/** Encodes a record's data from its presentation format. Throws RangeError if the data doesn't fit the type. */
 export function recordData(type: string, data: string): RecordData {
   const number = typeNumber(type);
   if (number === undefined) throw new RangeError(`${type} is no record type`);
@@ -71,7 +71,7 @@ function packed(type: 'A' | 'AAAA' | 'TXT' | 'CAA', data: string, parts: readonl
       case 'CAA': {
         const [flags = '', tag = '', ...value] = parts;
         if (!/^\d{1,3}$/.test(flags) || tag === '') throw new Error('flags, tag and value');
-        // Other tags than those of the types' authors are as good.
+        // dns-packet's types list only a few CAA tags, but it encodes any tag.
         const known = tag as 'issue';
         return body({ type, data: { flags: Number(flags), tag: known, value: strings(value.join(' ')).join('') } });
       }
@@ -81,7 +81,7 @@ function packed(type: 'A' | 'AAAA' | 'TXT' | 'CAA', data: string, parts: readonl
   }
 }
 
-/** The data of a record of the root, which comes after a header, a name of one octet and ten octets of its own. */
+/** Encodes a record's data with dns-packet, and strips the header, the one-octet root name and the ten fixed octets. */
 function body(record: DistributiveOmit<packet.Answer, 'name'>): Uint8Array {
   const message = packet.encode({ type: 'response', answers: [{ name: '.', ...record } as packet.Answer] });
   return Uint8Array.from(message.subarray(23));
@@ -89,7 +89,7 @@ function body(record: DistributiveOmit<packet.Answer, 'name'>): Uint8Array {
 
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
 
-/** `"a b" c` is two strings; each has 255 octets at most. */
+/** Splits record text into strings of at most 255 octets: `"a b" c` is two strings. */
 function strings(data: string): string[] {
   const found = data.match(/"(?:[^"\\]|\\.)*"|\S+/g) ?? [''];
   return found.map((text) => {
@@ -99,7 +99,7 @@ function strings(data: string): string[] {
   });
 }
 
-/** `\# 4 0a000001`, the form of unknown types (RFC 3597). */
+/** Parses the generic format for unknown record types, such as `\# 4 0a000001` (RFC 3597). */
 function unknown(type: string, [mark, size, ...digits]: readonly string[]): Uint8Array {
   const hex = digits.join('');
   if (mark !== '\\#' || !/^([0-9a-f]{2})*$/i.test(hex) || Number(size) !== hex.length / 2) {

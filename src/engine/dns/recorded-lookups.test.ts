@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { Lab } from '../testing/lab';
 
-// What programs in containers print, as recorded of 20.10.
+// The expected outputs of programs in containers were recorded on Docker 20.10.
 
 it('DISC-3: a name found by the search list is told in full, and nslookup names no server that did not answer', async () => {
   const lab = await Lab.create({ profile: '20.10', registry: 'any' });
   await lab.network('net');
-  // The recorded image has the getent of glibc.
+  // The recorded image has glibc's getent.
   const own = { Image: 'busybox', Command: ['sleep', '1000000'] };
   const DNSConfig = { Search: ['net'], Options: ['ndots:1'] };
   await lab.service('client', { ...own, DNSConfig }, { networks: ['net'] });
@@ -15,7 +15,7 @@ it('DISC-3: a name found by the search list is told in full, and nslookup names 
   const client = await lab.container('client.');
   const say = async (line: string) => (await lab.exec(client, ['sh', '-c', line], 30)).output;
   expect(await say('getent hosts client')).toMatch(/^10\.0\.1\.\d+ +client\.net\n$/);
-  // More than fit into a packet: the rest comes by TCP.
+  // The answer doesn't fit into a UDP packet, so the client retries by TCP.
   expect((await say('getent hosts tasks.big')).trim().split('\n')).toHaveLength(34);
   expect(await say('nslookup big')).toContain('Server:\t\t127.0.0.11\n');
   await lab.must('POST', '/lab/faults', { kind: 'upstream dns down' });
@@ -26,7 +26,7 @@ it('DISC-3: a name found by the search list is told in full, and nslookup names 
     { networks: ['net'] },
   );
   await lab.run(20);
-  // Nobody answers for far.corp.test: far.net is left out, and far itself is asked for.
+  // The query for far.corp.test gets no reply, so the client skips far.net and queries plain far.
   expect((await lab.exec(await lab.container('far.'), ['getent', 'hosts', 'far'], 30)).output).toMatch(/ far\n$/);
 });
 
@@ -59,7 +59,7 @@ it('DISC-36: on a user’s network a link may name a container that is not there
 });
 
 describe('plain containers on overlays', () => {
-  /** `far` on swarm-2, `near` on swarm-3, on networks of their own, and a client on both of these. */
+  /** Starts `far` on swarm-2 and `near` on swarm-3, on separate networks, and a client on both networks. */
   async function place(profile: '20.10' | '28') {
     const lab = await Lab.create({ profile, registry: 'any' });
     for (const Name of ['one', 'two'])

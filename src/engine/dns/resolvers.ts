@@ -9,32 +9,32 @@ import type { HostTimers, Pacer } from '../pacer';
 import { ContainerWire } from './container-wire';
 import { Questions } from './questions';
 
-/** Where a resolver listens. */
+/** The address on which a resolver listens. */
 export interface DnsAddress {
   readonly host: string;
-  /** 0: any that is free for UDP and TCP. */
+  /** Port 0 picks any port that is free for both UDP and TCP. */
   readonly port: number;
 }
 
 export interface DnsListener {
-  /** `127.0.0.1:PORT`. */
+  /** The bound address, such as `127.0.0.1:PORT`. */
   readonly address: string;
   close(): Promise<void>;
 }
 
-/** Opens sockets: handed in by those who have any. Rejects when the place is taken. */
+/** Opens DNS sockets, on hosts that have sockets. `open` rejects if the address is in use. */
 export interface DnsOpener {
   readonly open: (questions: Questions, address: DnsAddress) => Promise<DnsListener>;
-  /** Memory for a reply. */
+  /** Allocates memory for a reply. */
   readonly allocate: (size: number) => Uint8Array;
 }
 
-/** The living cluster as its resolvers use it. */
+/** The parts of the live cluster that its resolvers use. */
 export interface ResolverHost {
   readonly cluster: Cluster;
   readonly pacer: Pacer;
   readonly host: HostTimers;
-  /** A number that changes with every request that may change something, and with the cluster. */
+  /** A counter that changes with every mutating request, and when the cluster is replaced. */
   readonly touches: number;
 }
 
@@ -47,9 +47,9 @@ interface Open {
 }
 
 /**
- * The containers' resolvers that are open to programs of the host. They are outside of the simulation: no journal tells
- * of them, they stay when the cluster is reset or rewound, and what they are asked leaves no mark on it. The order of
- * their answers is drawn from a stream of their own, so a replay, in which nobody asks, comes to the same state.
+ * The container resolvers that are open to the host's programs. They are outside the simulation: they aren't journaled,
+ * they survive a reset or rewind, and queries change no state. Answers are shuffled with a separate random stream, so a
+ * replay without the queries reaches the same state.
  */
 export class Resolvers {
   readonly #host: ResolverHost;
@@ -66,7 +66,7 @@ export class Resolvers {
     return [...this.#open.values()].map(shown);
   }
 
-  /** Opens the resolver of a container that need not be there yet. Throws 400, 409 and 501. */
+  /** Opens the resolver of a container, which need not exist yet. Throws 400, 409 and 501. */
   async open(request: LabOpenResolver): Promise<LabResolver> {
     const opener = this.#opener;
     if (!opener) throw new EngineError(501, 'there are no sockets here to open a resolver on');
@@ -93,7 +93,7 @@ export class Resolvers {
     return shown(open);
   }
 
-  /** As `open`; throws 404 when there is no such container that runs, 400 when it is not on the network. */
+  /** Like `open`, but throws 404 if the container isn't running, and 400 if it isn't on the network. */
   async openFor(request: LabOpenResolver): Promise<LabResolver> {
     const sandbox = new Answering(this.#host, request.container).find()?.container.sandbox;
     if (!sandbox) throw new EngineError(404, `No such container: ${request.container}`);
@@ -104,7 +104,7 @@ export class Resolvers {
     return this.open(request);
   }
 
-  /** Throws 404. */
+  /** Closes an open resolver. Throws 404. */
   async close(id: string): Promise<void> {
     const open = this.#open.get(id);
     if (!open) throw new EngineError(404, `resolver ${id} not found`);
@@ -139,7 +139,7 @@ export class Resolvers {
   }
 }
 
-/** Who answers for a reference: looked for again only when the one that was found is no more. */
+/** Resolves a container reference, and caches the container for as long as it runs. */
 class Answering {
   readonly #host: ResolverHost;
   readonly #reference: string;
@@ -174,7 +174,7 @@ function shown({ id, request, answering, listener }: Open): LabResolver {
   };
 }
 
-/** Only the loopback: a resolver has no access control. Throws 400. */
+/** Parses a listen address. Throws 400 unless it is a loopback address, because a resolver has no access control. */
 export function readAddress(text: string): DnsAddress {
   const [, host, digits] = /^(127(?:\.\d{1,3}){3}|localhost|\[::1\]):(\d{1,5})$/.exec(text) ?? [];
   if (host === undefined || Number(digits) > 65_535) {

@@ -1,4 +1,4 @@
-/** Numbers of record types, as far as anybody here gives them names. */
+/** The numbers of the DNS record types that have names here. */
 const numbers: Readonly<Record<string, number>> = {
   A: 1,
   NS: 2,
@@ -28,12 +28,12 @@ const numbers: Readonly<Record<string, number>> = {
 };
 const names = new Map(Object.entries(numbers).map(([name, number]) => [number, name]));
 
-/** `A`, `TYPE1234`. */
+/** Returns a record type's name, such as `A` or `TYPE1234`. */
 export function typeName(number: number): string {
   return names.get(number) ?? `TYPE${number}`;
 }
 
-/** Undefined for what is no type. */
+/** Returns a record type's number, or undefined for an unknown name. */
 export function typeNumber(name: string): number | undefined {
   const known = numbers[name.toUpperCase()];
   if (known !== undefined) return known;

@@ -12,7 +12,7 @@ const rcodes: Readonly<Record<DnsRcode, number>> = {
   REFUSED: 5,
 };
 
-/** Flags of a reply, as they stand in the third and fourth octet. */
+/** The flags in the third and fourth octets of a DNS reply. */
 export interface Flags {
   readonly opcode: number;
   readonly aa?: boolean;
@@ -22,14 +22,17 @@ export interface Flags {
   readonly cd?: boolean;
 }
 
-/** Flags of the engine's replies: RD and CD are copied from plain queries only, AA and AD are never set (DISC-11). */
+/**
+ * Returns the flags of the engine's replies. RD and CD are copied only from standard queries; AA and AD are never set
+ * (DISC-11).
+ */
 export function replyFlags(query: Uint8Array, ra: boolean): Flags {
   const opcode = (query[2]! >> 3) & 0xf;
   const plain = opcode === 0;
   return { opcode, ra, rd: plain && (query[2]! & 0x01) !== 0, cd: plain && (query[3]! & 0x10) !== 0 };
 }
 
-/** The engine's refusal of a message: most of the query's flags stay, AA and the reserved one go. */
+/** Builds the engine's error reply. It keeps most of the query's flags, but clears AA and the reserved bit. */
 export function refusal(query: Uint8Array, rcode: 'FORMERR' | 'NOTIMP', question: Question | undefined): Uint8Array {
   const message = new Writer();
   const opcode = rcode === 'NOTIMP' ? query[2]! & 0x78 : 0;
@@ -38,7 +41,7 @@ export function refusal(query: Uint8Array, rcode: 'FORMERR' | 'NOTIMP', question
   return message.bytes();
 }
 
-/** A reply without records. */
+/** Builds a reply without records. */
 export function emptyReply(query: Uint8Array, question: Question, rcode: DnsRcode, flags: Flags): Uint8Array {
   const message = new Writer();
   message.flags(query, flags, rcode);
@@ -51,15 +54,18 @@ export interface ForwardedReply {
   readonly answers: readonly DnsRecord[];
   readonly authority: readonly DnsRecord[];
   readonly flags: Flags;
-  /** Payload size that the upstream states, where the question had an OPT record. */
+  /** The EDNS payload size that the upstream server advertises, if the query had an OPT record. */
   readonly udpSize: number | undefined;
-  /** Octets that may be sent. */
+  /** The maximum size of the reply, in octets. */
   readonly limit: number;
-  /** The names inside an SOA record are compressed too. */
+  /** True if the names inside an SOA record are compressed too. */
   readonly compresses?: boolean | undefined;
 }
 
-/** An upstream's reply: names compressed, and with nothing but TC when it does not fit (DISC-28). */
+/**
+ * Builds an upstream server's reply with compressed names. A reply that doesn't fit has TC set and no records
+ * (DISC-28).
+ */
 export function forwardedReply(query: Uint8Array, question: Question, reply: ForwardedReply): Uint8Array {
   const write = (records: boolean) => {
     const message = new Writer();
@@ -80,10 +86,10 @@ export function forwardedReply(query: Uint8Array, question: Question, reply: For
   return whole.length <= reply.limit ? whole : write(false);
 }
 
-/** Builds one message. */
+/** Builds one DNS message. */
 class Writer {
   readonly #bytes: number[] = [];
-  /** Where names begin that a pointer may lead to, by their lower-case octets. */
+  /** The offsets that compression pointers can refer to, keyed by the lower-case name. */
   readonly #places = new Map<string, number>();
 
   header(query: Uint8Array, third: number, fourth: number, questions: number): void {
@@ -137,7 +143,7 @@ class Writer {
     this.#bytes.push(value >> 8, value & 0xff);
   }
 
-  /** A name, its end replaced by a pointer where that end was written before. */
+  /** Writes a name, and replaces a suffix that was written before with a pointer. */
   #name(name: Uint8Array): void {
     let at = 0;
     while (name[at]! > 0) {

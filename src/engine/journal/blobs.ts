@@ -3,13 +3,13 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { FarBytes } from '../../formats/far-bytes';
 import type { BlobReader, BlobWriter } from '../state/state';
 
-/** Large contents: bodies of requests, files, layers. Each is kept once, and named by its digest. */
+/** A content-addressed store for large data: request bodies, files and layers. */
 export interface Blobs extends BlobReader, BlobWriter {
-  /** Resolves when all that was put is safe. */
+  /** Resolves once all blobs put so far are durable. */
   safe(): Promise<void>;
 }
 
-/** The form of a digest: `sha256:` and 64 hexadecimal digits. */
+/** Matches a digest: `sha256:` and 64 hexadecimal digits. */
 export const digestForm = /^sha256:[0-9a-f]{64}$/;
 
 export function noBlob(name: string): Error {
@@ -22,7 +22,7 @@ export class MemoryBlobs implements Blobs {
   readonly #kept = new Map<string, FarBytes>();
   readonly #digest: (bytes: FarBytes) => string;
 
-  /** The host may know a quicker way to a digest. */
+  /** The host may pass a faster digest function. */
   constructor(digestOf = ownDigest) {
     this.#digest = digestOf;
   }

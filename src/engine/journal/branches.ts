@@ -3,22 +3,22 @@ import { isRequest } from './format';
 import type { Lines } from './lines';
 import { readJournal } from './read';
 
-/** A history that was left for another one. */
+/** A history that was abandoned for another one. */
 export interface Branch {
   readonly id: string;
-  /** Virtual time up to which it told the same as the one that took its place. */
+  /** The virtual time at which the branch diverged from the history that replaced it. */
   readonly from: Micros;
-  /** Virtual time at which it was left. */
+  /** The virtual time at which the branch was abandoned. */
   readonly until: Micros;
 }
 
-/** Where histories are kept that were left: whole journals, to which one can return. */
+/** Stores abandoned histories as whole journals, so that the user can return to them. */
 export interface Branches {
-  /** Newest last. */
+  /** Lists the branches, newest last. */
   list(): Promise<readonly Branch[]>;
-  /** Keeps a journal wholly or not at all, and gives its ID. */
+  /** Stores a journal atomically and returns its ID. */
   keep(lines: Lines, about: Omit<Branch, 'id'>): Promise<string>;
-  /** Rejects when there is none. */
+  /** Returns a branch's lines. Rejects if the ID is unknown. */
   read(id: string): Promise<readonly string[]>;
   remove(id: string): Promise<void>;
 }
@@ -54,19 +54,19 @@ export class MemoryBranches implements Branches {
   }
 }
 
-/** Where files are that have names and whole texts. */
+/** A store of named text files. */
 export interface NamedTexts {
   names(): Promise<readonly string[]>;
-  /** Undefined when there is none. */
+  /** Returns a file's text, or undefined if the file doesn't exist. */
   read(name: string): Promise<string | undefined>;
-  /** Writes it wholly or not at all. */
+  /** Writes a file atomically. */
   write(name: string, lines: Lines): Promise<void>;
   remove(name: string): Promise<void>;
 }
 
 const form = /^(\d+)-(\d+)-(\d+)$/;
 
-/** Histories in files, which are called `<from>-<until>-<number>`. */
+/** Stores branches in files named `<from>-<until>-<number>`. */
 export class NamedBranches implements Branches {
   readonly #texts: NamedTexts;
 
@@ -100,13 +100,13 @@ export class NamedBranches implements Branches {
   }
 }
 
-/** An ID comes from outside: it names nothing but a history. */
+/** Validates a branch ID, which is untrusted input and must not name any other file. */
 function checked(id: string): string {
   if (!form.test(id)) throw noBranch(id);
   return id;
 }
 
-/** Keeps a cluster that is to be left, if anything was done in it. */
+/** Saves a journal as a branch before it is abandoned, unless it never had a request. */
 export async function keepLeft(lines: readonly string[], branches: Branches): Promise<void> {
   const { header, entries } = readJournal(lines);
   const until = entries.at(-1)?.t ?? header?.t;

@@ -8,11 +8,11 @@ import { digestForm } from './blobs';
 import type { JournalEntry } from './format';
 import { isInput, isMade, isRequest } from './format';
 
-/** A journal may come from anybody: what a cluster is made from and what it is asked is checked before it is used. */
+/** A journal is untrusted input, so its configuration and entries are validated before use. */
 
-/** Most machines that a journal can ask for. */
+/** The maximum number of machines that a journal can configure. */
 const mostNodes = 2_000;
-/** 2100-01-01T00:00:00Z. */
+/** The latest valid time: 2100-01-01T00:00:00Z. */
 const latest: Micros = 4_102_444_800_000_000;
 
 const isText = (value: unknown): value is string => typeof value === 'string';
@@ -28,7 +28,7 @@ const areIds = (value: unknown): boolean => isRecord(value) && Object.values(val
 
 type Checks<T> = { readonly [Field in keyof T]-?: (value: unknown) => boolean };
 
-/** Each field of a machine's description. */
+/** The validator for each field of a machine's configuration. */
 const machine: Checks<NodeConfig> = {
   name: (name) => maybe(name, (text) => isText(text) && text !== ''),
   address: (address) => maybe(address, (text) => isText(text) && /^\d{1,3}(\.\d{1,3}){3}$/.test(text)),
@@ -44,7 +44,7 @@ const machine: Checks<NodeConfig> = {
   folders: (paths) => maybe(paths, listOf(isText)),
 };
 
-/** Each field of a configuration. */
+/** The validator for each field of a cluster's configuration. */
 const cluster: Checks<ClusterConfig> = {
   seed: Number.isSafeInteger,
   nodes: (nodes) => isCount(nodes, mostNodes) || (listOf(isNode)(nodes) && (nodes as unknown[]).length <= mostNodes),
@@ -61,12 +61,12 @@ const cluster: Checks<ClusterConfig> = {
   pathMtu: (bytes) => maybe(bytes, Number.isSafeInteger),
 };
 
-/** The first field of a configuration that cannot be used. */
+/** Returns the name of a configuration's first invalid field, if any. */
 export function configFault(config: ClusterConfig): string | undefined {
   return wrongField(config, cluster);
 }
 
-/** Whether a machine is described with the right types. */
+/** Returns true if a value is a valid machine configuration. */
 export function isNode(node: unknown): boolean {
   return isRecord(node) && wrongField(node, machine) === undefined;
 }
@@ -75,7 +75,7 @@ function wrongField<T>(value: Partial<Record<keyof T, unknown>>, checks: Checks<
   return (Object.keys(checks) as (keyof T & string)[]).find((field) => !checks[field](value[field]));
 }
 
-/** What is wrong with an entry that comes after a time, if anything. */
+/** Returns the problem with a journal entry, if any. `last` is the time of the previous entry. */
 export function entryFault(entry: JournalEntry | undefined, last: Micros): string | undefined {
   if (!isRecord(entry)) return 'is not JSON, or cut off';
   if (!isCount(entry.t, latest)) return 'has no time';

@@ -5,19 +5,19 @@ import type { EngineRequest, EngineResponse } from '../http';
 import type { BlobReader, BlobWriter } from '../state/state';
 import type { RequestEntry } from './format';
 
-/** Headers that change what a request does; the others are not kept. */
+/** The headers that affect what a request does. Only these are journaled. */
 const kept = ['content-type', 'transfer-encoding', 'upgrade', 'connection', 'x-registry-auth'];
-/** Longest body that stands in the journal itself, in bytes or characters. */
+/** The maximum size of a body that is stored inline in the journal, in bytes or characters. */
 const longest = 2 ** 16;
 
-/** A request as the journal keeps it. A large body is left out: see `complete`. */
+/** Converts a request to a journal entry. A large body is omitted; `complete` adds it. */
 export function toEntry(t: Micros, node: string, request: EngineRequest): RequestEntry {
   const headers: Record<string, string> = {};
   for (const name of kept) {
     const value = request.headers?.[name];
     if (value !== undefined) headers[name] = value;
   }
-  // A replay knows by this header that input may follow.
+  // This header signals to a replay that input may follow.
   if (request.input && headers.upgrade === undefined) headers.connection = 'Upgrade';
   return {
     t,
@@ -30,7 +30,7 @@ export function toEntry(t: Micros, node: string, request: EngineRequest): Reques
   };
 }
 
-/** The bytes of a body that is too long to stand in the journal. */
+/** Returns a body's bytes if the body is too large to store inline. */
 function largeBody(body: unknown): Uint8Array | FarBytes | undefined {
   if (body instanceof Uint8Array || body instanceof FarBytes) return body.length > longest ? body : undefined;
   return typeof body === 'string' && body.length > longest ? new TextEncoder().encode(body) : undefined;
@@ -48,7 +48,9 @@ export function bodyOf(body: unknown): Pick<RequestEntry, 'body' | 'text' | 'byt
   }
 }
 
-/** The entry of a request that was handled: with the IDs that it gave out, and with its large body unless it was refused. */
+/**
+ * Completes the entry of a handled request with the IDs that it generated and, unless it was refused, its large body.
+ */
 export function complete(
   entry: RequestEntry,
   { body }: EngineRequest,
@@ -58,7 +60,7 @@ export function complete(
   const ids = hasIds(made) && { ids: made };
   const large = largeBody(body);
   const accepted = atOnce === undefined || atOnce.status < 400;
-  // With other timing, a removal that was refused could succeed in a replay.
+  // The refusal is recorded, because a replay with different timing could let a refused removal succeed.
   if (!accepted && (large || entry.method === 'DELETE')) {
     const { message } = (atOnce.json ?? {}) as { readonly message?: string };
     return { ...entry, refused: { status: atOnce.status, ...(message !== undefined && { message }) } };
@@ -67,7 +69,7 @@ export function complete(
   return { ...entry, ...(large && { blob: blobs.put(large) }), ...ids, accepted, ...(pruned > 0 && { pruned }) };
 }
 
-/** How many objects the answer of a prune lists. */
+/** Returns the number of objects that a prune response lists. */
 export function prunedBy(answer: EngineResponse | undefined): number {
   const lists = (answer?.json ?? {}) as Readonly<Record<string, readonly unknown[] | undefined>>;
   return (lists.VolumesDeleted ?? lists.NetworksDeleted ?? lists.ContainersDeleted ?? lists.ImagesDeleted ?? []).length;
@@ -78,10 +80,10 @@ export const hasIds = (ids: Ids): boolean => {
   return false;
 };
 
-/** A body as listeners give it. */
+/** Returns a body in the form that listeners use: in memory unless it is too large. */
 const nearOf = (body: FarBytes): Uint8Array | FarBytes => (body.length > longestInMemory ? body : body.all());
 
-/** The request that an entry was made of; `extra` gives its line for later input. */
+/** Rebuilds the request of a journal entry. `extra` supplies its connection for later input. */
 export function toRequest(
   entry: RequestEntry,
   blobs: BlobReader,

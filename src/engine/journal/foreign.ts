@@ -1,4 +1,4 @@
-/** A text that isn't a journal, or one of a later release: it must stay as it is. */
+/** Thrown for a file that isn't a journal or comes from a later release. Such a file must not be changed. */
 export class ForeignJournal extends Error {
   constructor(message: string) {
     super(message);

@@ -3,59 +3,62 @@ import type { ClusterConfig } from '../config';
 import type { Blobs } from './blobs';
 import type { Lines } from './lines';
 
-/** Version of the journal's format. `docs/stored-swarms.md` describes it, and lists the versions before it. */
+/** The version of the journal format. `docs/stored-swarms.md` describes it and the earlier versions. */
 export const journalVersion = 2;
 
-/** The first line: what the entries go on from. That is a stored state, or a new cluster of this configuration. */
+/** A journal's first line. The entries continue from a stored state, or from a new cluster with this configuration. */
 export interface JournalHeader {
   readonly swarmscope: number;
   readonly config: ClusterConfig;
-  /** The behaviour that wrote it: see `behaviour`. */
+  /** The behaviour mark of the build that wrote the journal. */
   readonly behaviour?: string;
-  /** About how many records the state has; absent without one. They follow this line, and end with `stateEnd`. */
+  /**
+   * The approximate number of state records, absent if there is no state. The records follow the header and end with
+   * `stateEnd`.
+   */
   readonly state?: number;
   /** The virtual time of the state. */
   readonly t?: Micros;
-  /** How many entries, and how many requests among them, came before the state. */
+  /** The numbers of entries, and of requests among them, before the state. */
   readonly entries?: number;
   readonly requests?: number;
-  /** Grows when another history takes this one's place: entry numbers of another history mean other entries. */
+  /** Increases whenever the history is replaced. Entry numbers are valid only within one history. */
   readonly history?: number;
 }
 
 /** The line after a state's last record. */
 export const stateEnd = '{"kind":"end"}';
 
-/** A request that could change something, written before it is answered. */
+/** A mutating request. It is journaled before it is answered. */
 export interface RequestEntry {
-  /** Virtual time at which it was handled. */
+  /** The virtual time at which the request was handled. */
   readonly t: Micros;
   readonly node: string;
-  /** The program that asked, as it calls itself (`User-Agent`). */
+  /** The client's `User-Agent` header. */
   readonly by?: string;
   readonly method: string;
-  /** As it was asked for, with version prefix and query. */
+  /** The path as requested, with version prefix and query. */
   readonly path: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** The body as it came: a parsed value, a text, or other bytes in base64. */
+  /** The body as received: a parsed value, a text, or other bytes in base64. */
   readonly body?: unknown;
   readonly text?: string;
   readonly bytes?: string;
-  /** The digest of a large body, which is kept apart. */
+  /** The digest of a large body, which is stored as a blob. */
   readonly blob?: string;
-  /** The IDs that it gave out, by the kind of what they name. A replay gives out the same. */
+  /** The IDs that the request generated, by object kind. A replay reuses them. */
   readonly ids?: Ids;
-  /** Whether the engine took it, rather than refusing it at once. Absent in the files of earlier releases. */
+  /** False if the engine refused the request at once. Absent in journals of earlier releases. */
   readonly accepted?: boolean;
-  /** How many objects a prune removed. */
+  /** The number of objects that a prune removed. */
   readonly pruned?: number;
-  /** It was refused, and is a removal or has a large body, which isn't kept. A replay doesn't handle it again. */
+  /** The refusal of a removal, or of a request whose large body isn't stored. A replay skips such a request. */
   readonly refused?: { readonly status: number; readonly message?: string };
 }
 
 /**
- * What the client of request number `of` (from 0) sent later: bytes in base64, the end of its input, its going away. Also IDs
- * that the request gave out after it had waited.
+ * Later input from the client of request number `of` (from 0): bytes in base64, the end of input, or a disconnect. It
+ * may also hold IDs that the request generated after waiting.
  */
 export interface InputEntry {
   readonly t: Micros;
@@ -66,13 +69,16 @@ export interface InputEntry {
   readonly ids?: Ids;
 }
 
-/** IDs that the cluster gave out by itself since the last such line, by what they are for: those of tasks and their containers. */
+/**
+ * The IDs that the cluster generated on its own since the last such entry, by purpose: those of tasks and their
+ * containers.
+ */
 export interface MadeEntry {
   readonly t: Micros;
   readonly made: Ids;
 }
 
-/** Virtual time has come this far, though nothing was asked; from here on it ran at this pace, if one is given. */
+/** Records that virtual time has reached `t` without a request, and optionally the clock's new speed or pause. */
 export interface Checkpoint {
   readonly t: Micros;
   readonly speed?: number;
@@ -93,14 +99,14 @@ export function isMade(entry: JournalEntry): entry is MadeEntry {
   return 'made' in entry;
 }
 
-/** Whether an entry tells how far time came, and no more. */
+/** Returns true if an entry records only the time. */
 export function tellsTime(entry: JournalEntry): boolean {
   return (
     !isRequest(entry) && !isInput(entry) && !isMade(entry) && entry.speed === undefined && entry.paused === undefined
   );
 }
 
-/** The same history in fewer entries: of times that follow one another the last one says it all. */
+/** Shortens a history by keeping only the last of consecutive time-only entries. */
 export function fold(entries: readonly JournalEntry[]): readonly JournalEntry[] {
   return entries.filter((entry, index) => {
     const next = entries[index + 1];
@@ -108,57 +114,60 @@ export function fold(entries: readonly JournalEntry[]): readonly JournalEntry[] 
   });
 }
 
-/** What a program did with a swarm from opening it on: a journal of its own. */
+/** The journal of one run of the program, from the moment that it opened the swarm. */
 export interface KeptChapter {
-  /** The behaviour of that program. */
+  /** The behaviour mark of the program that wrote the chapter. */
   readonly behaviour: string;
   readonly lines: Lines;
 }
 
-/** What is kept for looking back: the journals so far, and what a `Tape` wrote down. */
+/** Storage for the timeline: the earlier journals, and the lines that a `TimelineWriter` wrote. */
 export interface KeptPast {
-  /** The newest first. */
+  /** Returns the earlier journals, newest first. */
   chapters(): Promise<readonly KeptChapter[]>;
-  /** A file of this size has enough. */
+  /** The size at which a timeline file counts as full. */
   readonly enough: number;
-  /** Adds lines; `fresh`: they begin a new file. Gives the file's size. */
+  /** Appends timeline lines, to a new file if `fresh`. Returns the file's size. */
   note(lines: Lines, fresh: boolean): Promise<number>;
-  /** All lines, oldest first. */
+  /** Returns all timeline lines, oldest first. */
   notes(): Lines;
 }
 
-/** Lines that a sink holds. */
+/** The lines that a sink has stored. */
 export type KeptLines = Lines & {
-  /** Known after a walk through all of them: nothing can be appended, since another program wrote them in its own way. */
+  /**
+   * True if another program wrote the lines in its own layout, so that nothing can be appended. Known only after all
+   * lines were read.
+   */
   readonly foreign?: boolean;
 };
 
 /**
- * Where journal lines go. A promise keeps the answer back until the line is safe. A sink with `resume` refuses all lines
- * after one that it could not keep, until `resume` went well.
+ * Stores journal lines. A returned promise delays the response until the line is durable. After a failed write, a sink
+ * with `resume` refuses all lines until `resume` succeeds.
  */
 export interface JournalSink {
   readonly past?: KeptPast;
-  /** Large contents that lines name. A line counts as written when they are, too. */
+  /** The large contents that lines refer to. A line counts as written only when its blobs are. */
   readonly blobs?: Blobs;
-  /** What is there from before; undefined when there is nothing. */
+  /** Returns the stored journal, or undefined if there is none. */
   read?(): Promise<KeptLines | undefined>;
-  /** Keeps what is there from before for looking back: something else is about to take its place. */
+  /** Archives the stored journal for the timeline, before it is replaced. */
   keep?(): Promise<void>;
-  /** One line without its newline. */
+  /** Appends one line, given without its newline. */
   append(line: string): void | Promise<void>;
   /**
-   * Puts these lines in place of all that was written, wholly or not at all. `anew`: they are of another swarm, so what was kept
-   * of earlier times is worth nothing.
+   * Replaces the whole journal atomically. With `anew`, the lines belong to another swarm, so the archived past is
+   * obsolete.
    */
   replace(lines: Lines, options?: { readonly anew?: boolean }): void | Promise<void>;
   /**
-   * Puts a stored state in place of what was written until now, while further lines are appended: those come after the state.
-   * Nothing waits for it but a moment at its end. `keep`: what was written until now is kept for looking back. Rejects when that
-   * wasn't possible: then all is as before.
+   * Replaces the journal so far with a state, while later lines are still appended behind that state. Appends wait only
+   * briefly, at the end. With `keep`, the old journal is archived for the timeline. On failure it rejects and changes
+   * nothing.
    */
   renew?(state: Lines, options: { readonly keep: boolean }): Promise<void>;
-  /** Forgets what was half written, and takes lines again. */
+  /** Discards a partly written line, and accepts lines again. */
   resume?(): Promise<void>;
   close?(): void | Promise<void>;
 }

@@ -3,32 +3,32 @@ import type { BlobWriter } from '../state/state';
 import type { Checkpoint, JournalHeader } from './format';
 import { journalVersion, stateEnd } from './format';
 
-/** What a journal of an earlier format gave: the state at its end. */
+/** The state at the end of a journal in an earlier format. */
 interface Former {
   readonly t: number;
   readonly count: number;
   readonly entries: number;
   readonly requests: number;
-  /** How time went last. */
+  /** The clock's last speed and pause setting. */
   readonly pace: Checkpoint | undefined;
-  /** What was wrong with the journal: then the state is of the readable part. */
+  /** Describes the damage to the journal, if any. The state then comes from the readable part. */
   readonly damage: string | undefined;
   readonly records: Iterable<object>;
-  /** What happened, in lines of a `Tape`, a list for each file. */
+  /** The timeline's lines, as a `TimelineWriter` writes them, in one list per file. */
   readonly seen: readonly (readonly string[])[];
 }
 
-/** Plays a journal of an earlier format as the release did that wrote it. */
+/** Replays a journal in an earlier format with the behaviour of the release that wrote it. */
 export type FormerOpener = (
   lines: readonly string[],
   blobs: BlobWriter,
   options: { readonly host: HostTimers; readonly progress?: (share: number) => void; readonly signal?: AbortSignal },
 ) => Promise<Former>;
 
-/** In a head: an earlier format's simulation handed this state over. */
+/** The behaviour mark of a state that an earlier format's simulation produced. */
 export const formerBehaviour = 'format 1';
 
-/** The same swarm in lines of today's format. */
+/** Converts the result of an earlier format's journal to journal lines in the current format. */
 export function translated(header: JournalHeader, former: Former): string[] {
   const { t, count, entries, requests, pace } = former;
   const { config } = header;

@@ -22,7 +22,7 @@ beforeEach(async () => {
 });
 afterEach(() => fs.rm(folder, { recursive: true, force: true }));
 
-/** Sets how long this process's files may grow: the nearest that a test comes to a full disk. */
+/** Limits the size of this process's files, which is the closest that a test gets to a full disk. */
 function limit(bytes: number | 'unlimited'): void {
   execFileSync('prlimit', ['--pid', String(process.pid), `--fsize=${bytes}:unlimited`]);
 }
@@ -36,7 +36,7 @@ function limits(): boolean {
   }
 }
 
-/** A file on a disk that can be full: then half a line is written, as a real disk does it. */
+/** A journal file on a disk that can fill up. Like a real disk, it then writes half a line. */
 class FullDisk implements JournalSink {
   readonly #sink = new FileSink(file);
   full = false;
@@ -258,14 +258,14 @@ describe('large bodies', () => {
       (await one.request('swarm-1', { method: 'GET', path: '/images/json' })).json;
     const there = await images(live);
     await live.close();
-    // The archive, and the file in it.
+    // The two blobs are the archive and the file in it.
     expect(await fs.readdir(`${file}.blobs`)).toHaveLength(2);
     expect((await fs.stat(file)).size).toBeLessThan(50_000);
     const again = await LiveCluster.open({ ...options, sink: new FileSink(file) });
     expect(await images(again.live)).toEqual(there);
     expect(there).toHaveLength(2);
     await again.live.close();
-    // The archive was needed only for looking back.
+    // Only the timeline needed the archive.
     const sink = new FileSink(file);
     await sink.past.clear();
     const last = await LiveCluster.open({ ...options, sink });
@@ -307,7 +307,7 @@ describe('IDs', () => {
 describe('a stored state', () => {
   it('a disk that is full half way leaves the journal as it was, and requests go on', async () => {
     let full = true;
-    /** The disk has no room for more than a part of a state. */
+    /** A disk with room for only part of a state. */
     class SmallDisk extends FileSink {
       override renew(state: Lines, options: { readonly keep: boolean }): Promise<void> {
         const part = async function* () {
@@ -357,9 +357,9 @@ describe('a stored state', () => {
     await create(live, 'four');
     const tasks = async (one: LiveCluster) => (await one.request('swarm-1', { method: 'GET', path: '/tasks' })).json;
     const before = await tasks(live);
-    // IDs of tasks are written down soon after they were given out.
+    // Task IDs are journaled shortly after they are generated.
     await new Promise((resolve) => setTimeout(resolve, 100));
-    // The program is killed here.
+    // The test acts as if the program were killed here.
     const lines = readJournalFile(file)!;
     expect(lines.filter((line) => line.includes('"method"'))).toHaveLength(2);
     const again = await LiveCluster.open({ ...options, sink: new FileSink(file) });

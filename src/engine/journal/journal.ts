@@ -6,17 +6,17 @@ import type { Lines } from './lines';
 import { joined } from './lines';
 import type { Origin } from './origin';
 
-/** What a journal tells its cluster. */
+/** The callbacks by which a journal reports write failures to its cluster. */
 export interface JournalReader {
-  /** Lines that changed something could not be kept: the cluster is to go back to those that are. */
+  /** Called when mutating entries couldn't be stored. The cluster must roll back to the stored ones. */
   lost(): void;
-  /** Lines cannot be kept any more (why), or they can again. */
+  /** Called with the error when writes start to fail, and with undefined when they work again. */
   troubled(trouble: Error | undefined): void;
 }
 
 /**
- * The journal of a living cluster: its lines in memory, and on their way to where they are kept. After a line that could
- * not be kept none is taken before `settle` went well, so what is kept never has a hole.
+ * A live cluster's journal: holds the lines in memory and writes them to a sink. After a failed write it accepts no
+ * line until `settle` succeeds, so the stored journal never has a gap.
  */
 export class Journal {
   #lines: string[] = [];
@@ -24,19 +24,18 @@ export class Journal {
   #origin!: Origin;
   #sink: JournalSink | undefined;
   readonly #reader: JournalReader;
-  /** Time of the last line. */
   #written: Micros = 0;
-  /** How many lines are kept. */
+  /** The number of lines that the sink has stored. */
   #kept = 0;
-  /** What is kept is not the beginning of these lines: it is to be replaced. */
+  /** True if the sink's lines aren't a prefix of the current ones, and must be replaced. */
   #outdated = false;
-  /** These lines are of another swarm than what is kept. */
+  /** True if the current lines belong to another swarm than the sink's. */
   #anew = false;
   #trouble: Error | undefined;
   #settling: Promise<void> | undefined;
-  /** The last line tells a time and no more, so a later time can take its place. */
+  /** True if the last line records only a time, so that a later time can replace it. */
   #openEnd = false;
-  /** Grows whenever other lines take the place of these. */
+  /** Increases whenever the lines are replaced. */
   #edition = 0;
 
   constructor(sink: JournalSink | undefined, reader: JournalReader) {
@@ -44,7 +43,7 @@ export class Journal {
     this.#reader = reader;
   }
 
-  /** What the lines go on from. */
+  /** The state or new cluster from which the entries continue. */
   get origin(): Origin {
     return this.#origin;
   }
@@ -53,39 +52,42 @@ export class Journal {
     return this.#header;
   }
 
-  /** A head and one line an entry, without the state that may stand between them. The list grows; it is another one after `replace` and `cutBack`. */
+  /**
+   * The header and one line per entry, without the state between them. The array grows in place; `replace` and
+   * `rollBack` create a new one.
+   */
   get lines(): readonly string[] {
     return this.#lines;
   }
 
-  /** How many entries there were since the swarm was made. */
+  /** The number of entries since the swarm was created. */
   get count(): number {
     return this.#origin.entries + this.#lines.length - 1;
   }
 
-  /** Whether a state can take the place of what is kept. */
+  /** True if the sink can currently replace its journal with a state. */
   get renews(): boolean {
     return this.#sink?.renew !== undefined && this.#trouble === undefined;
   }
 
-  /** Virtual time of the last line. */
+  /** The virtual time of the last line. */
   get written(): Micros {
     return this.#written;
   }
 
-  /** Why lines cannot be kept at present. */
+  /** The error that currently prevents writes. */
   get trouble(): Error | undefined {
     return this.#trouble;
   }
 
-  /** Resolves when the line is kept. */
+  /** Appends an entry, and resolves once it is stored. */
   append(entry: JournalEntry): Promise<void> {
     return this.begin(entry)(entry);
   }
 
   /**
-   * Gives an entry its place; the result writes it down, with what became known in the same turn. Nothing else may be appended
-   * in between.
+   * Reserves an entry's place, and returns a function that writes the completed entry in the same tick. Nothing else
+   * may be appended in between.
    */
   begin(entry: JournalEntry): (whole: JournalEntry) => Promise<void> {
     const isTime = tellsTime(entry);
@@ -113,7 +115,7 @@ export class Journal {
     if (edition === this.#edition) this.#kept = Math.max(this.#kept, count);
   }
 
-  /** Puts other lines in place of all. That they cannot be kept is told as trouble, and is no hindrance. */
+  /** Replaces all lines. A failed write is reported as `trouble`, and doesn't prevent the replacement. */
   async replace(
     header: JournalHeader,
     origin: Origin,
@@ -129,20 +131,20 @@ export class Journal {
     await this.#settle().catch((error) => this.#fail(error));
   }
 
-  /** Goes on with what the sink holds. */
+  /** Continues the journal that the sink already holds. */
   goOn(header: JournalHeader, origin: Origin, entries: readonly string[], written: Micros): void {
     this.#take(header, origin, entries, written);
     this.#kept = this.#lines.length;
   }
 
   /**
-   * Forgets the lines before a stored state, which the sink holds by now, and goes on from there. False while lines are on their way:
-   * then all stays as it is.
+   * Drops the lines before a state that the sink has stored, and continues from that state. Returns false and changes
+   * nothing while writes are pending.
    */
   shorten(header: JournalHeader, origin: Origin): boolean {
     if (this.#trouble || this.#outdated || this.#kept < this.#lines.length) return false;
     const entries = this.#lines.slice(1 + origin.entries - this.#origin.entries);
-    // A time alone may stand in the place of an earlier one, before the state.
+    // A time-only entry may have replaced an earlier one from before the state.
     this.goOn(header, origin, entries, entries.length > 0 ? this.#written : origin.t);
     return true;
   }
@@ -156,7 +158,7 @@ export class Journal {
     this.#openEnd = /^\{"t":\d+\}$/.test(entries.at(-1) ?? '');
   }
 
-  /** The whole journal as a text for others, up to the present. */
+  /** Returns the whole journal up to the current time, for export. */
   whole(now: Micros): Lines {
     const [head = '', ...entries] = this.#lines;
     return joined(
@@ -168,8 +170,8 @@ export class Journal {
   }
 
   /**
-   * Puts a state of this moment in place of what the sink holds; lines that are appended from now on come after it. Rejects when
-   * that isn't possible.
+   * Replaces the sink's journal with a state of this moment. Lines appended from now on follow the state. Rejects on
+   * failure.
    */
   async renew(header: JournalHeader, state: Lines): Promise<void> {
     if (!this.#sink?.renew || this.#trouble) throw this.#trouble ?? new Error('nothing is kept');
@@ -178,7 +180,7 @@ export class Journal {
     await this.#sink.renew(joined([JSON.stringify(whole)], state), { keep });
   }
 
-  /** Forgets the lines that are not kept. */
+  /** Drops the lines that the sink hasn't stored. */
   cutBack(): readonly string[] {
     this.#edition++;
     this.#lines = this.#lines.slice(0, this.#kept);
@@ -186,7 +188,7 @@ export class Journal {
     return this.#lines;
   }
 
-  /** Tries again to keep what is not kept yet; rejects when that is still not possible. */
+  /** Retries the failed writes. Rejects if they still fail. */
   settle(): Promise<void> {
     if (!this.#trouble) return Promise.resolve();
     this.#settling ??= this.#settle().finally(() => {
@@ -216,7 +218,7 @@ export class Journal {
     this.#reader.troubled(undefined);
   }
 
-  /** From now on the lines are in memory only. */
+  /** Closes the sink. From now on, lines are kept only in memory. */
   async release(): Promise<void> {
     const sink = this.#sink;
     this.#sink = undefined;

@@ -29,7 +29,7 @@ describe('a host that is killed', () => {
     const EndpointSpec = { Ports: [{ TargetPort: 80 }] };
     const create = (Name: string, Replicas: number) =>
       must('POST', '/services/create', { Name, TaskTemplate, EndpointSpec, Mode: { Replicated: { Replicas } } });
-    // Numbers that were given back aren't given out again at once: a new leader doesn't know that.
+    // Released numbers aren't reused at once, but a new leader doesn't know which were released.
     const gone = await create('gone', 5);
     await pass(20);
     await must('DELETE', `/services/${gone.ID}`);
@@ -51,7 +51,7 @@ describe('a host that is killed', () => {
         .sort(),
     });
     const before = await seen(live);
-    // What the cluster decides by itself is written down soon.
+    // The cluster's own decisions are journaled after a short delay.
     await new Promise((resolve) => setTimeout(resolve, 100));
     fs.cpSync(here, path.join(folder, 'killed'), { recursive: true });
     const again = await LiveCluster.open({ ...options, sink: new FileSink(path.join(folder, 'killed/journal')) });
@@ -83,10 +83,10 @@ describe('a host that is killed', () => {
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'killed-'));
     const random = new Random(7);
     const live = await LiveCluster.create({ ...options, sink: new FileSink(path.join(folder, 'here', 'journal')) });
-    /** What was acknowledged so far, by name. */
+    /** The services acknowledged so far, by name. */
     const services = new Map<string, string>();
     const kills: { readonly copy: string; readonly known: ReadonlyMap<string, string>; readonly when: string }[] = [];
-    /** What a killed process leaves: the files as they are in this moment. */
+    /** Simulates a killed process by copying its files as they are now. */
     const kill = (when: string): void => {
       const copy = path.join(folder, `kill ${kills.length}`);
       fs.cpSync(path.join(folder, 'here'), copy, { recursive: true });
@@ -115,7 +115,7 @@ describe('a host that is killed', () => {
       await live.pacer.advanceTo(live.cluster.sim.now + random.integer(0, 3) * second);
       await live.checkpoint();
     }
-    // IDs of tasks are written down soon after they were given out.
+    // Task IDs are journaled shortly after they are generated.
     await new Promise((resolve) => setTimeout(resolve, 100));
     const tasks = ((await get(live, '/tasks')) as Task[]).map(({ ID }) => ID).sort();
     kill('at the end');

@@ -1,8 +1,8 @@
 import type { EngineRequest } from '../http';
 
 /**
- * A client's side of a request as the simulation sees it: fed by the journal's keeper, in a living cluster from the
- * socket and in a replay from the journal.
+ * A request's client connection as the simulation sees it. A live cluster feeds it from the socket, and a replay from
+ * the journal.
  */
 export class ClientLine {
   readonly #abort = new AbortController();

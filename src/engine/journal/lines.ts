@@ -1,14 +1,14 @@
 import { stateEnd } from './format';
 
-/** Lines of a journal without their newlines. Each walk through them begins at the first one. */
+/** A journal's lines without their newlines. Each iteration starts at the first line. */
 export type Lines = Iterable<string> | LineFile;
 
-/** Lines that come by and by. Many at a time are much quicker. */
+/** Lines that arrive asynchronously. Reading them in batches is much faster. */
 export interface LineFile extends AsyncIterable<string> {
   batches?(): AsyncIterable<readonly string[]>;
 }
 
-/** These lines, many at a time where they come so. */
+/** Iterates over lines in batches, or singly if the source has no batches. */
 export function batchesOf(lines: Lines): AsyncIterable<readonly string[]> {
   const many = (lines as LineFile).batches?.();
   return many ?? { [Symbol.asyncIterator]: () => each(lines) };
@@ -18,7 +18,7 @@ async function* each(lines: Lines): AsyncGenerator<readonly string[]> {
   for await (const line of lines) yield [line];
 }
 
-/** Lines that come many at a time. */
+/** Creates a `LineFile` from a source of batches. */
 export function lineFile(batches: () => AsyncIterable<readonly string[]>): LineFile {
   return { batches, [Symbol.asyncIterator]: () => flat(batches()) };
 }
@@ -27,7 +27,7 @@ async function* flat(batches: AsyncIterable<readonly string[]>): AsyncGenerator<
   for await (const batch of batches) yield* batch;
 }
 
-/** One walk through the lines. */
+/** A cursor that reads a journal's lines once. */
 export class Walk {
   readonly #batches: AsyncIterator<readonly string[]>;
   #batch: readonly string[] = [];
@@ -37,13 +37,13 @@ export class Walk {
     this.#batches = batchesOf(lines)[Symbol.asyncIterator]();
   }
 
-  /** The next line; undefined after the last one. */
+  /** Returns the next line, or undefined after the last. */
   async next(): Promise<string | undefined> {
     while (this.#at === this.#batch.length) if (!(await this.#more())) return undefined;
     return this.#batch[this.#at++];
   }
 
-  /** The next lines up to the end of a state, which is left out. Throws when there is no end. */
+  /** Yields the lines up to a state's end marker, which is skipped. Throws if the marker is missing. */
   async *state(): AsyncGenerator<readonly string[]> {
     for (;;) {
       const end = this.#batch.indexOf(stateEnd, this.#at);
@@ -55,7 +55,7 @@ export class Walk {
     }
   }
 
-  /** Reads no further. */
+  /** Stops reading and releases the source. */
   async end(): Promise<void> {
     await this.#batches.return?.();
   }
@@ -69,7 +69,7 @@ export class Walk {
   }
 }
 
-/** These lines one after the other; a list where all are lists. */
+/** Concatenates line sources. The result is an array if all of them are arrays. */
 export function joined(...all: readonly Lines[]): Lines {
   return all.every((lines) => Array.isArray(lines)) ? all.flat() : { [Symbol.asyncIterator]: () => inTurn(all) };
 }
@@ -78,7 +78,10 @@ async function* inTurn(all: readonly Lines[]): AsyncGenerator<string> {
   for (const lines of all) yield* lines;
 }
 
-/** Lines as they stand in a file, in texts of at least so many characters but for the last: a write for each line takes long. */
+/**
+ * Joins lines with newlines into chunks of at least `size` characters, except the last, because one write per line is
+ * slow.
+ */
 export async function* textsOf(lines: Lines, size: number): AsyncGenerator<string> {
   let text = '';
   for await (const line of lines) {

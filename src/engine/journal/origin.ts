@@ -8,25 +8,25 @@ import { stateEnd } from './format';
 import type { Lines } from './lines';
 import { joined, lineFile, Walk } from './lines';
 
-/** Where a history begins that can be played: with a new cluster, or with a stored state. */
+/** The starting point of a replay: a new cluster or a stored state. */
 export interface Origin {
   readonly t: Micros;
-  /** How many entries there were before it, since the swarm was made. */
+  /** The number of entries between the swarm's creation and the origin. */
   readonly entries: number;
-  /** How many of them were requests: the next one has this number. */
+  /** The number of requests before the origin, which is also the next request's number. */
   readonly requests: number;
-  /** The lines that stand for it after a journal's head: the state, if there is one. */
+  /** The lines of the state, if any, as they follow a journal's header. */
   readonly state: Lines;
-  /** Makes the cluster as it was there; always the same one. `pause` gives the host time. */
+  /** Creates the cluster as it was at the origin, identically each time. `pause` yields to the event loop. */
   make(pause: () => Promise<void>): Promise<Cluster>;
 }
 
-/** The beginning of a new cluster. */
+/** Returns the origin of a new cluster. */
 export function beginning(config: ClusterConfig): Origin {
   return { t: config.start, entries: 0, requests: 0, state: [], make: (pause) => Cluster.make(config, pause) };
 }
 
-/** What a journal's head and state give. Its lines must stay as they are. */
+/** Returns the origin that a journal's header and state describe. `lines` must not change afterwards. */
 export function originOf(
   { config, state, t, entries, requests }: JournalHeader,
   lines: Lines,

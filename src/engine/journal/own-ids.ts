@@ -2,14 +2,15 @@ import type { HostTimers } from '../pacer';
 import type { Run } from '../run';
 import type { Journal } from './journal';
 
-/** So many milliseconds after the first of them IDs are written down. */
+/** The delay, in milliseconds, between the first new ID and the journal write. */
 const delay = 50;
-/** Most IDs in one line. */
+/** The maximum number of IDs in one journal line. */
 const most = 2_000;
 
 /**
- * Writes down what a cluster gives out by itself, soon after, for it was seen by then: IDs, and the nodes, addresses and ports of tasks and
- * services. When the program is killed, those since the last stored state come back with the same ones.
+ * Journals the cluster's own decisions shortly after it makes them, since clients may have seen them: IDs, and the
+ * nodes, addresses and ports of tasks and services. After a kill, objects newer than the last stored state get the same
+ * values again.
  */
 export class OwnIds {
   readonly #journal: Journal;
@@ -24,7 +25,7 @@ export class OwnIds {
     this.#host = host;
   }
 
-  /** Listens to another run. */
+  /** Starts recording the IDs of another run. */
   follow(run: Run): void {
     this.stop();
     if (!this.#journal.renews) return;
@@ -39,7 +40,7 @@ export class OwnIds {
     };
   }
 
-  /** Writes down what is not written yet. */
+  /** Journals the pending IDs. */
   write(): void {
     this.#cancel?.();
     this.#cancel = undefined;
@@ -47,7 +48,7 @@ export class OwnIds {
     const entry = { t: this.#run.cluster.sim.now, made: this.#made };
     this.#made = {};
     this.#count = 0;
-    // What hinders it is told as trouble.
+    // The journal itself reports a failed write.
     this.#journal.append(entry).catch(() => {});
   }
 

@@ -21,44 +21,44 @@ import { repaired } from './repair';
 import { Retiming } from './retiming';
 import { withoutBlobs } from './with-blobs';
 
-/** The share of the way that restoring a state is; the entries after it are the rest. */
+/** The share of the progress that restoring the state takes. Replaying the entries takes the rest. */
 const restoring = 0.8;
 
-/** A journal that was played again. */
+/** The result of replaying a journal. */
 export interface Played {
   readonly run: Run;
   readonly origin: Origin;
   readonly header: JournalHeader;
-  /** The entries since the origin, a line each. */
+  /** The entries since the origin, one line each. */
   readonly entries: readonly string[];
-  /** Virtual time at which it ends. */
+  /** The virtual time at which the journal ends. */
   readonly end: Micros;
-  /** How time went last. */
+  /** The clock's last speed and pause setting. */
   readonly pace: Checkpoint | undefined;
-  /** What was collected on the way. */
+  /** The past that was recorded during the replay. */
   readonly recorder: Recorder | undefined;
-  /** What is wrong with the journal: then this is what could be read. */
+  /** Describes the damage to the journal, if any. The result then covers only the readable part. */
   readonly damage?: string;
-  /** Nothing could be read: this is a new cluster. */
+  /** True if nothing was readable, so that the cluster is new. */
   readonly lost?: boolean;
-  /** What happened in a journal of an earlier format, in lines of a `Tape`, a list for each file. */
+  /** The timeline's lines from a journal in an earlier format, in one list per file. */
   readonly seen?: readonly (readonly string[])[];
-  /** The lines are to be written anew: they are damaged, or of an earlier format. */
+  /** True if the journal must be rewritten, because it is damaged or in an earlier format. */
   readonly stale: boolean;
 }
 
 export interface PlayerOptions extends Pick<ReplicaOptions, 'playing'> {
-  /** Hears of requests that a replay could not repeat. */
+  /** Receives the requests that a replay could not repeat. */
   readonly unrepeated?: (requests: readonly string[]) => void;
-  /** Opens journals of earlier formats; without it they are played as today's code behaves. */
+  /** Opens journals in earlier formats. Without it, they are replayed with the current behaviour. */
   readonly openFormer?: FormerOpener;
-  /** Hears how much of a journal was played: a share of 1. */
+  /** Receives the replay's progress, from 0 to 1. */
   readonly progress?: (share: number) => void;
-  /** Gives up: then what is played rejects. */
+  /** Aborts the replay, which then rejects. */
   readonly signal?: AbortSignal;
 }
 
-/** Makes clusters from journals, in slices. */
+/** Rebuilds clusters from journals, in time slices. */
 export class Player {
   readonly #options: PlayerOptions;
   readonly #stage: Stage;
@@ -68,7 +68,7 @@ export class Player {
     this.#stage = stage;
   }
 
-  /** The cluster that a journal tells of. Throws what is wrong with the journal. */
+  /** Replays a journal. Throws if it is damaged. */
   async play(lines: Lines): Promise<Played> {
     const played = await this.playReadable(lines);
     if (played.damage !== undefined) throw new Error(played.damage);
@@ -76,8 +76,8 @@ export class Player {
   }
 
   /**
-   * The cluster that the readable part of a journal tells of; `otherwise` a new one where not even the head or the state can be
-   * read. Throws ForeignJournal. A state with damaged lines is tried again without them (`isMended`).
+   * Replays the readable part of a journal. If the header or state is unreadable, it creates a new cluster from
+   * `otherwise`. A state with damaged lines is retried once without them (`isMended`). Throws ForeignJournal.
    */
   async playReadable(given: Lines, otherwise?: ClusterConfig, isMended = false): Promise<Played> {
     const lines = withoutBlobs(given, this.#stage.blobs);
@@ -107,7 +107,7 @@ export class Player {
     return this.#playEntries(header, origin, reader);
   }
 
-  /** The cluster of a journal of an earlier format: it is as it was at the journal's end. */
+  /** Opens a journal in an earlier format, and returns the cluster as it was at the journal's end. */
   async #playFormer(header: JournalHeader, lines: Lines): Promise<Played> {
     const { progress, signal, openFormer } = this.#options;
     const all: string[] = [];
@@ -145,7 +145,7 @@ export class Player {
       ...(damage !== undefined && { damage }),
     };
     if (retiming.delay === 0) return played;
-    // The recorder has seen each attempt, so the past is collected again from the new entries.
+    // The recorder has seen every retry, so the past must be recorded again from the retimed entries.
     const moved = retiming.entries.map((entry) => JSON.stringify(entry));
     return { ...played, entries: moved, end: end + retiming.delay, recorder: undefined, stale: true };
   }
@@ -180,7 +180,10 @@ export class Player {
     };
   }
 
-  /** What all lines give, at a time that is not before the last one. A large cluster may still have to get there (`Pacer.returnTo`). */
+  /**
+   * Replays all lines up to time `t`, which must not precede the last line. A large cluster may still have to advance
+   * to `t` (`Pacer.returnTo`).
+   */
   async repeat(
     origin: Origin,
     lines: readonly string[],
@@ -191,7 +194,7 @@ export class Player {
     const replica = new Replica(origin, this.#stage, options);
     if (!lines.some((line) => /^\{"t":\d+,"(?:node|of|made)"/.test(line))) {
       await replica.begin();
-      // A large cluster that comes from a state has much to do in its first moment: questions are answered meanwhile.
+      // A large restored cluster has much work in its first moment. Returning early lets it answer reads meanwhile.
       if (t === origin.t || replica.run.cluster.engines.some(({ asleep }) => asleep)) return replica;
     }
     const whole = Math.max(1, t - origin.t);
@@ -204,7 +207,7 @@ export class Player {
   }
 }
 
-/** The first time gives a cluster that is there already. */
+/** Wraps `make` so that its first call returns an existing cluster. */
 function once(cluster: Cluster, make: Origin['make']): Origin['make'] {
   let ready: Cluster | undefined = cluster;
   return async (pause) => {
@@ -214,7 +217,7 @@ function once(cluster: Cluster, make: Origin['make']): Origin['make'] {
   };
 }
 
-/** Virtual time up to which two journals tell the same; lines without their heads. */
+/** Returns the virtual time up to which two journals agree. Both are given without their headers. */
 export function sharedTime(one: readonly string[], other: readonly string[]): Micros {
   let last = 0;
   for (let index = 0; index < one.length && one[index] === other[index]; index++) {

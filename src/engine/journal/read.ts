@@ -11,13 +11,13 @@ import { isBlobLine } from './with-blobs';
 export interface ReadJournal {
   readonly header?: JournalHeader;
   readonly entries: readonly JournalEntry[];
-  /** What is wrong with the text, if anything: `entries` holds what comes before. */
+  /** Describes the damage, if any. `entries` holds the entries before it. */
   readonly damage?: string;
-  /** It isn't ours, or a later release wrote it: it must stay as it is. */
+  /** True if the text isn't a journal or comes from a later release, so that it must not be changed. */
   readonly foreign?: boolean;
 }
 
-/** What the first line says: the head, or what is wrong with it. Throws ForeignJournal. */
+/** Parses a journal's first line, and returns the header or the damage. Throws ForeignJournal. */
 export function readHead(first: string | undefined, second?: string): { header?: JournalHeader; damage?: string } {
   if (first === undefined || (first.trim() === '' && (second ?? '').trim() === '')) {
     return { damage: 'the journal is empty' };
@@ -29,7 +29,7 @@ export function readHead(first: string | undefined, second?: string): { header?:
     throw new ForeignJournal(`${text}: update Swarmscope to open it`);
   }
   if (!Number.isSafeInteger(version) || version! < 1 || typeof header?.config !== 'object' || header.config === null) {
-    // A journal whose first line was damaged shows by its second.
+    // A journal with a damaged first line is recognized by its second line.
     const isOurs = /^\{"(t|swarmscope|kind)":/.test(second ?? '') || /^\{"swarmscope"/.test(first);
     if (!isOurs) throw new ForeignJournal('line 1 is not the head of a journal');
     return { damage: 'line 1 is not the head of a journal' };
@@ -44,20 +44,20 @@ function headFits({ state, t, entries, requests, history }: Partial<JournalHeade
   return counts.every((count) => count === undefined || (Number.isSafeInteger(count) && count >= 0));
 }
 
-/** Takes entries one by one, in the order of their lines. */
+/** Parses and validates journal entries line by line. */
 export class EntryReader {
   readonly entries: JournalEntry[] = [];
   damage: string | undefined;
   #last: Micros;
   #line: number;
 
-  /** `line` is the number of the first one. */
+  /** `line` is the line number of the first entry. */
   constructor(line: number, from: Micros = Number.NEGATIVE_INFINITY) {
     this.#line = line;
     this.#last = from;
   }
 
-  /** False when this line is damaged, and all after it are worth nothing. */
+  /** Reads one line. Returns false if it is damaged, which invalidates all later lines. */
   take(line: string): boolean {
     const number = this.#line++;
     if (line.trim() === '') return true;
@@ -74,8 +74,8 @@ export class EntryReader {
 }
 
 /**
- * Reads the head and the entries of a journal; the state is passed over. A damaged one gives what can be read before the damage, and
- * what the damage is.
+ * Reads a journal's header and entries, and skips the state. For a damaged journal, it returns the entries before the
+ * damage, and a description.
  */
 export function readJournal(lines: readonly string[]): ReadJournal {
   let head: ReturnType<typeof readHead>;
@@ -95,7 +95,7 @@ export function readJournal(lines: readonly string[]): ReadJournal {
   return { header, entries: reader.entries, ...(reader.damage !== undefined && { damage: reader.damage }) };
 }
 
-/** The first two lines. */
+/** Returns a journal's first two lines. */
 export async function beginningOf(lines: Lines): Promise<readonly (string | undefined)[]> {
   const way = new Walk(lines);
   const found = [await way.next(), await way.next()];

@@ -23,7 +23,7 @@ afterEach(async () => {
   fs.rmSync(folder, { recursive: true });
 });
 
-/** Opens a journal with this text: what a killed program left. */
+/** Opens a journal with this text, as a killed program left it. */
 async function open(text = '', options: Partial<OpenSimulationOptions> = {}) {
   const file = path.join(folder, String(opened.length));
   fs.writeFileSync(file, text);
@@ -65,7 +65,7 @@ async function open(text = '', options: Partial<OpenSimulationOptions> = {}) {
       });
       await pass(60);
     },
-    /** Starts a program in the first container. The result types a line, and waits for a text. */
+    /** Starts a program in the first container. The returned function types a line and waits for a text. */
     async exec(...Cmd: string[]) {
       const [container] = await client.containers.list();
       const { Id } = await ask('POST', `/containers/${container!.Id}/exec`, {
@@ -105,7 +105,7 @@ describe('a client that stays connected', () => {
 });
 
 describe('a replay with other timing', () => {
-  /** Moves the last request by some seconds, as if the tasks stopped at another speed, and drops the entries behind it. */
+  /** Shifts the last request by some seconds, as if tasks stopped at another speed, and drops the entries after it. */
   function moved(text: string, seconds: number): string {
     const entries = text
       .trim()

@@ -4,7 +4,7 @@ import type { BlobWriter, StateRecord } from '../state/state';
 import { stateEnd } from './format';
 import type { Lines } from './lines';
 
-/** A journal without the lines of its state that aren't JSON. A state without an end is completed. */
+/** Repairs a journal: drops the state's lines that aren't JSON, and completes a state that has no end. */
 export async function repaired(lines: Lines, blobs: BlobWriter): Promise<readonly string[]> {
   const state: string[] = [];
   const rest: string[] = [];

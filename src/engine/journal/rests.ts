@@ -2,17 +2,17 @@ import type { Micros } from '../../sim';
 import { millisecond } from '../../sim';
 import type { HostTimers } from '../pacer';
 
-/** Work goes on for so long before the host has its turn. */
+/** The longest time that work runs before it yields to the event loop. */
 const slice: Micros = 4 * millisecond;
-/** While no caller waits for the result, the thread is left to others for so many milliseconds. */
+/** The pause between slices, in milliseconds, while no caller waits for the result. */
 const pause = 16;
 
-/** Gives the host its turn again and again during long work. */
+/** Splits long work into time slices, and yields to the event loop between them. */
 export class Rests {
   readonly #host: HostTimers;
   readonly #isAwaited: () => boolean;
   #rested: Micros;
-  /** Time that was left to others. */
+  /** The total time spent yielding. */
   left: Micros = 0;
 
   constructor(host: HostTimers, isAwaited: () => boolean = () => true) {
@@ -21,7 +21,7 @@ export class Rests {
     this.#rested = host.now();
   }
 
-  /** Waits if a slice of time has passed since the last turn. */
+  /** Yields to the event loop if the current time slice is used up. */
   async rest(): Promise<void> {
     const began = this.#host.now();
     if (began - this.#rested < slice) return;

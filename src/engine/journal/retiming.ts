@@ -4,23 +4,27 @@ import type { EngineResponse } from '../http';
 import { prunedBy } from './entries';
 import type { JournalEntry, RequestEntry } from './format';
 
-/** The pauses between the attempts at a request double, and add up to 40 seconds. */
+/** The pauses between a request's retries double, and add up to 40 seconds. */
 const pauses = { first: 10 * millisecond, last: 21 * second };
-/** After so many lost requests, the next ones probably depend on them: they get one attempt. */
+/** After this many lost requests, later ones get no retry, because they probably depend on the lost ones. */
 const mostLost = 3;
-/** These belong to a process, which no state keeps, or lose their contents when a swarm is shared. */
+/**
+ * Matches requests that aren't retried: they belong to a process, which no state stores, or lose their contents when a
+ * swarm is shared.
+ */
 const transient = /\/(?:resize|attach|auth)(?:\?|$)|\/lab\//;
 
 /**
- * Keeps a replay true to what clients were told, although its timing differs: in another release, or because commands in containers
- * start again. A request that succeeded and now comes too early, as `volume rm` after `service rm`, waits. So do all later entries.
+ * Keeps a replay consistent with the responses that clients got, although its timing differs in another release or when
+ * commands in containers restart. A request that succeeded but now comes too early, such as `volume rm` after `service
+ * rm`, is delayed with all later entries.
  */
 export class Retiming {
-  /** The entries as they were played. */
+  /** The entries with the times at which they were replayed. */
   readonly entries: JournalEntry[] = [];
-  /** Requests that have no effect any more, with the engine's reasons. */
+  /** The requests that no longer succeed, with the engine's error messages. */
   readonly lost: string[] = [];
-  /** The sum of all waits. */
+  /** The sum of all delays. */
   delay: Micros = 0;
   #pause = pauses.first;
   #pruned = 0;
@@ -33,7 +37,7 @@ export class Retiming {
     return this.entries.at(-1)!;
   }
 
-  /** The next attempt at a request that got this answer at once; undefined when there is none. */
+  /** Returns a request's next retry, given its synchronous response, or undefined if it gets none. */
   retry(entry: RequestEntry, answer: EngineResponse): RequestEntry | undefined {
     const { accepted, pruned = 0, method, path } = entry;
     this.#pruned += prunedBy(answer);
@@ -46,7 +50,8 @@ export class Retiming {
       this.entries[this.entries.length - 1] = later;
       return later;
     }
-    // Earlier releases didn't note whether a removal succeeded. Another attempt could remove what the user still has.
+    // Earlier releases didn't record whether a removal succeeded. A retry could remove an object that the user still
+    // has.
     if (accepted ?? method === 'DELETE') {
       const { message = `${this.#pruned} of ${pruned} were removed` } = (answer.json ?? {}) as { message?: string };
       this.lost.push(`${method} ${path.split('?')[0]}: ${message}`);

@@ -11,21 +11,27 @@ import { Rests } from './rests';
 import { stateLines } from './state-lines';
 
 /**
- * Shortest time between two states, by the wall: `soon` when somebody changed something since the last one, for then less is to be played
- * again after a crash. After a state that took long, so many times its own time.
+ * The minimum wall time between two stored states. `soon` applies after a client's change, to shorten the replay after
+ * a crash. After a slow save, the gap is `times` its duration.
  */
 const rest = { least: 30 * second, soon: 2 * second, times: 50 };
-/** So many entries after the last state are a reason to store another one soon, whoever made them. */
+/** After this many entries of any kind since the last state, the next state is stored soon. */
 const many = 400;
-/** A closing program doesn't wait for a state that takes longer than this. */
+/** A closing program skips the final state if the last save took longer than this. */
 const longestGoodbye = 1.5 * second;
 
-/** A state ends execs and attached clients, whose later input a replay would drop. So it waits for them, until a replay takes this much. */
+/**
+ * Restoring a state ends exec and attach sessions, and a replay would drop their later input. So saving waits for open
+ * sessions until the replay reaches one of these sizes.
+ */
 const forSessions = { entries: 20_000, events: 500_000 };
-/** After that, their input causes a new state: `pause` wall milliseconds later, unless a state takes longer than `longest`. */
+/**
+ * Input to a session older than the last state triggers a new state after `pause` wall milliseconds, unless saving
+ * takes longer than `longest`.
+ */
 const afterInput = { pause: 20, longest: 0.5 * second };
 
-/** Where a cluster stood when its state was taken. */
+/** A cluster's position when its state was taken. */
 interface Mark {
   readonly run: Run;
   readonly executed: number;
@@ -34,8 +40,8 @@ interface Mark {
 }
 
 /**
- * Stores a cluster's state in place of the journal so far, now and then and while the cluster goes on. So a journal doesn't grow
- * without end, opens at once, and opens in releases that behave in another way.
+ * Periodically replaces the journal with the cluster's state, while the cluster keeps running. So the journal stays
+ * small, opens quickly, and opens in releases that behave differently.
  */
 export class StateSaver {
   readonly #journal: Journal;
@@ -44,15 +50,15 @@ export class StateSaver {
   readonly #ready: () => void;
   readonly #stored: () => Promise<void>;
   #last: Mark | undefined;
-  /** The newest state, which may still be on its way. */
+  /** The newest state, which may not be written yet. */
   #taken: Mark | undefined;
   #storedAt = Number.NEGATIVE_INFINITY;
   #took = 0;
   #storing: Promise<void> | undefined;
-  /** How many callers wait until the state is stored. */
+  /** The number of callers that wait for the state to be stored. */
   #waiting = 0;
 
-  /** `ready` brings what is still to be written to the journal; `stored` is called after each state. */
+  /** `ready` flushes pending entries to the journal. `stored` is called after each state is saved. */
   constructor(
     journal: Journal,
     stage: Stage,
@@ -66,12 +72,12 @@ export class StateSaver {
     this.#blobs = blobs;
   }
 
-  /** The state of a run is stored as it is now. */
+  /** Records that a run's current state is already stored. */
   isStored(run: Run): void {
     this.#last = this.#markOf(run);
   }
 
-  /** Stores the state if it is time to. Nobody needs to wait for it. */
+  /** Stores the state in the background if a save is due. */
   tend(run: Run): void {
     if (run.pacer.isBehind || !this.#isNews(run)) return;
     const { now } = this.#stage.host;
@@ -85,7 +91,7 @@ export class StateSaver {
     void this.#begin(run).catch(() => {});
   }
 
-  /** Keeps the effect of a client's input where a replay can't: its request came before the last state. */
+  /** Stores a new state after input that a replay can't repeat, because its request precedes the last state. */
   async keepInput(run: Run, request: number, isCurrent: () => boolean): Promise<void> {
     if (this.#taken?.run !== run || request >= this.#taken.requests || this.#took > afterInput.longest) return;
     await new Promise<void>((resolve) => void this.#stage.host.schedule(afterInput.pause, resolve));
@@ -93,7 +99,10 @@ export class StateSaver {
     if (isCurrent() && this.#isNews(run)) await this.store(run);
   }
 
-  /** Stores the state before the program ends, unless that takes too long: then the next start plays the last entries again. */
+  /**
+   * Stores the state before the program exits. If that would take too long, the next start replays the last entries
+   * instead.
+   */
   async sayGoodbye(run: Run): Promise<void> {
     this.#waiting++;
     await this.#storing?.catch(() => {});
@@ -101,7 +110,7 @@ export class StateSaver {
     if (this.#isNews(run) && this.#took < longestGoodbye) await this.#begin(run).catch(() => {});
   }
 
-  /** Stores the state of this moment. Rejects when that isn't possible; then the journal goes on as before. */
+  /** Stores the current state. On failure it rejects, and the journal continues as before. */
   async store(run: Run): Promise<void> {
     this.#waiting++;
     await this.#begin(run).finally(() => this.#waiting--);
@@ -129,13 +138,13 @@ export class StateSaver {
     const began = host.now();
     const rests = new Rests(host, () => this.#waiting > 0);
     try {
-      // After a large swarm was opened, its machines are looked at by and by.
+      // Restore the machines that still sleep after a large swarm was opened, in time slices.
       for (const engine of run.cluster.engines) {
         if (!engine.asleep) continue;
         engine.wake();
         await rests.rest();
       }
-      // What is appended after this turn comes after the state.
+      // Entries appended after this tick follow the state.
       const { stored } = await run.pacer.ask(() => ({ stored: this.#take(run, rests) }));
       await stored;
     } finally {

@@ -4,17 +4,17 @@ import { digestForm } from './blobs';
 import type { Lines } from './lines';
 import { batchesOf, lineFile } from './lines';
 
-/** A large content that stands in the journal itself, before the first line that names it: as in files for others. */
+/** A blob stored inline in a shared journal, before the first line that refers to it. */
 interface BlobLine {
   readonly blob: string;
   readonly is: string;
 }
 
-/** The digests that a line names. */
+/** Returns the blob digests that a line refers to. */
 export const digestsOf = (line: string): string[] =>
   Array.from(line.matchAll(/"blob":"(sha256:[0-9a-f]{64})"/g), ([, digest]) => digest!);
 
-/** The lines with the large contents that they name. */
+/** Yields the lines, and inserts each blob before its first use. */
 export async function* withBlobs(lines: Lines, blobs: BlobReader): AsyncGenerator<string> {
   const known = new Set<string>();
   for await (const line of lines) {
@@ -32,7 +32,7 @@ export const blobLine = (blob: string, bytes: Uint8Array): string =>
 
 export const isBlobLine = (line: string): boolean => line.startsWith('{"blob":');
 
-/** Reads a content that stands in a journal. Throws when it isn't what its name says. */
+/** Parses an inline blob. Throws if the line is malformed. */
 export function readBlobLine(line: string): { readonly digest: string; readonly bytes: Uint8Array } {
   const { blob, is } = JSON.parse(line) as Partial<BlobLine>;
   if (typeof blob !== 'string' || !digestForm.test(blob) || typeof is !== 'string')
@@ -40,7 +40,7 @@ export function readBlobLine(line: string): { readonly digest: string; readonly 
   return { digest: blob, bytes: fromBase64(is) };
 }
 
-/** The other lines; contents go to `blobs`. */
+/** Moves the inline blobs into `blobs`, and returns the other lines. */
 export function withoutBlobs(lines: Lines, blobs: BlobWriter): Lines {
   const isOther = (line: string): boolean => {
     if (!isBlobLine(line)) return true;

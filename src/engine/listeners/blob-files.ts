@@ -10,10 +10,10 @@ import { FileLines } from './file-lines';
 import { makeFolder } from './make-folder';
 import { rename } from './replace-file';
 
-/** The digest of these bytes, by the host's own library. */
+/** Computes a SHA-256 digest with Node's crypto library. */
 export const digestOf = (bytes: FarBytes): string => `sha256:${bytes.into(createHash('sha256')).digest('hex')}`;
 
-/** Whether a file begins as JSON does, in any encoding. */
+/** Returns true if a file starts like a JSON object, in any encoding. */
 async function isJson(file: string): Promise<boolean> {
   const handle = await fs.promises.open(file);
   try {
@@ -24,13 +24,13 @@ async function isJson(file: string): Promise<boolean> {
   }
 }
 
-/** Large contents as files beside a journal: `<journal>.blobs/<digest>`. Each is written once. */
+/** Stores blobs as files beside a journal, at `<journal>.blobs/<digest>`. Each is written once. */
 export class BlobFiles implements Blobs {
   readonly #folder: string;
   readonly #sync: boolean;
-  /** What this program needed. */
+  /** The digests that this process has read or written. */
   readonly #used = new Set<string>();
-  /** What isn't on the disk yet. */
+  /** The blobs that aren't on disk yet. */
   readonly #waiting = new Map<string, { readonly bytes: FarBytes; readonly written: Promise<void> }>();
 
   constructor(journal: string, options: { readonly sync?: boolean } = {}) {
@@ -73,7 +73,7 @@ export class BlobFiles implements Blobs {
     return bytes;
   }
 
-  /** Rejects when something couldn't be written: then it is forgotten. */
+  /** Waits for pending writes. Rejects if a blob couldn't be written, and drops that blob. */
   async safe(): Promise<void> {
     for (const [name, { written }] of [...this.#waiting]) {
       try {
@@ -85,13 +85,13 @@ export class BlobFiles implements Blobs {
     }
   }
 
-  /** Deletes what none of these journals names, and what this program didn't need. */
+  /** Deletes the blobs that neither these journals nor this process use. */
   async sweep(journals: readonly string[]): Promise<void> {
     const names = await fs.promises.readdir(this.#folder).catch(() => []);
     const unnamed = new Set(names.filter((name) => digestForm.test(`sha256:${name}`)).map((name) => `sha256:${name}`));
     if (unnamed.size === 0) return;
     for (const journal of journals) {
-      // Something else may have a name like a journal's, and no lines.
+      // Skip a file that is named like a journal but isn't one.
       if (!(await isJson(journal))) continue;
       for await (const line of new FileLines(journal)) for (const digest of digestsOf(line)) unnamed.delete(digest);
     }
@@ -112,13 +112,13 @@ export class BlobFiles implements Blobs {
       }
       await rename(fresh, file);
     } catch (error) {
-      // On a full disk half a file would only be in the way.
+      // Remove the partial file, which would only waste space on a full disk.
       await fs.promises.rm(fresh, { force: true }).catch(() => {});
       throw error;
     }
   }
 
-  /** A digest comes from a file: it names nothing but a content. */
+  /** Returns a blob's path. The digest is untrusted, so it is validated to name no other file. */
   #file(name: string): string {
     if (!digestForm.test(name)) throw noBlob(name);
     return path.join(this.#folder, name.slice('sha256:'.length));

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { NamedBranches } from '../journal/branches';
 import { FileSink } from './file-sink';
 
-/** Histories that were left, as files beside the journal's: `<journal>.branch-<from>-<until>-<number>`. */
+/** Stores abandoned histories beside the journal, as `<journal>.branch-<from>-<until>-<number>`. */
 export class BranchFiles extends NamedBranches {
   constructor(journal: string) {
     const folder = path.dirname(path.resolve(journal));

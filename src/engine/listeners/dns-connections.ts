@@ -1,15 +1,15 @@
 import type net from 'node:net';
 import type { Questions } from '../dns/questions';
 
-/** How long the first question of a connection is waited for, and each one after it: as recorded. */
+/** The timeouts, in milliseconds, for a connection's first query and for each later one, as recorded. */
 const firstWait = 2_000;
 const idleWait = 8_000;
-/** Questions of one connection; then it is closed. */
+/** A connection is closed after this many queries. */
 const mostQuestions = 128;
-/** Connections at once; more are turned away. */
+/** The maximum number of concurrent connections. Further ones are refused. */
 const mostConnections = 256;
 
-/** DNS by TCP (RFC 1035, 4.2.2): each message has its length before it; one after the other is answered. */
+/** Serves DNS over TCP (RFC 1035, 4.2.2). Each message is prefixed by its length, and queries are answered in order. */
 export class DnsConnections {
   readonly #questions: Questions;
   readonly #sockets = new Set<net.Socket>();
@@ -34,7 +34,6 @@ export class DnsConnections {
     void this.#serve(socket).catch(gone);
   }
 
-  /** Ends all connections. */
   end(): void {
     for (const socket of this.#sockets) socket.destroy();
   }
@@ -50,7 +49,7 @@ export class DnsConnections {
       if (socket.destroyed) return;
       if (!reply) continue;
       const size = Buffer.from([reply.length >> 8, reply.length & 0xff]);
-      // A client that does not read is waited for, not written to.
+      // Apply backpressure if the client doesn't read.
       if (!socket.write(Buffer.concat([size, reply]))) await drained(socket);
     }
     socket.end();
@@ -64,7 +63,7 @@ function drained(socket: net.Socket): Promise<void> {
   });
 }
 
-/** Takes messages out of a connection, and no more from the client than the next one needs. */
+/** Reads DNS messages from a connection, without reading further ahead than the next message needs. */
 class Reader {
   readonly #socket: net.Socket;
   #have = Buffer.alloc(0);
@@ -74,7 +73,7 @@ class Reader {
     socket.pause();
   }
 
-  /** The next message; undefined when none comes in time, or the client is done. */
+  /** Returns the next message, or undefined on a timeout or when the client has closed. */
   async next(milliseconds: number): Promise<Uint8Array | undefined> {
     const deadline = performance.now() + milliseconds;
     for (;;) {

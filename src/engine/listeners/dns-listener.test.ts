@@ -9,7 +9,7 @@ import { socketCalls } from './udp/socket-calls';
 let listener: DnsListener | undefined;
 afterEach(() => listener?.close());
 
-/** Answers a message with its first octet at once; messages that begin with a nine a moment later, and with a zero never. */
+/** Echoes a message's first octet: at once, or after a delay if it is 9, or never if it is 0. */
 const questions = {
   quick: (message: Uint8Array) => (message[0]! % 9 === 0 ? undefined : Uint8Array.of(message[0]!)),
   ask: (message: Uint8Array, _: string, reply: (message: Uint8Array | undefined) => void) => {

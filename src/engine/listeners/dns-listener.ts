@@ -8,9 +8,9 @@ import type { SocketCalls } from './udp/socket-calls';
 import { socketCalls } from './udp/socket-calls';
 import { writeSocketName } from './udp/socket-name';
 
-/** How often another free port is tried when the one that UDP got is taken for TCP. */
+/** The number of free ports to try when the one that UDP got is taken for TCP. */
 const attempts = 16;
-/** Room for bursts while the host does something else. */
+/** The socket buffer size, which absorbs bursts while the host is busy. */
 const receiveBuffer = 4 * 1024 * 1024;
 
 /** Opens resolvers on UDP and TCP sockets of the host. */
@@ -20,8 +20,8 @@ export const dnsOpener: DnsOpener = {
 };
 
 /**
- * Listens for DNS on one port for UDP and TCP. Rejects when it is taken. With `calls` a flood of questions is answered
- * faster, and all else is the same.
+ * Listens for DNS on one port, by UDP and TCP. Rejects if the port is taken. `calls` only makes a flood of queries
+ * faster.
  */
 export async function listenDns(questions: Questions, address: DnsAddress, calls?: SocketCalls): Promise<DnsListener> {
   for (let attempt = 1; ; attempt++) {
@@ -40,7 +40,7 @@ export async function listenDns(questions: Questions, address: DnsAddress, calls
   }
 }
 
-/** `waiting`: the other datagrams that are there when one came. */
+/** Answers UDP queries. `waiting` handles in batches the other datagrams that are queued when one arrives. */
 function serve(socket: dgram.Socket, questions: Questions, waiting: Datagrams | undefined): void {
   const answering = {
     quick: (message: Uint8Array) => questions.quick(message),
@@ -52,14 +52,14 @@ function serve(socket: dgram.Socket, questions: Questions, waiting: Datagrams | 
   };
   socket.on('message', (message, { port, address }) => {
     const reply = questions.quick(message);
-    // Without offset and length: the socket would cut the reply out once more.
+    // Pass no offset and length, because the socket would slice the reply again.
     if (reply) socket.send(reply, port, address);
     else answering.slow(message, port, address);
     waiting?.answer(answering);
   });
 }
 
-/** What cannot be sent is lost, as on any network; the socket may be closed by the time of a late reply. */
+/** Sends a delayed reply, which is dropped if the socket has closed meanwhile. */
 function send(socket: dgram.Socket, message: Uint8Array, port: number, address: string): void {
   try {
     socket.send(message, 0, message.length, port, address);
@@ -79,18 +79,18 @@ function bindUdp({ host, port }: DnsAddress, calls: SocketCalls | undefined): Pr
     type: six ? 'udp6' : 'udp4',
     recvBufferSize: receiveBuffer,
     sendBufferSize: receiveBuffer,
-    // Peers come as addresses: there is nothing to look up, and no reason to wait a turn for it.
+    // Peers are always addresses, so the lookup returns at once and doesn't wait for a tick.
     lookup: (name, _options, found) => found(null, name, six ? 6 : 4),
   });
   const name = writeSocketName(host, port);
-  // Where the system refuses the port, Node is refused as well, and says why.
+  // If the native bind fails, Node's own bind fails too and reports the reason.
   const fd = calls?.bind(name);
   const waiting = calls && fd !== undefined ? new Datagrams(calls, fd, name.length) : undefined;
   return new Promise((resolve, reject) => {
     socket.once('error', reject);
     socket.bind(fd === undefined ? { port, address: host } : { fd }, () => {
       socket.off('error', reject);
-      // A reply that cannot be sent is the asker's loss.
+      // Ignore send errors: the client just gets no reply.
       socket.on('error', () => {});
       resolve({ socket, waiting });
     });

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { FarBytes } from '../../formats/far-bytes';
 
-/** Throws when the file is shorter. */
+/** Reads a byte range from a file. Throws if the file is shorter. */
 export function readFrom(
   descriptor: number,
   from: number,
@@ -17,7 +17,7 @@ export function readFrom(
   return bytes;
 }
 
-/** The bytes of a file that stays where it is. Throws when there is none. */
+/** Returns a file's bytes, read lazily, so the file must stay in place. Throws if it doesn't exist. */
 export function bytesOfFile(file: fs.PathLike): FarBytes {
   return new FarBytes(fs.statSync(file).size, (from, to, into) => {
     const descriptor = fs.openSync(file, 'r');

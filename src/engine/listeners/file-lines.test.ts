@@ -7,7 +7,7 @@ import { FileLines } from './file-lines';
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'lines-'));
 afterAll(() => fs.rmSync(folder, { recursive: true }));
 
-/** One is longer than what is read at a time, and characters lie across its parts. */
+/** One line is longer than a read chunk, and multi-byte characters straddle the chunks. */
 const lines = Array.from({ length: 400 }, (_, number) =>
   JSON.stringify({ number, text: 'é漢😀x'.repeat(number === 200 ? 150_000 : (number * 7_919) % 900) }),
 );

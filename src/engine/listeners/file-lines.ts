@@ -2,20 +2,20 @@ import { isUtf8 } from 'node:buffer';
 import fs from 'node:fs/promises';
 import type { LineFile } from '../journal/lines';
 
-/** How much is read at a time. */
+/** The number of bytes that are read at a time. */
 const part = 2 ** 20;
 
 /**
- * The lines of a file, read as they are needed: it may be larger than the memory. They are the same whether an editor saved them as
- * UTF-8 or UTF-16, with a byte-order mark or without, and with any newlines. A line that isn't such text can't be read as JSON. What follows the last newline is left out when it isn't
- * whole JSON: the death of its writer cut it off, and it was never acknowledged.
+ * Reads a file's lines lazily, since the file may be larger than memory. It accepts UTF-8 and UTF-16, an optional
+ * byte-order mark, and any newlines. An invalidly encoded line won't parse as JSON. Text after the last newline is
+ * dropped unless it is complete JSON: a crash cut it off, so it was never acknowledged.
  */
 export class FileLines implements LineFile {
-  /** Where the lines are; a file may move. */
+  /** The file's path, which changes if the file is moved. */
   file: string;
-  /** Bytes up to the end of the last whole line; known after a walk through all. */
+  /** The byte length up to the end of the last complete line. Known after all lines were read. */
   length: number | undefined;
-  /** It isn't UTF-8 with plain newlines, or a newline is missing at its end. */
+  /** True if the file isn't UTF-8 with plain newlines, or lacks its final newline. */
   foreign = false;
 
   constructor(file: string) {
@@ -39,7 +39,7 @@ export class FileLines implements LineFile {
       const { name, mark } = encodingOf(start);
       const hasOldNewlines = start.includes('\r') && !start.includes('\n');
       let foreign = name !== 'utf-8' || mark > 0;
-      /** The lines of a text that ends with a newline. */
+      /** Splits a text that ends with a newline into lines. */
       const linesOf = (text: string): readonly string[] => {
         foreign ||= text.includes('\r');
         return text.split(foreign ? /\r\n?|\n/ : '\n').slice(0, -1);
@@ -47,20 +47,20 @@ export class FileLines implements LineFile {
       let rest = '';
       let position = mark;
       if (name === 'utf-8' && !hasOldNewlines) {
-        // Decoded by whole lines: a character may lie across two parts.
+        // Decode only whole lines, because a character may straddle two chunks.
         let begun: Buffer[] = [];
         let coming = read(position);
         for (;;) {
           const bytes = await coming;
           if (bytes.length === 0) break;
           position += bytes.length;
-          // The next part comes while somebody works with this one.
+          // Read the next chunk while the caller processes this one.
           coming = read(position);
           coming.catch(() => {});
           const end = bytes.lastIndexOf('\n') + 1;
           const lines = end > 0 && textOfLines(Buffer.concat([...begun, bytes.subarray(0, end)]));
           if (lines) begun = [];
-          // Copied, for its place is needed again.
+          // Copy the remainder, because the buffer is reused.
           begun.push(Buffer.from(bytes.subarray(end)));
           if (lines) yield linesOf(lines);
         }
@@ -92,7 +92,9 @@ function encodingOf(start: Buffer): { readonly name: string; readonly mark: numb
   return { name: 'utf-8', mark: start[0] === 0xef && start[1] === 0xbb && start[2] === 0xbf ? 3 : 0 };
 }
 
-/** Marks each line that isn't UTF-8, so that nobody reads it with other letters than were written. */
+/**
+ * Decodes lines, and prefixes each invalid UTF-8 line with U+FFFD, so that it can't be parsed with wrong characters.
+ */
 function textOfLines(bytes: Buffer): string {
   if (isUtf8(bytes)) return bytes.toString('utf8');
   let text = '';

@@ -13,32 +13,39 @@ import { PastFiles } from './past-files';
 import { linkTarget, rename } from './replace-file';
 
 export interface FileSinkOptions {
-  /** Each line is on the disk before it counts as written. */
+  /** If true, a line counts as written only once it is flushed to disk. */
   readonly sync?: boolean;
-  /** Proves that the journal is ours. */
+  /** Proves that this process still owns the journal. */
   readonly fence?: Fence | undefined;
-  /** Called when the journal is closed in an orderly way. */
+  /** Called when the journal is closed cleanly. */
   readonly closed?: () => void;
 }
 
-/** Characters that go to a file in one write. */
+/** The number of characters in one file write. */
 const chunk = 2 ** 20;
 
 /**
- * A journal in a file, whose folder is made if need be. Each line is handed to the system before `append` resolves, and
- * with `sync` it is on the disk by then; lines that come while one is being written go into the next write together.
- * `replace` and `renew` write a new file and rename it over the old one, so a crash leaves one or the other.
+ * Stores a journal in a file, and creates its folder if needed. Each line reaches the OS before `append` resolves, or
+ * the disk with `sync`. Lines that arrive during a write are batched into the next. `replace` and `renew` rename a new
+ * file over the old one, so a crash leaves one of the two.
  *
- * With a `fence`, no line counts as written unless the journal still belongs to us after the write. Whoever takes the journal over
- * reads it first and writes a new file then: so it has all lines that counted, and a late line of ours reaches only the old file.
+ * With a `fence`, a line counts as written only if this process still owns the journal after the write. A new owner
+ * reads the journal and then writes a new file, so it has every acknowledged line, and a late write reaches only the
+ * old file.
  */
 export class FileSink implements JournalSink {
   readonly blobs: BlobFiles;
-  /** What the file held before a state took its place. */
+  /** The archive of the journal's contents that states have replaced. */
   readonly past: PastFiles;
-  /** Where this run's beginning and entries are kept, once a state has taken their place; and from where on the file has more of them. */
+  /**
+   * The file that archives this run once a state has replaced its entries, and the journal offset at which further
+   * entries start.
+   */
   #part: { readonly file: string; from: number } | undefined;
-  /** This run's beginning while nobody has asked for anything, and from where on the file has its entries: then there is no past yet. */
+  /**
+   * This run's initial journal while it has no request, and so no past yet, and the journal offset at which its entries
+   * start.
+   */
   #unused: { readonly text: string; from: number } | undefined;
   readonly #path: string;
   readonly #sync: boolean;
@@ -47,14 +54,14 @@ export class FileSink implements JournalSink {
   #file: fsPromises.FileHandle | undefined;
   #writing: Promise<void> = Promise.resolve();
   #waiting: string[] = [];
-  /** Once in each program. */
+  /** True once unused blobs were deleted, which happens once per process. */
   #swept = false;
-  /** What was written since a state was taken that is being stored. */
+  /** The lines written since the state that is now being stored was taken. */
   #since: string[] | undefined;
   #found: FileLines | undefined;
-  /** Bytes of whole lines in the file. */
+  /** The byte length of the file's complete lines. */
   #length: number | undefined;
-  /** Why a line could not be written: none is taken before `resume`, so that the file never has a hole. */
+  /** The error of a failed write. No line is accepted before `resume`, so that the file never has a gap. */
   #broken: Error | undefined;
 
   constructor(file: string, options: FileSinkOptions = {}) {
@@ -66,7 +73,7 @@ export class FileSink implements JournalSink {
     this.past = new PastFiles(this.#path);
   }
 
-  /** What the file holds, which is a run's beginning from now on; undefined when there is none, or nothing in it. */
+  /** Returns the file's lines, from which a new run starts, or undefined if the file is missing or empty. */
   async read(): Promise<FileLines | undefined> {
     try {
       const { size } = await fsPromises.stat(this.#path);
@@ -127,7 +134,7 @@ export class FileSink implements JournalSink {
       this.#file = await fsPromises.open(this.#path, 'a', 0o600);
       const { size } = await this.#file.stat();
       this.#length ??= this.#found?.length ?? size;
-      // The death of its last writer may have cut a line off. Windows doesn't truncate through a handle that appends.
+      // Truncate a line that a crash cut off. Windows can't truncate through a handle in append mode.
       if (size > this.#length && !this.#broken) await fsPromises.truncate(this.#path, this.#length);
     }
     return this.#file;
@@ -141,12 +148,12 @@ export class FileSink implements JournalSink {
         await this.#write(fresh, lines);
         await this.#put(fresh);
       } catch (error) {
-        // On a full disk half a file would only be in the way.
+        // Remove the partial file, which would only waste space on a full disk.
         await fsPromises.rm(fresh, { force: true }).catch(() => {});
         throw error;
       }
       this.#broken = undefined;
-      // The new file has all of this run that still counts.
+      // The new file holds everything from this run that is still valid.
       if (this.#found) this.#found.file = this.#path;
       if (this.#part) await fsPromises.rm(this.#part.file, { force: true });
       this.#part = undefined;
@@ -157,7 +164,7 @@ export class FileSink implements JournalSink {
 
   async renew(state: Lines, { keep } = { keep: true }): Promise<void> {
     if (this.#since) throw new Error('another state is being stored');
-    // Lines that come from now on are after the state. The ones before may still be on their way.
+    // Start a new batch: later lines follow the state, while earlier ones may still be pending.
     this.#waiting = [];
     const since: string[] = [];
     const begun = this.#inOrder(async () => {
@@ -167,7 +174,7 @@ export class FileSink implements JournalSink {
     try {
       await this.#write(fresh, state);
       await begun;
-      // Most of what came meanwhile is written before other lines have to wait.
+      // Copy most of the lines that arrived meanwhile before blocking further appends.
       if (since.length > 0) await this.#write(fresh, linesOf(since.splice(0)), 'a');
       await this.#inOrder(async () => {
         if (this.#since !== since) throw new Error('another history took the place of this one');
@@ -190,10 +197,10 @@ export class FileSink implements JournalSink {
     }
   }
 
-  /** Deletes large contents that no file of this swarm names any more. */
+  /** Deletes the blobs that no file of this swarm refers to. */
   async #sweep(): Promise<void> {
     const folder = path.dirname(this.#path);
-    // Histories that were left and damaged journals have names like the journal's.
+    // The names of branches and damaged journals start with the journal's name.
     const { name } = path.parse(this.#path);
     const entries = await fsPromises.readdir(folder, { withFileTypes: true });
     const files = entries.filter(
@@ -203,7 +210,7 @@ export class FileSink implements JournalSink {
     await this.blobs.sweep([...files.map((one) => path.join(folder, one.name)), ...parts.map(({ file }) => file)]);
   }
 
-  /** Keeps this run's beginning and its entries, which are about to leave the file. */
+  /** Archives this run's starting point and entries, before they leave the journal file. */
   async #keepPast(): Promise<void> {
     if (this.#unused) {
       const { text, from } = this.#unused;
@@ -219,7 +226,7 @@ export class FileSink implements JournalSink {
     if (this.#found) this.#found.file = this.#part.file;
   }
 
-  /** Writes lines to a file, and brings them to the disk. */
+  /** Writes lines to a file and flushes it to disk. */
   async #write(name: string, lines: Lines, flags = 'w'): Promise<void> {
     await this.#makeFolder();
     const file = await fsPromises.open(name, flags, 0o600);
@@ -234,7 +241,7 @@ export class FileSink implements JournalSink {
     }
   }
 
-  /** Puts a new file in the journal's place. */
+  /** Renames a new file over the journal. */
   async #put(fresh: string): Promise<void> {
     await this.#checkOwner();
     const { size } = await fsPromises.stat(fresh);
@@ -266,7 +273,7 @@ export class FileSink implements JournalSink {
 
 const linesOf = (texts: readonly string[]): string[] => texts.join('').split('\n').slice(0, -1);
 
-/** The lines of a journal file; undefined when there is none. */
+/** Returns a journal file's lines, or undefined if the file doesn't exist. */
 export function readJournalFile(file: string): string[] | undefined {
   try {
     const lines = fs.readFileSync(file, 'utf8').split('\n');
@@ -278,7 +285,7 @@ export function readJournalFile(file: string): string[] | undefined {
   }
 }
 
-/** Keeps a damaged journal under a name beside it, and returns that name: `journal.damaged`, then `journal.damaged-2` and so on. */
+/** Saves a damaged journal as `journal.damaged`, `journal.damaged-2` and so on, and returns that name. */
 export function setAside(
   file: string,
   nameOf = (number: number) => `${file}.damaged${number > 1 ? `-${number}` : ''}`,
@@ -287,7 +294,7 @@ export function setAside(
     const name = nameOf(number);
     if (fs.existsSync(name)) continue;
     try {
-      // It takes no room: the journal is never changed in place, but by lines at its end.
+      // A hard link takes no space, and is safe because a journal is only ever appended to in place.
       fs.linkSync(file, name);
     } catch {
       fs.copyFileSync(file, name, fs.constants.COPYFILE_EXCL);

@@ -8,19 +8,21 @@ import { stoppedAt } from './opening';
 import type { Part } from './past-files';
 import { PastFiles } from './past-files';
 
-/** Keeps the cluster that is to be left among the histories, if anything was done in it. */
+/** Saves a journal as a branch before it is abandoned, unless it never had a request. */
 export async function keepHistory(file: string): Promise<void> {
   await keepLeft((await readJournalFile(file)) ?? [], new BranchFiles(file));
 }
 
-/** Leaves out the entry at which the last replay stopped, and returns its name. The whole is kept among the histories. */
+/**
+ * Skips the entry at which the last replay got stuck, and returns its name. The original journal is saved as a branch.
+ */
 export async function skipUnfinished(file: string): Promise<string | undefined> {
   const stopped = await stoppedAt(file);
   if (stopped) await rewrite(file, stopped.without);
   return stopped?.name;
 }
 
-/** Replaces the lines of a journal, and keeps the old ones among the histories. */
+/** Replaces a journal's lines, and saves the old ones as a branch. */
 export async function rewrite(file: string, lines: readonly string[]): Promise<void> {
   await keepHistory(file);
   const sink = new FileSink(file);
@@ -28,13 +30,13 @@ export async function rewrite(file: string, lines: readonly string[]): Promise<v
   await sink.close();
 }
 
-/** What goes on inside containers; the cluster is the same without it. */
+/** Matches requests that act only inside containers, and don't change the cluster. */
 const inside = /\/(?:exec|attach|resize|wait)\b/;
 
 /**
- * Takes the last change out of a journal, and all that came after it: the cluster is then as it was just before. The whole is
- * kept among the histories. Of changes that were never answered (`POST /networks/create`), the last may not have come into
- * the journal: then nothing is left to undo. Gives the change that was taken out.
+ * Removes a journal's last change and all later entries, and returns the removed request. The original is saved as a
+ * branch. `unanswered` lists changes without a response, such as `POST /networks/create`. If the last journaled change
+ * isn't among them, they never reached the journal, and nothing is undone.
  */
 export async function undoLastChange(file: string, unanswered: readonly string[] = []): Promise<string | undefined> {
   let lines = (await readJournalFile(file)) ?? [];
@@ -44,7 +46,7 @@ export async function undoLastChange(file: string, unanswered: readonly string[]
   const parts = [...(await past.list())].reverse();
   const left: Part[] = [];
   for (const part of last < 0 ? parts : []) {
-    // A stored state has taken its place: what came before that has it.
+    // A stored state has replaced the last change, so search the archived journals.
     lines = (await readJournalFile(part.file)) ?? [];
     last = lastChange(lines);
     left.push(part);
@@ -59,7 +61,7 @@ export async function undoLastChange(file: string, unanswered: readonly string[]
   return `${method} ${path}`;
 }
 
-/** Where the last request stands that changed something; -1 without one. */
+/** Returns the index of the last request that changed the cluster, or -1. */
 function lastChange(lines: readonly string[]): number {
   return lines.findLastIndex((line) => {
     if (!/^\{"t":\d+,"node":/.test(line)) return false;

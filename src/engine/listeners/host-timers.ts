@@ -1,6 +1,6 @@
 import type { HostTimers } from '../pacer';
 
-/** The host of a simulation that runs in Node: its monotonic clock and event loop. */
+/** Node's monotonic clock and event loop, for hosting a simulation. */
 export const nodeTimers: HostTimers = {
   now: () => Math.floor(performance.now() * 1_000),
   schedule: (milliseconds, run) => {
@@ -14,7 +14,7 @@ export const nodeTimers: HostTimers = {
   drain: () => new Promise((resolve) => setImmediate(resolve)),
 };
 
-/** Microseconds since the epoch by the machine's clock. */
+/** Returns the wall-clock time in microseconds since the epoch. */
 export function wallClock(): number {
   return Date.now() * 1_000;
 }

@@ -1,16 +1,16 @@
-/** Where an engine listens, as Docker's `--host` writes it. */
+/** An engine's listen address, as in Docker's `--host`. */
 export type ListenAddress =
   | { readonly kind: 'unix'; readonly path: string }
-  /** A named pipe of Windows; `path` as Windows writes it. */
+  /** A Windows named pipe, with `path` in Windows notation. */
   | { readonly kind: 'npipe'; readonly path: string }
   | { readonly kind: 'tcp'; readonly host: string; readonly port: number };
 
 const loopback = /^(localhost|127(\.\d{1,3}){3}|::1|\[::1\])$/;
 
-/** Bytes that the kernel keeps of a socket's path; it would make a longer one under a shorter name. */
+/** The maximum length of a unix socket's path, in bytes. The kernel would truncate a longer one. */
 export const longestSocketPath = process.platform === 'darwin' ? 103 : 107;
 
-/** Throws for a path that no socket can have. */
+/** Throws if a socket's path is too long. */
 export function checkSocketPath(path: string): void {
   const bytes = Buffer.byteLength(path);
   if (bytes > longestSocketPath)
@@ -20,8 +20,8 @@ export function checkSocketPath(path: string): void {
 }
 
 /**
- * Reads `unix:///path`, `npipe:////./pipe/NAME` or `tcp://127.0.0.1:PORT`, also as `127.0.0.1:PORT` and `tcp://:PORT`. Throws a plain Error for what is none, and for TCP addresses that
- * other machines could reach: the simulated engine has no access control.
+ * Parses `unix:///path`, `npipe:////./pipe/NAME`, `tcp://127.0.0.1:PORT`, `127.0.0.1:PORT` or `tcp://:PORT`. Throws a
+ * plain Error for anything else, including non-loopback addresses, because the simulated engine has no access control.
  */
 export function parseListenAddress(text: string): ListenAddress {
   if (text.startsWith('npipe://')) {
@@ -47,7 +47,7 @@ export function parseListenAddress(text: string): ListenAddress {
   return { kind: 'tcp', host: host.replace(/^\[|\]$/g, ''), port };
 }
 
-/** The address as clients write it, with the port that was really taken. */
+/** Formats a listen address as clients write it. */
 export function formatListenAddress(address: ListenAddress): string {
   if (address.kind === 'unix') return `unix://${address.path}`;
   if (address.kind === 'npipe') return `npipe://${address.path.replaceAll('\\', '/')}`;

@@ -37,7 +37,7 @@ async function listenUnix(): Promise<void> {
   });
 }
 
-/** Sends bytes and gives all that comes back until the line is closed, or has been still for a moment. */
+/** Sends bytes and returns everything received until the connection closes or falls idle. */
 function exchange(
   bytes: string | Uint8Array,
   to: net.NetConnectOpts = { path: socketPath() },

@@ -18,13 +18,13 @@ import { foreignWhy } from './web-guard';
 import { isWebSocket, turnWebSocket } from './web-socket';
 import { wholeBody } from './whole-body';
 
-/** Answers requests: the door of one node. Rejects with EngineUnreachable while the node is off. */
+/** Handles the requests to one node. Rejects with EngineUnreachable while the node is off. */
 export type RequestHandler = (request: EngineRequest) => Promise<EngineResponse>;
 
 export interface HttpListener {
-  /** As `unix:///path` or `tcp://127.0.0.1:PORT`, with the port that was taken. */
+  /** The bound address, as `unix:///path` or `tcp://127.0.0.1:PORT`. */
   readonly address: string;
-  /** Ends all connections; a socket's file is removed. */
+  /** Closes all connections and removes the socket file, if any. */
   close(): Promise<void>;
 }
 
@@ -34,20 +34,20 @@ const tooLarge: EngineResponse = {
   headers: jsonType,
   json: { message: 'http: request body too large' },
 };
-/** Longest head of a request, in bytes. */
+/** The maximum size of a request's headers, in bytes. */
 const largestHead = 64 * 1024;
 
-/** Milliseconds between the head of a raw line and what follows. */
+/** The delay, in milliseconds, between a hijacked response's headers and its stream. */
 const headStart = 20;
 
-/** Milliseconds that a client has to finish a body that was refused. */
+/** The milliseconds that a client gets to finish sending a refused body. */
 const patience = 1_000;
 
 class TooLarge extends Error {}
-/** The host has no room for a body. */
+/** Thrown when the host has no space for a request body. */
 class NoRoom extends Error {}
 
-/** Listens with the Engine API on a unix socket (mode 0600) or a loopback port. Throws when the place is taken. */
+/** Serves the Engine API on a unix socket (mode 0600) or a loopback port. Throws if the address is in use. */
 export async function listenHttp(address: ListenAddress, handle: RequestHandler): Promise<HttpListener> {
   const server = http.createServer({ keepAlive: true, insecureHTTPParser: false, maxHeaderSize: largestHead });
   const guarded = address.kind === 'tcp';
@@ -57,7 +57,7 @@ export async function listenHttp(address: ListenAddress, handle: RequestHandler)
   server.requestTimeout = 0;
   server.on('connection', (socket) => {
     sockets.add(socket);
-    // Whoever breaks off, at whatever moment and after whatever answer, harms nobody else.
+    // Ignore socket errors, so that a client's disconnect never affects other clients.
     socket.on('error', () => {});
     socket.on('close', () => sockets.delete(socket));
   });
@@ -101,7 +101,7 @@ async function listen(server: http.Server, address: ListenAddress): Promise<List
     if (address.kind === 'tcp') server.listen(address.port, address.host, ready);
     else if (address.kind === 'npipe') server.listen(address.path, ready);
     else {
-      // Nobody else may connect, not even for the moment before a chmod.
+      // Set the umask, so that no other user can connect in the moment before the chmod.
       const mask = process.umask(0o177);
       try {
         server.listen(address.path, ready);
@@ -115,9 +115,9 @@ async function listen(server: http.Server, address: ListenAddress): Promise<List
   return { ...address, port: (server.address() as net.AddressInfo).port };
 }
 
-/** Removes the file of a socket that nobody listens on any more; a living one stays and makes the caller fail. */
+/** Removes a socket file that has no listener. Throws if the socket is still in use. */
 async function removeStaleSocket(path: string): Promise<void> {
-  // Node calls this a lack of permission.
+  // Node would report a missing folder as a permission error.
   if (!fs.existsSync(dirname(path))) {
     throw new Error(`unix://${path}: the folder ${dirname(path)} doesn't exist; create it, or name another socket`);
   }
@@ -139,14 +139,14 @@ function jsonError(status: number, message: string): EngineResponse {
   return { status, headers: jsonType, json: { message } };
 }
 
-/** How large a request's body may be. */
+/** Returns the maximum size of a request's body. */
 function limitOf(request: http.IncomingMessage): number {
   const { method, url = '' } = request;
   const archive = method === 'PUT' ? /\/archive(\?|$)/ : /\/(?:build|images\/load)(\?|$)|\/images\/create\?.*fromSrc=/;
   return archive.test(url) ? longestArchive : longestInMemory;
 }
 
-/** Rejects with TooLarge as soon as it is known; the rest is read and forgotten. */
+/** Reads a request's body. Rejects with TooLarge as early as possible, and discards the rest. */
 function readBody(request: http.IncomingMessage): Promise<Uint8Array | FarBytes> {
   const limit = limitOf(request);
   if (Number(request.headers['content-length'] ?? 0) > limit) return Promise.reject(new TooLarge());
@@ -216,7 +216,8 @@ async function answerRequest(
 }
 
 /**
- * Says no. A client that is still sending would lose the answer if the line closed at once, so it gets a moment to finish.
+ * Sends an error response, and gives the client a moment to finish sending. Closing at once would make it lose the
+ * response.
  */
 function refuse(answer: EngineResponse, request: http.IncomingMessage, response: http.ServerResponse): void {
   const body = wholeBody(answer)!;
@@ -232,7 +233,7 @@ function refuse(answer: EngineResponse, request: http.IncomingMessage, response:
   request.once('close', end);
 }
 
-/** The engine is off, or the client went away while it was speaking. */
+/** Returns true if the engine is off or the client disconnected while sending. */
 function isLost(error: unknown): boolean {
   return error instanceof EngineUnreachable || (error as NodeJS.ErrnoException).code === 'ECONNRESET';
 }
@@ -254,12 +255,12 @@ function send(answer: EngineResponse, response: http.ServerResponse): void {
   response.end(body);
 }
 
-/** Whether a request without `Upgrade` may turn its line raw, for both to speak on (API-60, API-62). */
+/** Returns true if a request without `Upgrade` may hijack its connection in both directions (API-60, API-62). */
 function maySpeakOn({ method, url = '' }: http.IncomingMessage): boolean {
   return method === 'POST' && /\/(?:containers\/[^/]+\/attach|exec\/[^/]+\/start)(?:\?|$)/.test(url);
 }
 
-/** A hijack that was asked for without `Upgrade`: 200, then raw bytes (API-60). */
+/** Hijacks a connection without `Upgrade`: sends status 200, then raw bytes (API-60). */
 function hijackPlain(answer: EngineResponse, response: http.ServerResponse, input: RawInput | undefined): void {
   const socket = response.socket;
   if (!socket) return;
@@ -268,7 +269,7 @@ function hijackPlain(answer: EngineResponse, response: http.ServerResponse, inpu
   socket.on('data', () => {});
   socket.removeAllListeners('data');
   socket.pause();
-  // The end of the input doesn't end the answer.
+  // The end of the client's input must not end the response.
   socket.removeAllListeners('end');
   input?.open(socket);
   const status = answer.status === 101 ? 200 : answer.status;
@@ -286,7 +287,7 @@ function writeHead(
   socket.write(`HTTP/1.1 ${status} ${reason}\r\n${lines.join('')}\r\n`);
 }
 
-/** A request with `Upgrade: tcp`: the body comes first if there is one, then the line turns raw both ways. */
+/** Handles a request with `Upgrade: tcp`: reads its body, if any, then makes the connection raw in both directions. */
 async function answerUpgrade(
   request: http.IncomingMessage,
   socket: net.Socket,
@@ -298,7 +299,7 @@ async function answerUpgrade(
   socket.on('close', () => gone.abort());
   socket.on('error', () => socket.destroy());
   try {
-    // From version 26 on, Node reads the body of an upgrade as that of any request. Earlier ones leave it on the socket.
+    // Since version 26, Node reads an upgrade's body like any other. Earlier versions leave it on the socket.
     const { body, rest } =
       request.complete && request.readableLength === 0
         ? await bodyFromSocket(request, socket, head)
@@ -326,7 +327,8 @@ async function answerUpgrade(
     const builder = profile === undefined ? undefined : await buildKit();
     const reason = answer.status === 101 ? 'UPGRADED' : (http.STATUS_CODES[answer.status] ?? '');
     writeHead(socket, answer.status, reason, headers);
-    // Clients that read the head with a buffer would lose what comes along with it: real processes take longer to begin.
+    // Delay the stream, as a real process would: a client that buffers the headers would lose bytes that arrive with
+    // them.
     setTimeout(() => {
       answer.stream?.(rawSink(socket));
       builder?.take(request, socket, rest, profile as ProfileName);
@@ -341,7 +343,7 @@ async function answerUpgrade(
   }
 }
 
-/** A plain answer to a request that wished to upgrade, as a refusal. */
+/** Sends an ordinary response, such as an error, directly over the socket of an upgrade request. */
 function sendOverSocket(answer: EngineResponse, socket: net.Socket): void {
   const body = wholeBody(answer) ?? Buffer.alloc(0);
   const reason = http.STATUS_CODES[answer.status] ?? '';

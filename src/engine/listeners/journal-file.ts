@@ -1,7 +1,7 @@
 import * as fs from 'node:fs/promises';
 import * as path from 'node:path';
 
-/** Lines of a journal file that were wholly written; undefined when there is none. */
+/** Returns the complete lines of a journal file, or undefined if there are none. */
 export async function readJournalFile(file: string): Promise<readonly string[] | undefined> {
   let text: string;
   try {
@@ -11,12 +11,12 @@ export async function readJournalFile(file: string): Promise<readonly string[] |
     throw error;
   }
   const lines = text.split('\n');
-  // After the last newline stands nothing, or a line that the death of its writer cut off: it was never answered.
+  // The text after the last newline is empty, or a line that a crash cut off before it was acknowledged.
   lines.pop();
   return lines.length > 0 ? lines : undefined;
 }
 
-/** Keeps a copy of a damaged journal beside it, and returns its name. */
+/** Saves a copy of a damaged journal beside it, and returns the copy's name. */
 export async function setAside(file: string): Promise<string> {
   for (let n = 1; ; n++) {
     const name = file.replace(/(\.[^.]*)?$/, `.damaged-${n}$1`);

@@ -1,8 +1,8 @@
-/** Members as JSON, each behind a comma. */
+/** Caches each list element's JSON, with a leading comma. */
 const texts = new WeakMap<object, Buffer>();
 const end = Buffer.from(']\n');
 
-/** A list as JSON, whose members never change: each is made into text once, however often it is sent. */
+/** Serializes a list of immutable objects as JSON. Each object is serialized once, however often it is sent. */
 export function lastingList(members: readonly object[]): Buffer {
   if (members.length === 0) return Buffer.from('[]\n');
   const parts = members.map((member) => {

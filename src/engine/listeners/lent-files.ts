@@ -8,7 +8,7 @@ import { MemoryPast } from '../past/memory-past';
 import { BlobFiles, digestOf } from './blob-files';
 import { PastFiles } from './past-files';
 
-/** What lies beside a journal that another program keeps: it is read, and nothing is written there. */
+/** A read-only sink for the blobs and past beside a journal that another process owns. */
 export class LentFiles implements JournalSink {
   readonly blobs: Blobs;
   readonly past: LentPast;
@@ -38,7 +38,7 @@ class LentBlobs extends MemoryBlobs {
   }
 }
 
-/** The past as the other program knows it, and what was seen here since. */
+/** Combines the owning process's past with the events seen here since. */
 class LentPast implements KeptPast {
   readonly #files: PastFiles;
   #own = new MemoryPast();

@@ -17,11 +17,11 @@ beforeEach(async () => {
 });
 afterEach(() => fs.rm(folder, { recursive: true, force: true }));
 
-/** A new process number space, as another container has it, with the folder in common. */
+/** The `unshare` flags for a new PID namespace that shares the folder, like another container. */
 const elsewhere = ['--user', '--map-root-user', '--pid', '--fork', '--mount-proc', '--kill-child'];
 const hasNamespaces = spawnSync('unshare', [...elsewhere, 'true']).status === 0;
 
-/** A process that takes the lock and keeps it; resolves when it has it. */
+/** Starts a process that takes the lock and keeps it. Resolves once the lock is held. */
 async function holder(command: string, args: readonly string[] = []) {
   const program = path.join(folder, 'holder.cjs');
   await esbuild.build({
@@ -72,7 +72,7 @@ describe('the lock', () => {
     'a holder in another container keeps it, and loses it by its silence (needs the right to make namespaces)',
     async () => {
       const child = await holder('unshare', [...elsewhere, process.execPath]);
-      // There it has the number 2 or so, which names another process or none here.
+      // In its namespace the holder has a low PID, which here means another process or none.
       const { pid } = JSON.parse(await fs.readFile(file, 'utf8'));
       expect(pid).toBeLessThan(10);
       expect(await lock(file, 1)).toBeUndefined();
@@ -114,7 +114,7 @@ describe('the lock', () => {
     const slow = new FileSink(journal, { fence: first.fence });
     await slow.replace(['head']);
     await slow.append('one');
-    // It stands still so long that another machine takes over.
+    // The first owner stalls for so long that another machine takes over.
     await fs.writeFile(file, JSON.stringify({ pid: 1, token: 'theirs', place: 'another machine' }));
     const quick = new FileSink(journal);
     await quick.replace(readJournalFile(journal)!);
@@ -134,6 +134,6 @@ it('folders are made with those around them, or refused where nothing can be mad
   expect((await fs.stat(deep)).isDirectory()).toBe(true);
   await fs.writeFile(file, '');
   expect(() => makeFolder(path.join(file, 'a'))).toThrow(/ENOTDIR|ENOENT/);
-  // Node's own way never comes back from here.
+  // Node's recursive mkdir never returns for this path.
   if (process.platform === 'linux') expect(() => makeFolder('/proc/swarmscope/a')).toThrow('ENOENT');
 });

@@ -6,36 +6,35 @@ import * as path from 'node:path';
 import { makeFolder } from './make-folder';
 import { rename } from './replace-file';
 
-/** How long a lock of a process that is just ending is waited for, as at a window reload. */
+/** The milliseconds to wait for the lock of a process that is exiting, as in a window reload. */
 const PATIENCE = 3_000;
-/** How often a holder shows that it lives, and after what silence it is taken for dead; milliseconds. */
+/** The holder's heartbeat interval, and the silence after which it counts as dead, in milliseconds. */
 const BEAT = 2_000;
 const SILENCE = 5 * BEAT;
-/** The same for locks of releases that say nothing about their place: those beat every 5 seconds. */
+/** The silence limit for locks of old releases, which have no `place` and a heartbeat every 5 seconds. */
 const OLD_SILENCE = 15_000;
 
-/** Tokens of the locks that this process holds. */
+/** The tokens of the locks that this process holds. */
 const held = new Set<string>();
 
-/** Proves who owns something: the lock's file names this token as long as the lock is held. */
+/** A fencing token: the lock file contains it for as long as the lock is held. */
 export interface Fence {
   readonly file: string;
   readonly token: string;
 }
 
-/** A lock that is held: calling it gives the lock back. */
+/** A held lock. Calling it releases the lock. */
 export interface Held {
   (): Promise<void>;
-  /** Whoever writes under this lock checks it after each write, before saying that the write is done. */
+  /** A writer must check this fence after each write, before it acknowledges the write. */
   readonly fence: Fence;
 }
 
 /**
- * Takes a lock file for this process; undefined when another living process keeps it. Holders may be in other containers, on
- * other machines and behind network folders. A holder on this machine is looked up among the processes, so a lock that it left
- * when it was killed is free at once. Any other holder writes to the file every two seconds, and after ten silent
- * seconds by the folder's own clock it has lost the lock: it notices at its next write (`owns`), or at its next beat, when `lost` is
- * called.
+ * Acquires a lock file, or returns undefined if another live process holds it. Holders may be in other containers or
+ * machines, behind network folders. A local holder is checked by its PID, so a killed holder's lock is free at once.
+ * Any other holder writes a heartbeat every two seconds, and loses the lock after ten silent seconds by the folder's
+ * clock. It notices at its next write (`owns`) or heartbeat, which calls `lost`.
  */
 export async function lock(file: string, patience = PATIENCE, lost: () => void = () => {}): Promise<Held | undefined> {
   makeFolder(path.dirname(file));
@@ -53,7 +52,7 @@ export async function lock(file: string, patience = PATIENCE, lost: () => void =
       await takeAway(file, found.text);
       continue;
     }
-    // A holder elsewhere is alive for sure once it has written again.
+    // A remote holder is known to be alive only once it has written again.
     const unsure = life === 'unsure' && patience > 0 && (beat === undefined || beat === found.mtime);
     beat ??= found.mtime;
     if (!unsure && Date.now() >= end) return undefined;
@@ -61,9 +60,10 @@ export async function lock(file: string, patience = PATIENCE, lost: () => void =
   }
 }
 
-/** Whether a lock is still held by whom a fence names. */
+/** Returns true if the lock file still has the fence's token. */
 export async function owns({ file, token }: Fence): Promise<boolean> {
-  // Who takes a dead lock away may move a living one for a moment; one that was deleted comes back with its holder's next beat.
+  // Retry, because removing a stale lock may briefly move a live one, and a deleted lock returns with the next
+  // heartbeat.
   for (const end = Date.now() + 2 * BEAT; ; ) {
     const found = await look(file);
     if (found?.token === token) return true;
@@ -82,14 +82,14 @@ async function create(file: string, own: string): Promise<FileHandle | undefined
     await handle?.datasync();
     return handle;
   } catch (error) {
-    // On a full disk: an empty lock would keep others waiting.
+    // On a full disk, remove the empty lock, which would keep other processes waiting.
     await handle?.close();
     await fs.rm(file, { force: true });
     throw error;
   }
 }
 
-/** Shows that we live as long as the lock is ours. */
+/** Writes heartbeats for as long as this process holds the lock. */
 function keep(first: FileHandle, own: string, fence: Fence, lost: () => void): Held {
   const { file, token } = fence;
   let handle = first;
@@ -115,7 +115,7 @@ function keep(first: FileHandle, own: string, fence: Fence, lost: () => void): H
       }
       return;
     }
-    // A write takes the folder's own clock, and through the handle it never reaches another one's lock.
+    // A write is stamped by the folder's own clock, and through the handle it can't reach another holder's lock.
     await handle.write(own, 0);
     await handle.datasync();
   };
@@ -124,13 +124,13 @@ function keep(first: FileHandle, own: string, fence: Fence, lost: () => void): H
   const release = async (): Promise<void> => {
     if (!held.has(token)) return;
     await end();
-    // Another may have taken it over while this process stood still.
+    // Another process may have taken the lock over while this one was stalled.
     if ((await look(file))?.token === token) await fs.rm(file, { force: true });
   };
   return Object.assign(release, { fence });
 }
 
-/** Takes a dead lock away. If another process was quicker and this is its lock now, the lock goes back. */
+/** Removes a stale lock. If another process has acquired the lock meanwhile, its file is put back. */
 async function takeAway(file: string, dead: string): Promise<void> {
   const aside = `${file}.${randomUUID()}`;
   try {
@@ -148,17 +148,17 @@ interface Found {
   readonly mtime: number;
   readonly pid?: number;
   readonly token?: string;
-  /** When the process began, where the system says it: with its number it names one process for good. */
+  /** The process's start time, where available. With the PID it identifies the process uniquely. */
   readonly started?: string;
-  /** Where process numbers mean the same. */
+  /** Identifies the PID namespace in which `pid` is valid. */
   readonly place?: string;
 }
 
-/** What stands in a lock file; undefined when there is none. */
+/** Reads a lock file. Returns undefined if it doesn't exist. */
 async function look(file: string): Promise<Found | undefined> {
   let handle: FileHandle;
   try {
-    // Opening asks a network folder's server anew.
+    // Opening the file makes a network folder query its server again.
     handle = await fs.open(file, 'r');
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
@@ -191,7 +191,7 @@ async function lifeOf(file: string, found: Found): Promise<'alive' | 'dead' | 'u
   const { pid, started, token } = found;
   const here = found.place !== undefined && found.place === (await place());
   if (pid !== undefined && here) {
-    // A lock of this very process that it does not hold was left by an earlier activation in it.
+    // A lock that names this process but isn't held was left by an earlier activation of the extension.
     if (pid === process.pid && started === (await startOf(pid))) return held.has(token ?? '') ? 'alive' : 'dead';
     const now = await startOf(pid);
     if (started !== undefined) return now === started ? 'alive' : 'dead';
@@ -203,7 +203,7 @@ async function lifeOf(file: string, found: Found): Promise<'alive' | 'dead' | 'u
   return (await clockOf(file)) - found.mtime > silence ? 'dead' : 'unsure';
 }
 
-/** The time by the clock that stamps the files of a folder: on a network it is the server's. */
+/** Returns the time of the clock that stamps a folder's files. For a network folder, that is the server's clock. */
 async function clockOf(file: string): Promise<number> {
   const probe = `${file}.${randomUUID()}`;
   await fs.writeFile(probe, '');
@@ -214,7 +214,7 @@ async function clockOf(file: string): Promise<number> {
   }
 }
 
-/** Names where a process number means the same as here: this boot of this machine, and this container. */
+/** Identifies this PID namespace: this boot of this machine, and this container. */
 async function place(): Promise<string> {
   if (process.platform !== 'linux') {
     const addresses = Object.values(os.networkInterfaces()).flatMap((all) => all?.map(({ mac }) => mac) ?? []);
@@ -228,10 +228,10 @@ async function place(): Promise<string> {
   }
 }
 
-/** Stands for a place that cannot be named: only this process is there. */
+/** A unique fallback for a PID namespace that can't be identified. */
 const randomPlace = randomUUID();
 
-/** When a process began, in the words of Linux; other systems do not say it so cheaply. */
+/** Returns a process's start time from Linux's /proc. Other systems offer no cheap equivalent. */
 async function startOf(pid: number): Promise<string | undefined> {
   try {
     const [boot, stat] = await Promise.all([

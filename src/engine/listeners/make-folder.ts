@@ -1,7 +1,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 
-/** Makes a folder and those around it that are missing. Node's own way (`recursive`) never ends in /proc, where nothing can be made. */
+/**
+ * Creates a folder and its missing parents. Node's `recursive` option never returns in /proc, where nothing can be
+ * created.
+ */
 export function makeFolder(folder: string, mode?: number): void {
   const parent = path.dirname(folder);
   if (parent !== folder && !fs.existsSync(parent)) makeFolder(parent, mode);

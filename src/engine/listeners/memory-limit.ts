@@ -1,6 +1,6 @@
 import { getHeapStatistics } from 'node:v8';
 
-/** Bytes that this thread may take for its objects. */
+/** Returns this thread's heap limit, in bytes. */
 export function memoryLimit(): number {
   return getHeapStatistics().heap_size_limit;
 }

@@ -7,13 +7,13 @@ import { readFrom } from './far-file';
 
 const unused = new FinalizationRegistry((descriptor: number) => fs.close(descriptor, () => {}));
 
-/** A temporary file without a name. The system deletes it after its last reader has gone. */
+/** An unlinked temporary file. The OS frees it after its last reader is gone. */
 export class NamelessFile {
   readonly #open: { readonly descriptor: number };
   readonly #hash = createHash('sha256');
   #length = 0;
 
-  /** Throws when no file can be made. */
+  /** Throws if the file can't be created. */
   constructor() {
     const file = path.join(os.tmpdir(), `swarmscope-${randomUUID()}`);
     this.#open = { descriptor: fs.openSync(file, 'wx+', 0o600) };
@@ -21,7 +21,7 @@ export class NamelessFile {
     fs.rmSync(file, { force: true });
   }
 
-  /** Throws when the disk is full. */
+  /** Appends bytes. Throws if the disk is full. */
   write(bytes: Uint8Array): void {
     for (let at = 0; at < bytes.length; )
       at += fs.writeSync(this.#open.descriptor, bytes, at, bytes.length - at, this.#length + at);
@@ -29,7 +29,7 @@ export class NamelessFile {
     this.#hash.update(bytes);
   }
 
-  /** Ends the file, and gives its bytes. */
+  /** Finishes the file and returns its bytes. */
   end(): FarBytes {
     const open = this.#open;
     const bytes = new FarBytes(this.#length, (from, to, into) => readFrom(open.descriptor, from, to, into));

@@ -5,21 +5,30 @@ import type { InputEntry, JournalEntry, RequestEntry } from '../journal/format';
 import { isInput, isRequest } from '../journal/format';
 import { readJournalFile } from './journal-file';
 
-/** Milliseconds that the note outlives a replay: the work of the last entry may begin a moment after the journal's end. */
+/**
+ * The milliseconds that the marker outlives a replay, since the last entry's work may start just after the journal's
+ * end.
+ */
 const afterwards = 2_000;
 
 export const noteOf = (journal: string): string => `${journal}.opening`;
 
-/** Names an entry without its contents, always with the same length. */
+/** Returns a fixed-length fingerprint of an entry, without its contents. */
 const markOf = (entry: JournalEntry): string => `${entry.t} ${crc32(JSON.stringify(entry))}`.padEnd(32);
 
-/** Whether an entry can start work. Clients ask for sizes and exit codes right after they start a program. */
+/**
+ * Returns true if an entry can start work. Resize and wait requests, which directly follow a program's start, don't
+ * count.
+ */
 const startsWork = (entry: JournalEntry): boolean =>
   isRequest(entry)
     ? !entry.refused && !/\/(?:resize|wait)(?:\?|$)/.test(entry.path)
     : isInput(entry) && entry.input !== undefined;
 
-/** A note beside a journal that names the entry that is being played again. It stays if the program freezes or dies there. */
+/**
+ * A marker file beside a journal that identifies the entry being replayed. It remains if the program freezes or crashes
+ * there.
+ */
 export class Opening {
   readonly #file: string;
   #descriptor: number | undefined;
@@ -30,7 +39,7 @@ export class Opening {
     try {
       if (fs.existsSync(journal)) this.#descriptor = fs.openSync(this.#file, 'w');
     } catch {
-      // A swarm also opens where nothing can be written.
+      // A swarm must also open in a read-only folder.
     }
   }
 
@@ -44,7 +53,7 @@ export class Opening {
     }
   };
 
-  /** The replay has reached its end. */
+  /** Removes the marker after the replay has ended. */
   finish(): void {
     if (this.#hasPlayed) setTimeout(() => this.remove(), afterwards).unref();
     else this.remove();
@@ -58,7 +67,7 @@ export class Opening {
   }
 }
 
-/** The entry at which the last replay of a journal stopped: its name, and the journal without it. */
+/** Finds the entry at which the last replay got stuck. Returns its name, and the journal without it. */
 export async function stoppedAt(journal: string) {
   const mark = await fs.promises.readFile(noteOf(journal), 'utf8').catch(() => '');
   const lines = (mark && (await readJournalFile(journal))) || [];
@@ -66,7 +75,7 @@ export async function stoppedAt(journal: string) {
   const index = lines.findIndex((line) => line.startsWith(start) && markOf(Object(parsed(line))) === mark);
   if (index < 0) return undefined;
   const entry = JSON.parse(lines[index]!) as RequestEntry | InputEntry;
-  // A refused request keeps its number, by which later entries name theirs.
+  // Mark the request as refused rather than deleting it, because later entries refer to requests by number.
   const refused = { status: 500, message: 'left out, because its replay did not finish' };
   return {
     name: isRequest(entry) ? `${entry.method} ${entry.path}` : 'the input of a client',

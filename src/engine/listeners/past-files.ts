@@ -8,39 +8,38 @@ import { textsOf } from '../journal/lines';
 import { FileLines } from './file-lines';
 import { makeFolder } from './make-folder';
 
-/** Most bytes that the past of a swarm takes on the disk; the oldest goes first. */
+/** The maximum disk space for a swarm's past, in bytes. The oldest files are deleted first. */
 const most = 256 * 2 ** 20;
 
-/** Full files of what happened before the last one: so many, but one alone where they are large. */
+/** The limits for the timeline files before the current one. The newest of them is kept whatever its size. */
 const earlier = { files: 4, bytes: 2 ** 26 };
-/** Characters that go to a file in one write. Lines are made in one piece for each, and requests wait for that. */
+/** The number of characters in one file write. Building a chunk blocks requests, so chunks are small. */
 const chunk = 2 ** 16;
 
-/** One run of a program with a swarm: what it began with, and the entries since. */
+/** The archive file of one run of the program: its starting point and its entries. */
 export interface Part {
   readonly number: number;
-  /** The behaviour of that program. */
+  /** The behaviour mark of the program that wrote the file. */
   readonly behaviour: string;
   readonly file: string;
   readonly size: number;
 }
 
 /**
- * What a journal held before a stored state took its place, as files beside it: `<journal>.past/<number>-<behaviour>.jsonl`. It is needed
- * only for looking back, and can be deleted at any time. Each file is a journal of its own: it begins with what a program began with, and has
- * the entries until that program ended.
+ * Archives the journal contents that states have replaced, as `<journal>.past/<number>-<behaviour>.jsonl`. Only the
+ * timeline needs these files, so they can be deleted at any time. Each is a complete journal of one run of the program.
  */
 export class PastFiles implements KeptPast {
   readonly folder: string;
   readonly enough = 2 ** 24;
-  /** The file of what happened that is written now. */
+  /** The timeline file that is currently written. */
   #seen: string | undefined;
 
   constructor(journal: string) {
     this.folder = `${path.resolve(journal)}.past`;
   }
 
-  /** Oldest first. */
+  /** Lists the archive files, oldest first. */
   async list(): Promise<Part[]> {
     const names = await fs.readdir(this.folder).catch(() => []);
     const parts = await Promise.all(
@@ -59,7 +58,7 @@ export class PastFiles implements KeptPast {
     return parts.reverse().map((part) => ({ behaviour: part.behaviour, lines: new FileLines(part.file) }));
   }
 
-  /** Keeps a text as the newest part, and gives its file. */
+  /** Stores a text as the newest archive file, and returns its path. */
   async begin(text: string): Promise<string> {
     const file = this.#file(((await this.list()).at(-1)?.number ?? 0) + 1);
     makeFolder(this.folder);
@@ -67,7 +66,10 @@ export class PastFiles implements KeptPast {
     return file;
   }
 
-  /** Keeps a journal's content as the newest part, and gives its file. That takes no room where the disk knows links. */
+  /**
+   * Archives a journal as the newest file, and returns its path. Where possible it uses a hard link, which takes no
+   * space.
+   */
   async add(journal: string): Promise<string> {
     const parts = await this.list();
     const last = parts.at(-1);
@@ -79,7 +81,7 @@ export class PastFiles implements KeptPast {
     return file;
   }
 
-  /** Adds to a part what a journal file has between two places. */
+  /** Appends a byte range of the journal to an archive file. */
   async extend(file: string, journal: string, from: number, to: number): Promise<void> {
     if (to <= from) return;
     const source = await fs.open(journal, 'r');
@@ -138,13 +140,13 @@ export class PastFiles implements KeptPast {
     await fs.rm(part.file, { force: true });
   }
 
-  /** Forgets all. */
+  /** Deletes the whole past. */
   async clear(): Promise<void> {
     this.#seen = undefined;
     await fs.rm(this.folder, { recursive: true, force: true });
   }
 
-  /** The newest part stays whole, for it is still being written. */
+  /** Deletes the oldest files above the size limit, but never the newest, which is still being written. */
   async #trim(): Promise<void> {
     const [newest, ...others] = (await this.list()).reverse();
     let size = newest?.size ?? 0;

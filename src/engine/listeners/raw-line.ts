@@ -1,10 +1,10 @@
 import type { Duplex, Writable } from 'node:stream';
 import type { StreamSink } from '../http';
 
-/** Bytes that wait for a client that does not read; then its line is cut. */
+/** The bytes that may be buffered for a client that doesn't read, before its connection is closed. */
 export const mostWaiting = 16 * 1024 * 1024;
 
-/** What is said to the client on a raw line. */
+/** Returns a sink that writes to the client of a raw connection. */
 export function rawSink(line: Writable): StreamSink {
   return {
     write: (chunk) => {
@@ -20,14 +20,14 @@ export function rawSink(line: Writable): StreamSink {
   };
 }
 
-/** The client's bytes on a raw line. They are read once the line is raw and somebody listens. */
+/** A client's input on a raw connection. Reading starts once the connection is raw and has a listener. */
 export class RawInput {
   readonly #data: ((chunk: Uint8Array) => void)[] = [];
   readonly #end: (() => void)[] = [];
   #socket: Duplex | undefined;
   #rest: Buffer = Buffer.alloc(0);
 
-  /** The line has turned raw; `rest` was read of it already. */
+  /** Attaches the socket once it is raw. `rest` holds the bytes that were already read from it. */
   open(socket: Duplex, rest: Buffer = Buffer.alloc(0)): void {
     this.#socket = socket;
     this.#rest = rest;

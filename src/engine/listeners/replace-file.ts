@@ -5,7 +5,7 @@ import { setTimeout } from 'node:timers/promises';
 /** Windows refuses a rename with these codes while a reader or a virus scanner has either file open. */
 const busy = new Set(['EPERM', 'EACCES', 'EBUSY']);
 
-/** Renames a file, also over another one. On Windows it tries again for five seconds. */
+/** Renames a file, replacing any existing one. On Windows it retries for five seconds. */
 export async function rename(from: string, to: string, platform = process.platform): Promise<void> {
   for (let pause = 10; ; pause *= 2) {
     try {
@@ -17,10 +17,13 @@ export async function rename(from: string, to: string, platform = process.platfo
   }
 }
 
-/** The file that a symbolic link leads to, which needn't exist yet; any other path as it is. A rename would replace the link. */
+/**
+ * Resolves a symbolic link, whose target need not exist, because a rename would replace the link itself. Other paths
+ * are returned unchanged.
+ */
 export function linkTarget(file: string): string {
   let target = file;
-  // Links may form a circle: opening the file reports that.
+  // Links may form a loop, which opening the file then reports.
   for (let hops = 0; hops < 40; hops++) {
     try {
       const next = fs.readlinkSync(target);

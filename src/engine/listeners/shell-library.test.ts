@@ -19,7 +19,7 @@ it('the shell library, compiled by another thread, is there before the first scr
   await loadShellLibrary(file);
   clearImmediate(next);
   fs.rmSync(folder, { recursive: true });
-  // Others had their turns meanwhile.
+  // Loading must have yielded to the event loop.
   expect(turns).toBeGreaterThan(3);
   expect(parseShell('echo a | sort')).toBeDefined();
 });

@@ -11,16 +11,17 @@ import { provideShellLibrary, readyShellLibrary } from '../../unix/library/libra
 
 const libraryFile = path.join(__dirname, 'just-bash.js.gz');
 
-/** Says where a program of Node finds the shell library: a file beside it, which is loaded with the first script. */
+/** Registers the shell library for Node: a file beside the program, loaded with the first script. */
 export function useShellLibrary(): void {
   provideShellLibrary(loadShellFactory);
 }
 
 export function loadShellFactory(): LibraryFactory {
-  // Bundles that were not made by build.mjs have it inside.
+  // Bundles that weren't built by build.mjs contain the library.
   if (!existsSync(libraryFile)) return require('../../../node_modules/.cache/swarmscope/just-bash.cjs');
   try {
-    return withInterpreters(require('./just-bash.js')); // The program knows packed modules, and keeps V8's code of them.
+    // The program can require gzipped modules, with V8's code cache.
+    return withInterpreters(require('./just-bash.js'));
   } catch (error) {
     if ((error as { code?: string }).code !== 'MODULE_NOT_FOUND') throw error;
     return factoryOf(new Script(sourceOf(gunzipSync(readFileSync(libraryFile))), { filename: libraryFile }));
@@ -35,20 +36,20 @@ function factoryOf(script: Script): LibraryFactory {
   return withInterpreters(module.exports);
 }
 
-/** Few swarms need them. */
+/** Adds the interpreters lazily, since few swarms need them. */
 const withInterpreters = (factory: LibraryFactory): LibraryFactory =>
   Object.assign(factory, {
     interpreters: () => gunzipSync(readFileSync(path.join(__dirname, 'interpreters.js.gz'))).toString('utf8'),
   });
 
 /**
- * Loads the shell library before the first script, so that the first script finds it there. What takes long, to compile it,
- * is done by another thread; the rest are short steps.
+ * Preloads the shell library before the first script. A worker thread does the slow compilation, and the rest runs in
+ * short steps.
  */
 export async function loadShellLibrary(file = libraryFile): Promise<void> {
   useShellLibrary();
   const packed = await readFile(file).catch(() => undefined);
-  // Where it is no file of its own, it is loaded with the first script.
+  // If the library isn't a separate file, it is loaded with the first script.
   if (packed === undefined) return;
   const source = sourceOf(await promisify(gunzip)(packed));
   const script = new Script(source, { filename: file, cachedData: await compiled(source) });
@@ -58,7 +59,7 @@ export async function loadShellLibrary(file = libraryFile): Promise<void> {
   for (const _ of readyShellLibrary()) await setImmediate();
 }
 
-/** What V8 makes of a script, made by another thread. */
+/** Compiles a script in a worker thread, and returns V8's code cache. */
 function compiled(source: string): Promise<Buffer> {
   const program = `
     const { parentPort, workerData } = require('node:worker_threads');

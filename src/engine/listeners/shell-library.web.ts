@@ -1,3 +1,3 @@
-/** In a browser the extension has provided the library before it opens a swarm. */
+/** Does nothing: in a browser, the extension provides the library before it opens a swarm. */
 export const useShellLibrary = (): void => {};
 export const loadShellLibrary = async (): Promise<void> => {};

@@ -2,7 +2,7 @@ import type { FarBytes } from '../../formats/far-bytes';
 import { longestInMemory } from '../../formats/far-bytes';
 import { NamelessFile } from './nameless-file';
 
-/** Collects bytes: a few in memory, many in a temporary file. */
+/** Collects bytes in memory, and moves them to a temporary file when they grow large. */
 export class Spool {
   readonly #chunks: Uint8Array[] = [];
   #file: NamelessFile | undefined;
@@ -12,7 +12,7 @@ export class Spool {
     return this.#length;
   }
 
-  /** Throws when the host has no room. */
+  /** Appends bytes. Throws if the host has no space. */
   write(chunk: Uint8Array): void {
     this.#length += chunk.length;
     this.#chunks.push(chunk);

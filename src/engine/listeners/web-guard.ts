@@ -5,15 +5,15 @@ const loopback = /^((?:[\w-]+\.)*localhost|127(\.\d{1,3}){3}|\[::1\])(:\d+)?$/i;
 const refusedPage = 'requests of web pages are refused';
 
 /**
- * Why a request that came by TCP is refused: it is a web page's, or it asks a name that somebody pointed at this machine.
- * Undefined for those of programs. Browsers tell where a page is from, and programs have no reason to.
+ * Returns the reason to refuse a TCP request that comes from a web page or names a foreign host (DNS rebinding), or
+ * else undefined. Browsers send a page's origin, while programs have no reason to.
  */
 export function foreignWhy(headers: IncomingHttpHeaders): string | undefined {
-  // Some clients say that they come from the engine itself, which has no pages.
+  // Some clients send the engine itself as their origin. That is safe, because it serves no pages.
   if (headers.origin !== undefined && headers.origin !== `http://${headers.host}`) return refusedPage;
   const site = headers['sec-fetch-site'];
   if (site !== undefined && site !== 'none') return refusedPage;
-  // Docker's client names no host when it asks for BuildKit. A browser always names one, and can't ask for this protocol.
+  // Docker's client sends no host when it requests BuildKit. A browser always sends one, and can't request h2c.
   if (!headers.host && headers.upgrade === 'h2c') return undefined;
   if (!loopback.test(headers.host ?? '')) return `the host ${JSON.stringify(headers.host ?? '')} is not this machine`;
   return undefined;

@@ -11,7 +11,10 @@ export function isWebSocket({ headers }: http.IncomingMessage): boolean {
   return headers.upgrade?.toLowerCase() === 'websocket';
 }
 
-/** Makes a WebSocket of a line that was to turn raw: each write is a message, and each message is input. `head`: what was read of the line already. */
+/**
+ * Upgrades a hijacked connection to a WebSocket: each write is a message, and each message is input. `head` holds the
+ * bytes that were already read.
+ */
 export function turnWebSocket(
   request: http.IncomingMessage,
   socket: Duplex,
@@ -21,7 +24,7 @@ export function turnWebSocket(
 ): void {
   server.handleUpgrade(request, socket, head, (client) => {
     const line = createWebSocketStream(client);
-    // Whoever breaks the protocol is cut off.
+    // Disconnect a client that violates the protocol.
     line.on('error', () => line.destroy());
     input.open(line);
     answer.stream?.(rawSink(line));

@@ -2,7 +2,7 @@ import { allOf } from '../../formats/far-bytes';
 import type { EngineResponse } from '../http';
 import { lastingList } from './lasting-json';
 
-/** Bytes of an answer that is sent at once; JSON ends in a newline, as Go's encoder writes it. */
+/** Returns the bytes of a non-streaming response. JSON ends in a newline, as with Go's encoder. */
 export function wholeBody(answer: EngineResponse): Buffer | undefined {
   if (answer.lasting && Array.isArray(answer.json)) return lastingList(answer.json);
   if (answer.json !== undefined) return Buffer.from(`${JSON.stringify(answer.json)}\n`);

@@ -16,13 +16,13 @@ const kinds: Readonly<Record<string, LabEventObject['kind']>> = {
   volumes: 'volume',
   faults: 'fault',
 };
-/** What may stand where an object's name or ID stands otherwise. */
+/** The path segments that can take the place of an object's name or ID. */
 const verbs = new Set(['create', 'prune']);
-/** Questions, and what a terminal does by itself. */
+/** Matches minor requests: queries, and those that a terminal sends by itself. */
 const small =
   /^PATCH \/lab\/docker$|^POST \/(lab\/(dns|http)|(containers|exec)\/\{id\}\/(resize|wait|attach)|containers\/\{id\}\/exec|images\/create|auth)$/;
 
-/** What a request was about: its route, and the object by the name that it has before the request is handled. */
+/** Describes a request for the timeline: its route, and its object under the name that it had before the request. */
 export function aboutRequest(cluster: Cluster, entry: RequestEntry): Pick<LabEvent, 'action' | 'object' | 'detail'> {
   const { path } = splitPath(entry.path);
   const parts = path.split('/').slice(1);
@@ -36,7 +36,7 @@ export function aboutRequest(cluster: Cluster, entry: RequestEntry): Pick<LabEve
   return { action, ...(object && { object }), ...(small.test(action) && { detail: true }) };
 }
 
-/** The object that a request wants to make. */
+/** Returns the object that a request creates. */
 function made(kind: LabEventObject['kind'], entry: RequestEntry): LabEventObject | undefined {
   const body = (entry.body ?? parse(entry.text)) as Readonly<Record<string, unknown>> | null | undefined;
   const query = new URLSearchParams(splitPath(entry.path).query);

@@ -9,12 +9,12 @@ import { originOf } from '../journal/origin';
 import { beginningOf, EntryReader, readHead } from '../journal/read';
 import type { BlobReader } from '../state/state';
 
-/** What a program did with a swarm from opening it on: the beginning, and a line for each entry after the head. */
+/** The journal of one run of the program: its origin, the header line, and one line per entry. */
 export interface Chapter {
   readonly header: JournalHeader;
   readonly origin: Origin;
   readonly lines: readonly string[];
-  /** From here on a later chapter has it. */
+  /** The time from which a later chapter takes over. */
   readonly until: Micros;
 }
 
@@ -22,7 +22,9 @@ const elsewhere =
   'another release of Swarmscope recorded this moment: of it, only nodes, services, tasks and the networks of the swarm can be shown';
 const gone = 'what is needed to go back so far was deleted: only the newest part of the history is kept';
 
-/** The chapter that has an earlier moment. `kept` begins with the newest. Gives the reason when no chapter can show it. */
+/**
+ * Returns the chapter that covers an earlier time, or the reason why none can show it. `kept` is ordered newest first.
+ */
 export async function chapterAt(t: Micros, kept: readonly KeptChapter[], blobs: BlobReader): Promise<Chapter | string> {
   let until = Number.POSITIVE_INFINITY;
   for (const { behaviour: writer, lines } of kept) {
@@ -33,14 +35,14 @@ export async function chapterAt(t: Micros, kept: readonly KeptChapter[], blobs: 
       until = Math.min(until, begin);
       continue;
     }
-    // Only the code that wrote it comes to the same again.
+    // Only the build that wrote a chapter replays it identically.
     if (writer !== behaviour || header.swarmscope !== journalVersion) return elsewhere;
     return { header, origin: originOf(header, lines, blobs), lines: await entriesOf(header, lines), until };
   }
   return gone;
 }
 
-/** The head of a chapter; undefined where it is damaged, or a later release wrote it. */
+/** Returns a chapter's header, or undefined if it is damaged or from a later release. */
 async function headOf(lines: Lines): Promise<JournalHeader | undefined> {
   const [first, second] = await beginningOf(lines);
   try {

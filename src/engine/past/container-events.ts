@@ -1,10 +1,13 @@
 import type { Cluster } from '../cluster';
 import type { About } from './happening';
 
-/** What is told of a container. */
+/** A timeline event of a container. */
 export type ContainerEvent = About & { readonly action: string; readonly text: string | undefined };
 
-/** Tells of the containers of a node that are no tasks. Gives what ends it; undefined when there is no such node. */
+/**
+ * Subscribes to the events of a node's containers that aren't tasks. Returns the unsubscribe function, or undefined for
+ * an unknown node.
+ */
 export function listenToContainers(
   cluster: Cluster,
   node: string,

@@ -8,7 +8,7 @@ import type { Swarm } from '../swarm';
 import type { Place } from './moment';
 import { StoreLog } from './store-log';
 
-/** Whether the store has all that a path asks for: nodes, services, tasks, and the list of the swarm's own networks. */
+/** Returns true if the store alone can answer a path: nodes, services, tasks, or the list of swarm-scoped networks. */
 function isKnown(asked: string): boolean {
   const { path, query } = splitPath(asked);
   if (path !== '/networks') return /^\/(nodes|services|tasks)(\/[^/]+)?$/.test(path);
@@ -16,15 +16,15 @@ function isKnown(asked: string): boolean {
 }
 
 /**
- * Lists of nodes, services and tasks of any moment, at once: by the door's own routes, from what the store had there. Who
- * leads the managers is told as it is where the history was read to; so a glance is always followed by a look.
+ * Answers lists of nodes, services and tasks for any moment without a replay, by running the normal routes on the
+ * store's recorded state. The managers' raft status is the latest known one, so clients follow up with a full read.
  */
 export class Glance {
   #cluster: Cluster;
   readonly #door: Door;
   readonly #entries: () => number;
   readonly #noted: () => void;
-  /** The one swarm that there was; with several, nothing can be told at once. */
+  /** The cluster's only swarm. If it had several, no list can be answered without a replay. */
   #swarm: Swarm | undefined;
   #log: StoreLog | undefined;
   #several = false;
@@ -38,7 +38,7 @@ export class Glance {
     this.meet();
   }
 
-  /** Looks for a swarm that came to be. */
+  /** Starts logging the store of a newly created swarm. */
   meet(): void {
     for (const { membership } of this.#cluster.engines) {
       if (!membership || membership.swarm === this.#swarm) continue;
@@ -49,12 +49,12 @@ export class Glance {
     }
   }
 
-  /** Has what was written down of the store; nothing where there were several. */
+  /** Adopts a store log that was read from disk. It is undefined if there were several swarms. */
   recall(log: StoreLog | undefined): void {
     this.#log = log;
   }
 
-  /** Forgets what came after a place, and goes on with another cluster that stands there. */
+  /** Discards everything after a position, and continues with another cluster that is at that position. */
   goOn(cluster: Cluster, place: Place): void {
     this.#cluster = cluster;
     const swarm = cluster.engines.find(({ membership }) => membership)?.membership?.swarm;
@@ -65,19 +65,19 @@ export class Glance {
     this.meet();
   }
 
-  /** How many changes of the store are remembered. */
+  /** The number of recorded store changes. */
   get count(): number {
     return this.#log?.count ?? 0;
   }
 
-  /** Looks no more. */
+  /** Stops recording. */
   stop(): void {
     this.#log?.stop();
   }
 
   /**
-   * The answer of a node's engine at a place; undefined where it takes a cluster that stands there. `rest` is awaited now and
-   * then: large clusters have many objects.
+   * Returns an engine's response at a position, or undefined if that needs a replica. `rest` is awaited periodically,
+   * since large clusters have many objects.
    */
   async answer(
     place: Place,

@@ -4,7 +4,7 @@ import { timestamp } from '../../sim';
 import { writeMoment } from './moment';
 import type { Life, Step } from './task-lives';
 
-/** What an event is about, where that is no task. */
+/** The subject of an event that isn't about a task. */
 export interface About {
   readonly kind: LabEvent['kind'];
   readonly by?: string;
@@ -12,12 +12,12 @@ export interface About {
   readonly detail?: boolean;
 }
 
-/** An event as it is remembered. Most are states of tasks: all that those have in common is with the task's life. */
+/** A recorded timeline event. Most are task states, whose shared fields are stored once, in the task's history. */
 export interface Happening extends Step {
   readonly id: number;
   readonly entries: number;
   readonly of: Life | About;
-  /** Why a task has to stop. */
+  /** The reason why a task has to stop. */
   readonly cause: LabCause | undefined;
   text: string | undefined;
   refused: number | undefined;
@@ -25,22 +25,22 @@ export interface Happening extends Step {
 
 const isLife = (of: Life | About): of is Life => 'states' in of;
 
-/** Whether somebody asked for it. */
+/** Returns true if an event is a client's request. */
 export const isRequest = ({ of }: Happening): boolean => !isLife(of) && of.kind === 'request';
 
-/** Whether it is a step on the way: for a task all between its beginning, its running and its end. */
+/** Returns true for a minor event, such as a task state other than the first, running, stopping or a final one. */
 export function isDetail(one: Happening): boolean {
   const { of, action } = one;
   if (!isLife(of)) return of.detail ?? false;
   return action !== 'running' && action !== 'stopping' && !isTerminal(action as TaskState) && of.states[0] !== one;
 }
 
-/** Whether it happened to the object with an ID, or to a task of that service. */
+/** Returns true if an event concerns the object with an ID, or a task of that service. */
 export function isAbout({ of }: Happening, id: string): boolean {
   return isLife(of) ? of.id === id || of.service === id : of.object?.id === id;
 }
 
-/** The event as the timeline tells it. */
+/** Converts a recorded event to the timeline's API form. */
 export function show(one: Happening): LabEvent {
   const { id, t, entries, action, of, text, refused } = one;
   const at = { id, at: timestamp(t), moment: writeMoment({ t, entries }) };

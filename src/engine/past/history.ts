@@ -19,24 +19,27 @@ import type { SeenEvent } from './tape';
 import type { Life } from './task-lives';
 import { TaskLives } from './task-lives';
 
-/** How many events are remembered. Of more than that the oldest steps on the way go first, then the oldest that the simulation did by itself. */
+/**
+ * The maximum number of recorded events. Beyond it, old minor events are dropped first, then old events that aren't
+ * requests.
+ */
 const mostEvents = 200_000;
 
-/** How many events are looked through before the host has its turn. */
+/** The number of events scanned before yielding to the event loop. */
 const atOnce = 10_000;
 
-/** What to choose from the events. */
+/** Selects the events of a timeline. */
 export interface TimelineQuery {
   readonly since?: Micros;
   readonly until?: Micros;
   readonly limit?: number;
-  /** The events nearest to a time, in place of the last ones. */
+  /** Selects the events nearest to this time, instead of the latest. */
   readonly around?: Micros;
-  /** Into how many equal parts of time the events are counted. */
+  /** The number of equal time intervals in which events are counted. */
   readonly parts?: number;
-  /** ID of an object: what happened to it, and to a service's tasks. */
+  /** Selects the events of the object with this ID, and of a service's tasks. */
   readonly of?: string;
-  /** With the steps on the way. */
+  /** If true, minor events are included. */
   readonly detail?: boolean;
 }
 
@@ -55,18 +58,18 @@ interface ServiceLife {
 const bad = new Set(['failed', 'rejected', 'orphaned', 'down', 'paused', 'rollback_paused', 'rollback_started']);
 
 /**
- * What happened in a cluster, and why: collected by looking at the stores of a run that nobody else uses, while a journal
- * is played to it. It only looks.
+ * Records what happened in a cluster and why, by observing its stores, such as during a private replay of the journal.
+ * It changes nothing.
  */
 export class History {
   #cluster: Cluster;
-  /** Entries of the journal that were played. */
+  /** Returns the number of journal entries applied so far. */
   readonly #entries: () => number;
   readonly #seen = new Set<Swarm>();
   readonly #listened = new Set<string>();
   readonly #tasks = new TaskLives();
   readonly #services = new Map<string, ServiceLife>();
-  /** What ends the looking. */
+  /** The functions that end the subscriptions. */
   readonly #stops: (() => void)[] = [];
   #events: Happening[] = [];
   #last = 0;
@@ -77,12 +80,12 @@ export class History {
     this.#meetSwarms();
   }
 
-  /** How many events there were so far. */
+  /** The number of events recorded so far. */
   get count(): number {
     return this.#last;
   }
 
-  /** Forgets what came after a place, and goes on with another cluster that stands there. */
+  /** Discards everything after a position, and continues with another cluster that is at that position. */
   goOn(cluster: Cluster, place: Place): void {
     this.stop();
     this.#cluster = cluster;
@@ -100,12 +103,12 @@ export class History {
     this.#meetSwarms();
   }
 
-  /** Looks no more. */
+  /** Stops recording. */
   stop(): void {
     for (const stop of this.#stops.splice(0)) stop();
   }
 
-  /** A request that is about to be played; the result is to be told its answer. */
+  /** Records a request that is about to run. Pass its response to the returned function. */
   request(entry: RequestEntry): (answer: Promise<EngineResponse>) => void {
     const { action, object, detail = false } = aboutRequest(this.#cluster, entry);
     const about = { kind: 'request', by: entry.by ?? '', object, detail } as const;
@@ -121,7 +124,7 @@ export class History {
     };
   }
 
-  /** `rest` is awaited now and then: there may be many events to look through. */
+  /** Queries the timeline. `rest` is awaited periodically, since there may be many events. */
   async timeline(
     query: TimelineQuery,
     read: Micros,
@@ -145,7 +148,7 @@ export class History {
     const span = Math.max(1, until - from);
     let total = 0;
     const chosen: Happening[] = [];
-    // Later than the time that was asked around: the last half of these is wanted.
+    // Up to half of the chosen events come after the time `around`.
     const later = around === undefined ? 0 : Math.floor(limit / 2);
     for (let index = end - 1; index >= first; index--) {
       if ((end - index) % atOnce === 0) await rest();
@@ -163,7 +166,7 @@ export class History {
     return { total, events: chosen.reverse().map(show), density };
   }
 
-  /** By ID or name; undefined when there never was one. The latest of a name. */
+  /** Returns a service's history by ID, or the latest with a name. Returns undefined if there never was one. */
   service(term: string): Omit<LabServicePast, 'read'> | undefined {
     const life = this.#services.get(term) ?? [...this.#services.values()].findLast(({ name }) => name === term);
     if (!life) return undefined;
@@ -177,7 +180,7 @@ export class History {
     };
   }
 
-  /** Index of the first event after a time. */
+  /** Returns the index of the first event after a time. */
   #firstAfter(time: Micros): number {
     return partitionPoint(this.#events, ({ t }) => t <= time);
   }
@@ -198,11 +201,11 @@ export class History {
     const half = this.#events.length / 2;
     const few = this.#events.filter((one, index) => index > half || !isDetail(one));
     this.#events = few.length < mostEvents * 0.9 ? few : few.filter((one, index) => index > half || isRequest(one));
-    // Requests alone are too many: the oldest go. The journal still has them.
+    // The requests alone exceed the limit, so drop the oldest. The journal still has them.
     if (this.#events.length > mostEvents * 0.9) this.#events = this.#events.slice(-mostEvents / 2);
   }
 
-  /** Swarms come to be by requests. */
+  /** Subscribes to the stores of new swarms. Only a request can create a swarm. */
   #meetSwarms(): void {
     for (const { membership } of this.#cluster.engines) {
       if (!membership || this.#seen.has(membership.swarm)) continue;
@@ -219,7 +222,7 @@ export class History {
     }
   }
 
-  /** Containers that are no tasks: told of from the first request about any on their node. */
+  /** Records a node's plain containers, starting with the first container request to that node. */
   #listen(node: string): void {
     if (this.#listened.has(node)) return;
     this.#listened.add(node);
@@ -229,12 +232,12 @@ export class History {
     if (stop) this.#stops.push(stop);
   }
 
-  /** Takes in an event that was written down. */
+  /** Adds an event that was read from the stored timeline. */
   recall({ action, text, refused, ...about }: SeenEvent['event'], t: Micros): void {
     this.#add(about, action, { t, text }).refused = refused;
   }
 
-  /** Takes in a change of a store, which has it already. */
+  /** Records a change that the store has already applied. */
   take(change: Change, store: Store): void {
     if (change.kind === 'task') {
       if (change.action === 'remove') this.#tasks.gone(change.object.ID);

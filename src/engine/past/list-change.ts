@@ -1,10 +1,10 @@
-/** A list that lost the items at some places, and has more at its end. */
+/** A list diff: the indexes of removed items, and the appended items. */
 export interface ListChange {
   readonly gone?: readonly number[];
   readonly more?: readonly unknown[];
 }
 
-/** The change from one list to another. It is short where unchanged items are the same objects. */
+/** Returns the diff between two lists. It is small if unchanged items are identical objects. */
 export function listChange(before: readonly unknown[], after: readonly unknown[]): ListChange {
   const gone: number[] = [];
   let stay = 0;
@@ -16,7 +16,7 @@ export function listChange(before: readonly unknown[], after: readonly unknown[]
   return { ...(gone.length > 0 && { gone }), ...(more.length > 0 && { more }) };
 }
 
-/** The list after a change. */
+/** Applies a diff to a list. */
 export function changedList(before: readonly unknown[], { gone, more = [] }: ListChange): readonly unknown[] {
   const lost = new Set(gone);
   return [...before.filter((_, place) => !lost.has(place)), ...more];

@@ -1,10 +1,10 @@
 import type { KeptChapter, KeptPast } from '../journal/format';
 import type { Lines } from '../journal/lines';
 
-/** How many full parts there are before the last. */
+/** The number of full parts that are kept before the current one. */
 const mostParts = 4;
 
-/** Keeps the past of a swarm that has no file on a disk. */
+/** Keeps a swarm's past in memory, for a swarm without a journal file. */
 export class MemoryPast implements KeptPast {
   readonly enough = 2 ** 22;
   #parts: string[][] = [];

@@ -55,7 +55,7 @@ it('timeline, lives of tasks and earlier lists are there after a restart, in ano
   const known: LabTimeline = await ask(live, 'GET', '/lab/timeline?detail=1');
   await live.close();
 
-  // What only a cluster knows is played again, also from before the last opening.
+  // Data that only a cluster has comes from a replay, even from before the swarm was last opened.
   live = await open();
   const containers = { method: 'GET', path: '/containers/json', headers: { [momentHeader]: noon } };
   expect((await live.request('swarm-1', containers)).json).toEqual(running);
@@ -174,7 +174,7 @@ it('a swarm goes back to a moment before it was opened, and on from there', asyn
   await run(20);
   await live.close();
   live = await open();
-  // Lists of the past are of the history that counts.
+  // Past lists come from the current history, not the abandoned one.
   expect(await names({ [momentHeader]: timestamp(noon[2]! + 2 * second) })).toEqual(['one', 'two', 'other']);
   expect(await names({ [momentHeader]: timestamp(noon[0]!) })).toEqual(['one']);
   await live.rewind({ t: noon[0]! });

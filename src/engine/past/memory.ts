@@ -10,21 +10,21 @@ import type { Recorder } from './recorder';
 import { Tape } from './tape';
 
 /**
- * What happened, kept beside the journal: so the timeline and the lists of earlier moments are there after a restart, and in other
- * releases.
+ * Stores the timeline beside the journal, so that it and the lists of earlier moments survive a restart and work in
+ * other releases.
  */
 export class Memory {
   readonly #files: KeptPast;
   readonly #entries: () => number;
   readonly #host: HostTimers;
-  /** How many wait until all is written. */
+  /** The number of callers that wait for all writes to finish. */
   #waiting = 0;
   #tape: Tape | undefined;
   #run: Run | undefined;
   #fresh = true;
-  /** Size of the file after its first lines, which have a picture of the whole swarm. */
+  /** The file's size after its first write, which includes a snapshot of the whole swarm. */
   #begun = 0;
-  /** Something was asked for since the swarm was made: before, there is nothing to look back to. */
+  /** True once the swarm has had a request. Before that, it has no past to store. */
   #isUsed = false;
   #turn: Promise<unknown> = Promise.resolve();
 
@@ -34,7 +34,9 @@ export class Memory {
     this.#entries = entries;
   }
 
-  /** Looks at another run from now on. Its last entries were played before: `first` is the number of the first one. */
+  /**
+   * Starts recording another run. `played` holds its replayed entries, and `first` is the number of the first of them.
+   */
   follow(run: Run, played: readonly string[] = [], first = 0): void {
     this.#tape?.stop();
     this.#isUsed = first > 0 || played.length > 0;
@@ -47,13 +49,13 @@ export class Memory {
     }
   }
 
-  /** A request that is about to be handled; the result is to be told its answer. */
+  /** Records a request that is about to run. Pass its response to the returned function. */
   request(entry: RequestEntry): ((answer: Promise<EngineResponse>) => void) | undefined {
     this.#isUsed = true;
     return this.#tape?.request(entry);
   }
 
-  /** Writes down what happened since the last time. */
+  /** Writes the events since the last write. */
   async write(): Promise<void> {
     this.#waiting++;
     await this.#write().finally(() => this.#waiting--);
@@ -75,7 +77,7 @@ export class Memory {
       this.#fresh = false;
       const size = await this.#files.note(this.#calmly(tape.lines()), fresh);
       if (fresh) this.#begun = size;
-      // The picture of a large swarm alone is more than enough. Before the next one, three times as much is written.
+      // A large swarm's snapshot alone can fill a file, so three times its size is written before the next file starts.
       if (size <= Math.max(this.#files.enough, 4 * this.#begun) || tape !== this.#tape) return;
       this.#fresh = true;
       tape.restart();
@@ -84,7 +86,7 @@ export class Memory {
     return done;
   }
 
-  /** A recorder that knows all that was written down, and goes on with the present. */
+  /** Returns a recorder that is loaded with the stored timeline and continues with the live cluster. */
   async recall(door: Door): Promise<Recorder | undefined> {
     await this.write().catch(() => {});
     const result = this.#turn.then(async () => {
@@ -93,7 +95,7 @@ export class Memory {
       const recall = new Recall(run.cluster.config, door);
       await recall.read(this.#files.notes(), () => new Promise<void>((rest) => void this.#host.schedule(0, rest)));
       if (run !== this.#run) return undefined;
-      // What happened meanwhile is in nobody's file yet.
+      // Add the events that haven't been written to a file yet.
       for (const line of this.#tape!.peek()) recall.take(line);
       const { recorder } = recall;
       recorder.goOn(run.cluster, { t: run.cluster.sim.now, entries: this.#entries() });
@@ -103,7 +105,7 @@ export class Memory {
     return result;
   }
 
-  /** Looks no more; resolves when what is being written is written. */
+  /** Stops recording. Resolves when the pending writes have finished. */
   stop(): Promise<unknown> {
     this.#waiting++;
     this.#tape?.stop();

@@ -1,20 +1,20 @@
 import type { Micros } from '../../sim';
 import { parseTimestamp, timestamp } from '../../sim';
 
-/** The header of a request that asks about an earlier moment: what `writeMoment` gives, or any RFC 3339 time. */
+/** The request header that selects an earlier moment. Its value is from `writeMoment`, or any RFC 3339 time. */
 export const momentHeader = 'swarmscope-at';
 
-/** The header that asks for the answer that can be given at once, if there is one: `1`. */
+/** With the value `1`, this header requests a quick answer from recorded lists, if there is one. */
 export const glanceHeader = 'swarmscope-glance';
 
-/** A moment of a history: after all that was due by a time, and after so many of the journal's entries. */
+/** A moment in a history: after all events due by a time, and after a number of journal entries. */
 export interface Moment {
   readonly t: Micros;
-  /** Of the requests at this very time only the first ones came; all of them when absent. */
+  /** Limits the requests at exactly this time to the first entries. If absent, all are included. */
   readonly entries?: number;
 }
 
-/** A place in a history: a time, and how many of the journal's entries were played. */
+/** A position in a history: a time, and the number of journal entries applied. */
 export interface Place {
   readonly t: Micros;
   readonly entries: number;
@@ -28,7 +28,7 @@ export function writeMoment({ t, entries }: Moment): string {
   return entries === undefined ? timestamp(t) : `${timestamp(t)}/${entries}`;
 }
 
-/** Undefined for what is no moment. */
+/** Parses a moment. Returns undefined if the text is invalid. */
 export function readMoment(text: string): Moment | undefined {
   const [time = '', entries, ...rest] = text.split('/');
   const t = parseTimestamp(time);

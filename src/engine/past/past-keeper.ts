@@ -6,7 +6,7 @@ import type { Keeper } from '../lab/keeper';
 import type { HostTimers, Pacer } from '../pacer';
 import type { BlobReader } from '../state/state';
 
-/** Keeps a cluster of the past: its clock can be read, and whatever would change something is refused. */
+/** Controls a replica of a past moment. Its clock can be read, and all changes are refused. */
 export class PastKeeper implements Keeper {
   readonly #present: Keeper;
   readonly #now: () => Micros;

@@ -38,7 +38,7 @@ const everything = [
   '/lab/nodes',
 ];
 
-/** What the door shows, without what tells the time of the looking. */
+/** Returns the API's responses, without the fields that depend on the time of the read. */
 async function picture(headers: Record<string, string> = {}): Promise<string> {
   const answers = await Promise.all(everything.map((path) => ask('GET', path, undefined, headers)));
   return JSON.stringify(answers.map(({ json }) => json));
@@ -83,7 +83,7 @@ describe('the past', () => {
     for (const [index, replicas] of [3, 5, 1, 4].entries()) {
       if (index === 0) await ask('POST', '/services/create', spec('web', replicas));
       else await scale('web', replicas);
-      // Several requests at one time: each has a moment of its own.
+      // Several requests at the same time each get their own moment.
       await remember();
       await ask('POST', '/networks/create', { Name: `net-${index}`, Driver: 'overlay' });
       await remember();
@@ -98,7 +98,7 @@ describe('the past', () => {
     await ask('GET', '/lab/timeline');
     for (const moment of [...moments].reverse().concat(moments)) {
       expect(await picture(at(moment)), moment).toBe(pictures.get(moment));
-      // What can be told at once is the same.
+      // The quick answer from recorded lists must be the same.
       for (const path of lists) {
         const look = await ask('GET', path, undefined, at(moment));
         const glance = await ask('GET', path, undefined, { ...at(moment), [glanceHeader]: '1' });
@@ -212,7 +212,7 @@ describe('the past', () => {
     await run(10);
     const old = await picture();
     const names = async () => ((await ask('GET', '/services')).json as Service[]).map(({ Spec }) => Spec.Name);
-    // Looked at first, so that the cluster of the past goes on.
+    // Read that moment first, so that the fork reuses the replica.
     expect((await ask('GET', '/services', undefined, at(fork))).json).toHaveLength(1);
     const { status, json } = await ask('POST', '/lab/fork', { to: fork });
     expect([status, json.now]).toEqual([201, fork]);
@@ -220,7 +220,7 @@ describe('the past', () => {
     await ask('POST', '/services/create', spec('three', 1));
     await run(10);
     const other = await picture();
-    // What goes on from the past is what its journal tells.
+    // The forked cluster must match a replay of its journal.
     const again = await LiveCluster.restore(live.journal, { config: defaultConfig, host: nodeTimers, paused: true });
     const [present, replayed] = [live, again.live];
     live = replayed;
@@ -256,7 +256,7 @@ describe('the timeline', () => {
     await run(60);
     await ask('POST', '/lab/faults', { kind: 'node down', node: 'swarm-2' });
     await run(60);
-    // Waits until the history is read, which the list doesn't on a busy machine.
+    // This request waits until the history is read. The event list doesn't, on a busy machine.
     await ask('GET', '/lab/timeline/services/web');
     const { json } = (await ask('GET', '/lab/timeline?limit=1000&parts=10')) as { json: LabTimeline };
     const texts = json.events.map(({ kind, action, object, cause, refused }) =>
@@ -288,7 +288,7 @@ describe('the timeline', () => {
   });
 
   it('tells of containers that are no tasks, and shows them at their moments', async () => {
-    // Its tasks bring the image to each node.
+    // The global service's tasks pull the image on every node.
     await ask('POST', '/services/create', { ...spec('web', 1), Mode: { Global: {} } });
     await run(30);
     await ask('POST', '/containers/create?name=c1', { Image: 'nginx', Cmd: ['sh', '-c', 'exit 3'] });
@@ -296,7 +296,7 @@ describe('the timeline', () => {
     void ask('POST', '/containers/c1/start').then(({ status }) => {
       started = status;
     });
-    // Some turns of the event loop pass before the request comes in.
+    // The request enters only after some turns of the event loop.
     while (started === undefined) await run(1);
     expect(started).toBe(204);
     await run(10);
@@ -327,7 +327,7 @@ describe('the timeline', () => {
       const past = await ask('GET', '/lab/timeline/services/web');
       told.push([timeline, past.json, (await ask('GET', '/tasks', undefined, then)).json]);
     }
-    // The journal that it came back from has one line more, which tells how far time had come.
+    // The restored journal has one more line, which records the final time.
     const [one, other] = told.map((all) => JSON.stringify(all).replace(/(Z\/)\d+/g, '$1'));
     expect(other).toBe(one);
     await again.live.close();
@@ -342,7 +342,7 @@ describe('the timeline', () => {
     await ask('POST', '/services/create', spec('gone', 1));
     await run(30);
     await scale('web', 4);
-    // Some tasks are on their way.
+    // Fork while some tasks are still starting.
     await run(1);
     const fork = timestamp(live.cluster.sim.now);
     await run(30);

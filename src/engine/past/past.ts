@@ -25,7 +25,7 @@ import type { RoomOptions } from './room';
 import { Room } from './room';
 import { Times } from './times';
 
-/** Wall milliseconds without a question after which all is forgotten. */
+/** The wall milliseconds without a read after which the past is released. */
 const patience = 3 * (minute / 1_000);
 const tooLarge =
   'there is no memory for a second cluster of this size, which an earlier moment takes: only nodes, services and tasks can be shown there. A smaller cluster shows everything';
@@ -33,45 +33,45 @@ const stuck =
   'there is no memory for a second cluster of this size, which going back takes for a while. A smaller cluster can go back';
 const unknown =
   'the history of this cluster is not known, and there is no memory to read it: that takes a second cluster of this size. A smaller cluster can look back';
-/** How long a question about the timeline waits for the history to be read. */
+/** The milliseconds that a timeline request waits for the history to be read. */
 const readingTime = 250;
 
 export interface PastOptions extends RoomOptions {
   readonly config: ClusterConfig;
   readonly stage: Stage;
-  /** Where the journal begins. */
+  /** The journal's origin. */
   readonly origin: Origin;
-  /** The journal, which grows. */
+  /** The journal's lines, which grow in place. */
   readonly lines: readonly string[];
   readonly keeper: Keeper;
-  /** The cluster's present. */
+  /** Returns the live cluster's current time. */
   readonly now: () => Micros;
-  /** Gives what was kept of the time before the journal's beginning, or why there is nothing. */
+  /** Returns the archived chapter for a time before the journal's origin, or the reason why there is none. */
   readonly earlier?: (t: Micros) => Promise<Chapter | string>;
-  /** Gives all that was written down, from before the journal's beginning too. */
+  /** Loads the stored timeline, including the time before the journal's origin. */
   readonly recall?: () => Promise<Recorder | undefined>;
-  /** What was collected of the cluster while it came back: it goes on with that until nobody has asked for a while. */
+  /** The recorder from the cluster's restore. It keeps recording until the past goes unused for a while. */
   readonly recorder?: Recorder | undefined;
 }
 
 /**
- * What was. The journal is played to clusters that nobody else uses: one follows the present and collects what happened,
- * others stand at moments that were asked about, and at places between from which any moment is near. It costs nothing
- * before somebody asks, and is forgotten when nobody has asked for a while.
+ * Answers reads of a cluster's past by replaying the journal into private replicas. One follows the present and records
+ * events; others wait at requested moments, or at prepared positions near any moment. It costs nothing before the first
+ * read, and is released after a while without reads.
  */
 export class Past {
   readonly #options: Omit<PastOptions, 'recorder'>;
   readonly #times: Times;
   readonly #pool: Pool;
   readonly #room: Room;
-  /** Collects what happens in the cluster itself: then none has to follow it. */
+  /** Records the live cluster directly, so that no replica needs to follow it. */
   #recorder: Recorder | undefined;
   #follower: Replica | undefined;
-  /** What was collected so far, also when its cluster had to make room. */
+  /** The history recorded so far. It outlives its replica if that is dropped to free memory. */
   #history: { readonly history: History; read: Micros } | undefined;
   #reading: Promise<unknown> | undefined;
   #recalled: Promise<void> | undefined;
-  /** The chapter before the journal's beginning that was asked about last. */
+  /** The most recently read chapter from before the journal's origin. */
   #earlier: (Course & Chapter) | undefined;
   #turn: Promise<unknown> = Promise.resolve();
   #asked = 0;
@@ -91,17 +91,17 @@ export class Past {
     if (!this.#staysKnown) this.#later();
   }
 
-  /** A request that is about to change the cluster; the result, if there is one, is to be told its answer. */
+  /** Records a mutating request that is about to run. Pass its response to the returned function, if any. */
   witness(entry: RequestEntry): ((answer: Promise<EngineResponse>) => void) | undefined {
     return this.#recorder?.request(entry);
   }
 
-  /** What was collected, and up to when. */
+  /** The recorded history, and the time up to which it reaches. */
   get #known(): { readonly history: History; readonly read: Micros } | undefined {
     return this.#recorder ? { history: this.#recorder.history, read: this.#options.now() } : this.#history;
   }
 
-  /** Answers a question as the node's engine did at a moment; what would change something is refused. */
+  /** Answers a read as the node's engine would have at a moment. Mutating requests are refused. */
   async request(moment: Moment, node: string, request: EngineRequest): Promise<EngineResponse> {
     const place = this.#place(moment);
     if (!isQuestion(request)) return refusal(403, readOnly(place.t));
@@ -124,7 +124,7 @@ export class Past {
     return found?.answer ?? refusal(499, 'the question was taken back');
   }
 
-  /** What happened; while the history is still being read, what is known so far. */
+  /** Returns the timeline. While the history is still being read, it returns the part known so far. */
   async timeline(query: TimelineQuery): Promise<LabTimeline> {
     await this.#recall();
     await this.#read(readingTime);
@@ -145,7 +145,7 @@ export class Past {
     };
   }
 
-  /** The past of a service, by ID or name; waits until all of the history is read. */
+  /** Returns a service's past, by ID or name. Waits until the whole history is read. */
   async service(term: string): Promise<LabServicePast | undefined> {
     await this.#recall();
     await this.#read();
@@ -155,14 +155,14 @@ export class Past {
   }
 
   /**
-   * Gives away a cluster that stands at a moment, for a history that goes on from there. `remember` gives what is known of the
-   * time before it, if anything is; nobody may ask here any more then.
+   * Hands over a replica at a moment, for a history that continues from there. `remember` returns the recording of the
+   * time before it, if any; after that call, this object must not be used.
    */
   async take(moment: Moment): Promise<{
     readonly run: Run;
     readonly entries: number;
     readonly remember: () => Recorder | undefined;
-    /** It stands in an earlier chapter than the journal. */
+    /** The chapter that contains the moment, if it precedes the current journal. */
     readonly chapter: Chapter | undefined;
   }> {
     const { t } = this.#place(moment);
@@ -193,14 +193,14 @@ export class Past {
     return { run, entries: place.entries, remember, chapter };
   }
 
-  /** Resolves when places are prepared from which any moment is near. For benchmarks. */
+  /** Resolves once replicas are prepared near every moment. For benchmarks. */
   async prepared(): Promise<void> {
     await this.#read();
     this.#pool.wanted = true;
     while (!this.#closed && (await this.#tendOnce())) {}
   }
 
-  /** Somebody looked back not long ago, or what is remembered of a large cluster stays for whoever does. */
+  /** True if the past was read recently, or a large cluster's recording is kept for later reads. */
   get isNeeded(): boolean {
     return this.#asked > 0 || this.#forget !== undefined || (this.#recorder !== undefined && this.#room.isLarge);
   }
@@ -210,12 +210,12 @@ export class Past {
     this.#clear();
   }
 
-  /** How many changes the recorder remembers. */
+  /** The number of changes that the recorder holds. */
   get #remembered(): number {
     return this.#recorder?.glance.count ?? 0;
   }
 
-  /** Whether what the recorder knows is kept while nobody asks. */
+  /** True if the recording is kept even while the past isn't read. */
   get #staysKnown(): boolean {
     return this.#room.keeps(this.#remembered);
   }
@@ -235,12 +235,12 @@ export class Past {
     this.#earlier = undefined;
   }
 
-  /** The journal itself. */
+  /** The replay track of the current journal. */
   get #present(): Course {
     return { times: this.#times, pool: this.#pool };
   }
 
-  /** The chapter that has a time before the journal's beginning, or why there is none. */
+  /** Returns the chapter that covers a time before the journal's origin, or the reason why there is none. */
   async #bringBack(t: Micros): Promise<(Course & Chapter) | string> {
     const known = this.#earlier;
     if (known && known.origin.t <= t && t < known.until) return known;
@@ -263,7 +263,7 @@ export class Past {
     return new Replica(origin, stage, { collects, begun });
   }
 
-  /** The moment as a place: it has all requests before its time, and no more than there were at it. */
+  /** Converts a moment to a position, which includes all requests before its time and none after it. */
   #place({ t, entries }: Moment): Place {
     const { now, config } = this.#options;
     const time = Math.min(Math.max(t, config.start), now());
@@ -276,7 +276,7 @@ export class Past {
     return { status: 200, headers: {}, json: clock };
   }
 
-  /** Brings a cluster to a place, one after the other, and uses it before it can go on. */
+  /** Moves a replica to a position and calls `use` before it can move on. Calls are serialized. */
   #with<T>(
     place: Place,
     signal: AbortSignal | undefined,
@@ -289,7 +289,7 @@ export class Past {
       if (signal?.aborted) return undefined;
       pool.most = this.#room.replicas(this.#remembered, this.#recorder ? 0 : 1);
       if (this.#room.clusters(this.#remembered) < 2) this.#follower = undefined;
-      // There is room for the clusters of one chapter.
+      // Memory suffices for the replicas of only one chapter.
       if (pool === this.#pool) this.#earlier = undefined;
       else this.#pool.clear({ all: false });
       const replica = await pool.bring(place, () => !signal?.aborted, options);
@@ -321,7 +321,7 @@ export class Past {
     return response instanceof Promise ? response.then(finish) : finish(response);
   }
 
-  /** Reads on to the present; gives up waiting, not reading, after so many milliseconds. */
+  /** Reads the history up to the present. After `wait` milliseconds it resolves, but keeps reading. */
   #read(wait?: number): Promise<unknown> {
     if (this.#recorder) {
       this.#later();
@@ -342,7 +342,7 @@ export class Past {
     return Promise.race([this.#reading, enough]).finally(cancel);
   }
 
-  /** Knows what happened before the journal's beginning. */
+  /** Loads the stored timeline, which covers the time before the journal's origin. */
   #recall(): Promise<void> {
     this.#recalled ??= (async () => {
       const recorder = await this.#options.recall?.();
@@ -370,7 +370,7 @@ export class Past {
     await follower.goTo(place, lines, () => {
       const { history } = follower.recorder!;
       this.#pool.milestone(follower);
-      // What is known stays until the new reader knows more.
+      // Keep the known history until the new follower has passed it.
       const { t } = follower.place;
       if (!known || known.history === history || t > known.read) this.#history = { history, read: t };
       return !this.#closed;
@@ -379,7 +379,7 @@ export class Past {
     this.#pool.milestone(follower);
   }
 
-  /** When nobody asks: prepares places, and after a while forgets all. */
+  /** Schedules the idle work: prepares replicas, and releases everything after a while. */
   #later(): void {
     this.#forget?.();
     if (this.#closed) return;
@@ -388,7 +388,7 @@ export class Past {
     const tend = async (): Promise<void> => {
       while (wanted && this.#asked === 0 && (await this.#tendOnce())) await pause(host, 4);
     };
-    // What goes wrong in the background shows when somebody asks.
+    // A background error is ignored here, and surfaces on the next read.
     const stopTending = host.schedule(30, () => void tend().catch(() => {}));
     const stopForgetting = host.schedule(patience, () => this.#clear());
     this.#forget = () => {
@@ -406,19 +406,19 @@ export class Past {
   }
 }
 
-/** Entries with their times, and clusters that stand at places among them. */
+/** The times of a journal's entries, and the replicas positioned among them. */
 interface Course {
   readonly times: Times;
   readonly pool: Pool;
 }
 
-/** The moment as a place: it has all entries before its time, and no more than there were at it. */
+/** Converts a moment to a position, which includes all entries before its time and none after it. */
 function placeIn(times: Times, t: Micros, entries: number | undefined): Place {
   const [least, most] = times.entriesAt(t);
   return { t, entries: Math.min(Math.max(entries ?? most, least), most) };
 }
 
-/** Gives the host time for others. */
+/** Waits, so that the host can run other work. */
 function pause(host: HostTimers, milliseconds: number): Promise<void> {
   return new Promise((resolve) => {
     host.schedule(milliseconds, resolve);

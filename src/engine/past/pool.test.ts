@@ -48,7 +48,7 @@ it('some cluster is near every place, also after others left theirs', async () =
     await settle();
     expect(Math.max(...pool.gaps), `after ${share}`).toBeLessThan(1.6 * gap);
   }
-  // Who goes back a little goes on to do so: clusters wait close before the view, one for each look.
+  // A user who steps back usually continues, so replicas wait just before the viewed position, one per step.
   const played = () => made.reduce((sum, { work }) => sum + work, 0);
   const back = async (share: number) => {
     const before = played();

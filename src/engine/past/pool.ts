@@ -4,33 +4,33 @@ import { comesBefore } from './moment';
 import type { Milestone } from './recorder';
 import type { Replica } from './replica';
 
-/** Events of the simulation between two prepared places: what a usual machine runs in a tenth of a second. */
+/** The simulation events between two prepared positions: about a tenth of a second on a typical machine. */
 const usualGap = 20_000;
-/** Most places that are prepared close before the view. */
+/** The maximum number of replicas prepared just before the viewed position. */
 const mostBefore = 4;
 
-/** A place where a cluster is wanted: there, or a little after it. */
+/** A position at which a replica is wanted, or slightly after it. */
 interface Slot extends Milestone {
   readonly until: number;
 }
 
 /**
- * Clusters that stand at places of a history. As they cannot be copied and only go forward, one that leaves its place is
- * replaced by the one before it, and so on down to the beginning: so some cluster is always near.
+ * A pool of replicas at positions in a history. Replicas can't be copied and only move forward, so one that leaves its
+ * position is replaced by its predecessor, and so on back to the origin. Some replica is thus always near.
  */
 export class Pool {
-  /** How many clusters there may be. */
+  /** The maximum number of replicas. */
   most = 1;
   readonly #lines: readonly string[];
   readonly #make: () => Replica;
   readonly #gap: number;
-  /** Ordered by the way they came. */
+  /** The replicas, ordered by the number of events that they have run. */
   #replicas: Replica[] = [];
-  /** The one that was asked for last: it stays where it is. */
+  /** The most recently requested replica, which stays at its position. */
   #view: Replica | undefined;
-  /** How much work lay between the last two looks, if the last went a little back: the next one may do the same. */
+  /** The number of events between the last two reads, if the last stepped back a little. The next may do the same. */
   #step: number;
-  /** Somebody looked back: it is worth while to have places prepared. */
+  /** True once the past was read, so that preparing replicas is worthwhile. */
   wanted = false;
   readonly #milestones: Milestone[] = [];
   #way: { readonly replica: Replica; readonly from: number; readonly to: number } | undefined;
@@ -42,34 +42,34 @@ export class Pool {
     this.#step = gap / 16;
   }
 
-  /** Events of the simulation that lie between the beginning, the clusters that can go on, and the end: for tests. */
+  /** The numbers of events between the origin, the usable replicas and the end. For tests. */
   get gaps(): readonly number[] {
     const works = this.#replicas.filter(({ spoiled }) => !spoiled).map(({ work }) => work);
     const places = [0, ...works, this.#milestones.at(-1)?.work ?? 0].sort((a, b) => a - b);
     return places.slice(1).map((work, index) => work - places[index]!);
   }
 
-  /** How much of its way a cluster has come that somebody waits for, as a share of 1; undefined when nobody waits. */
+  /** The progress, from 0 to 1, of the replica that a caller waits for. Undefined if no caller waits. */
   get way(): number | undefined {
     if (!this.#way) return undefined;
     const { replica, from, to } = this.#way;
     return to > from ? Math.min(1, (replica.work - from) / (to - from)) : 1;
   }
 
-  /** The places up to one of which it is known how much work lies behind them. */
+  /** Returns the milestones up to a number of events. */
   milestonesUpTo(work: number): readonly Milestone[] {
     return this.#milestones.filter((one) => one.work <= work);
   }
 
-  /** Notes how much work lies behind a place. */
+  /** Records the number of events that precede a position. */
   milestone({ work, place }: Milestone): void {
     const last = this.#milestones.at(-1)?.work ?? 0;
     if (work >= last + this.#gap / 16) this.#milestones.push({ work, place });
   }
 
   /**
-   * A cluster at a place: one that is there, or the nearest one that can go there. Undefined when it may not go on.
-   * `clean`: not one that was asked something which the journal does not tell.
+   * Returns a replica at a position, and advances the nearest one if needed. Returns undefined if `mayGoOn` stops it.
+   * `clean` excludes replicas that handled a request that isn't in the journal.
    */
   async bring(
     place: Place,
@@ -92,7 +92,7 @@ export class Pool {
     return arrived ? replica : undefined;
   }
 
-  /** Takes one step towards a cluster near every place, close before the view first; false when there is nothing to do. */
+  /** Prepares one replica, preferring positions just before the viewed one. Returns false if none is missing. */
   async tend(mayGoOn: () => boolean): Promise<boolean> {
     if (!this.wanted) return false;
     const before = this.#beforeView();
@@ -103,7 +103,7 @@ export class Pool {
     if (!hole) return false;
     const kept = new Set([...holders, ...before.map((slot) => this.#holder(slot)), this.#view]);
     const below = (one: Replica) => one !== this.#view && one.work < hole.work && one.reaches(hole.place);
-    // One that is of no use where it stands, else the one before: its place is free then, and so on.
+    // Prefer a spare replica. Otherwise move the preceding one, whose position is refilled in a later step.
     const spare = this.#replicas.findLast((one) => below(one) && !kept.has(one));
     const next = this.#replicas.findLast((one) => below(one));
     const donor = spare && (!nearest || spare === next) ? spare : next;
@@ -118,7 +118,7 @@ export class Pool {
     if (this.#view === replica) this.#view = undefined;
   }
 
-  /** Forgets the clusters, and with `all` how far it is to each place. */
+  /** Drops the replicas and, with `all`, the milestones. */
   clear({ all }: { readonly all: boolean }): void {
     this.#replicas = [];
     this.#view = undefined;
@@ -130,7 +130,7 @@ export class Pool {
     return this.#replicas.find((one) => one !== this.#view && !one.spoiled && one.work >= work && one.work < until);
   }
 
-  /** Places at equal distances; `others` are wanted elsewhere. */
+  /** Returns evenly spaced slots. `others` is the number of replicas needed elsewhere. */
   #evenly(others: number): readonly Slot[] {
     const total = this.#milestones.at(-1)?.work ?? 0;
     const count = Math.min(this.most - 2 - others, Math.floor(total / this.#gap));
@@ -142,7 +142,10 @@ export class Pool {
     return slots;
   }
 
-  /** Places close before the view, the nearest first: who looks back goes on to do so, and each look takes a cluster away. */
+  /**
+   * Returns slots just before the viewed position, nearest first. A user who steps back usually continues, and each
+   * step uses up a replica.
+   */
   #beforeView(): readonly Slot[] {
     const slots: Slot[] = [];
     const view = this.#view?.work ?? 0;
@@ -156,17 +159,17 @@ export class Pool {
     return slots;
   }
 
-  /** About how much work lies behind a place. */
+  /** Estimates the number of events that precede a position. */
   #workAt(wanted: Place): number {
     return this.#milestones.findLast(({ place }) => !comesBefore(wanted, place))?.work ?? 0;
   }
 
-  /** Index of the first milestone that has so much work behind it. */
+  /** Returns the index of the first milestone with at least `work` events before it. */
   #firstAt(work: number): number {
     return partitionPoint(this.#milestones, (milestone) => milestone.work < work);
   }
 
-  /** A cluster at the beginning; where there are too many, another one goes, of those that are not kept if there is one. */
+  /** Creates a replica at the origin. If the pool is full, it evicts another, preferably one outside `kept`. */
   #fresh(kept: ReadonlySet<Replica | undefined> = new Set()): Replica {
     while (this.#replicas.length >= this.most) {
       const other = this.#replicas.findIndex((one) => !kept.has(one));
@@ -177,7 +180,7 @@ export class Pool {
     return replica;
   }
 
-  /** One that cannot go on, else the one that has another close before it. */
+  /** Returns the index of the replica to evict: a spoiled one, or else the one closest to its predecessor. */
   #leastUseful(): number {
     const spoiled = this.#replicas.findIndex((one) => one.spoiled && one !== this.#view);
     if (spoiled >= 0) return spoiled;
@@ -197,7 +200,7 @@ export class Pool {
   }
 }
 
-/** Index of the free place in the middle of the longest row of them; of equal rows, the last. */
+/** Returns the middle index of the longest run of free slots. Of equal runs, the last wins. */
 function middleOfLargestHole(taken: readonly boolean[]): number | undefined {
   let best: { readonly length: number; readonly middle: number } | undefined;
   let length = 0;

@@ -11,13 +11,13 @@ import { StoreLog } from './store-log';
 import type { SeenChange, SeenChanges, SeenEvent } from './tape';
 import { sharedFields } from './tape';
 
-/** So many lines are read before the host has its turn. */
+/** The number of lines read before yielding to the event loop. */
 const atOnce = 500;
 
-/** Makes a recorder of what a `Tape` wrote down: it knows the past as if it had looked on. */
+/** Rebuilds a recorder from a `TimelineWriter`'s lines, as if the recorder had observed the events. */
 export class Recall {
   readonly recorder: Recorder;
-  /** In place of a cluster: a recorder asks it for the time alone. */
+  /** A stub cluster, from which the recorder reads only the time. */
   readonly #cluster: {
     readonly config: ClusterConfig;
     readonly sim: { now: number; executed: number };
@@ -26,10 +26,10 @@ export class Recall {
   readonly #stores = new Map<number, Store>();
   #log: StoreLog | undefined;
   #entries = 0;
-  /** The number of the last request's entry. */
+  /** The journal entry number of the last request. */
   #requests = 0;
   #shared = new Map<number, unknown>();
-  /** What came so far of a picture that has several lines. */
+  /** The lines received so far of a multi-line snapshot. */
   #drawing: { readonly t: number; readonly changes: SeenChange[]; left: number; readonly isBack: boolean } | undefined;
 
   constructor(config: ClusterConfig, door: Door) {
@@ -37,7 +37,7 @@ export class Recall {
     this.recorder = new Recorder(this.#cluster as unknown as Cluster, door, () => this.#entries);
   }
 
-  /** Reads lines; `rest` gives the host its turn. */
+  /** Reads timeline lines. `rest` yields to the event loop. */
   async read(lines: Lines, rest: () => Promise<void>): Promise<void> {
     let count = 0;
     for await (const line of lines) {
@@ -51,14 +51,14 @@ export class Recall {
     try {
       note = JSON.parse(line);
     } catch {
-      // Cut off by the death of its writer.
+      // Skip a line that a crash cut off.
       return;
     }
     const { sim } = this.#cluster;
     const { t, n } = note;
-    // Somebody went back in time: another history begins here.
+    // The cluster was rewound, so another history starts here.
     if (t < sim.now && 'picture' in note) this.#requests = n;
-    // After a crash the last requests are written down again.
+    // Skip duplicates: after a crash, the last requests are written again.
     if ('event' in note && note.event.kind === 'request') {
       if (n <= this.#requests) return;
       this.#requests = n;
@@ -72,7 +72,7 @@ export class Recall {
     else this.#change(note, isBack);
   }
 
-  /** A picture counts when all of its lines are there: the death of its writer may have cut it off. */
+  /** Collects a snapshot's lines, and applies it only once all have arrived, since a crash may have cut it off. */
   #draw(note: SeenChanges, isBack: boolean): void {
     const { t, changes, left = 0 } = note;
     if (this.#drawing?.t !== t || this.#drawing.left !== left + 1) this.#drawing = { t, changes: [], left, isBack };
@@ -104,7 +104,7 @@ export class Recall {
     else if (all.length > 0) this.#log?.note(all);
   }
 
-  /** What a picture has no more. */
+  /** Returns removals for the stored objects that a snapshot no longer has. */
   #gone(_: readonly Change[], changes: readonly SeenChange[], store: Store): Change[] {
     const ids = new Set(changes.map((change) => ('is' in change ? (change.is as { ID: string }).ID : change.id)));
     const kinds = ['task', 'service', 'volume', 'config', 'secret', 'network', 'node', 'cluster'] as const;
@@ -144,7 +144,7 @@ export class Recall {
     return fields;
   }
 
-  /** A value that several objects have: it stands there with the first of them. */
+  /** Resolves a shared value, which is written out only at its first use. */
   #value(given: unknown): unknown {
     const { '#': number, is } = given as { readonly '#'?: number; readonly is?: unknown };
     if (number === undefined) return given;

@@ -6,27 +6,27 @@ import { Glance } from './glance';
 import { History } from './history';
 import type { Place } from './moment';
 
-/** Events of the simulation between two places that are remembered. */
+/** The number of simulation events between two milestones. */
 const stride = 1_000;
 
-/** A place in a history, and how many events of the simulation it takes to come there. */
+/** A position in a history, and the number of simulation events that precede it. */
 export interface Milestone {
   readonly place: Place;
   readonly work: number;
 }
 
-/** What is collected of a cluster as it goes on, for those who look back. It only looks. */
+/** Records a running cluster's history and store for reads of the past. It changes nothing. */
 export class Recorder {
-  /** What happened, and why. */
+  /** The timeline's events and their causes. */
   readonly history: History;
-  /** What the store had. */
+  /** The store's recorded states. */
   readonly glance: Glance;
   readonly milestones: Milestone[] = [];
   #cluster: Cluster;
   #last = 0;
-  /** How many of the journal's entries were handled. */
+  /** Returns the number of journal entries applied so far. */
   entries: () => number;
-  /** Called now and then while more comes to be remembered. */
+  /** Called periodically as the recording grows. */
   grown: () => void = () => {};
 
   constructor(cluster: Cluster, door: Door, entries: () => number) {
@@ -41,7 +41,7 @@ export class Recorder {
     );
   }
 
-  /** A request that is about to be handled; the result is to be told its answer. */
+  /** Records a request that is about to run. Pass its response to the returned function. */
   request(entry: RequestEntry): (answer: Promise<EngineResponse>) => void {
     this.pass();
     const answered = this.history.request(entry);
@@ -51,7 +51,7 @@ export class Recorder {
     };
   }
 
-  /** Remembers where the cluster stands, if it has come far since the last place. */
+  /** Adds a milestone if enough events have run since the last one. */
   pass(): void {
     const { now, executed } = this.#cluster.sim;
     if (executed < this.#last + stride) return;
@@ -60,7 +60,7 @@ export class Recorder {
     this.grown();
   }
 
-  /** Forgets what came after a place, and goes on with another cluster that stands there. */
+  /** Discards everything after a position, and continues with another cluster that is at that position. */
   goOn(cluster: Cluster, place: Place): void {
     this.#cluster = cluster;
     this.#last = cluster.sim.executed;
@@ -70,7 +70,7 @@ export class Recorder {
     this.glance.goOn(cluster, place);
   }
 
-  /** Looks no more. */
+  /** Stops recording. */
   stop(): void {
     this.history.stop();
     this.glance.stop();

@@ -9,33 +9,33 @@ import type { Stage } from '../stage';
 import type { Place } from './moment';
 import { Recorder } from './recorder';
 
-/** How many events of the simulation are run between two looks at whether to go on. */
+/** The number of simulation events between two checks for cancellation. */
 const stretch = 500;
-/** How long it plays before the host has its turn. */
+/** The time spent replaying before yielding to the event loop. */
 const slice = 6 * millisecond;
 
-/** A cluster that a journal is played to, as far as wanted: it shows how things were there. It can only go forward. */
+/** A cluster that replays a journal up to a chosen position, to show the state there. It can only move forward. */
 export class Replica {
   #run: Run | undefined;
   recorder: Recorder | undefined;
-  /** Something was done to it that the journal does not tell: it shows its moment, and is not to go on. */
+  /** True if a request outside the journal changed the replica. It still shows its moment, but must not advance. */
   spoiled = false;
-  /** Takes back the chance that questions drew here, which the journal does not tell of. */
+  /** Undoes the random draws of DNS queries, which aren't in the journal. */
   #unask: (() => void) | undefined;
   #asked = false;
   #entries: number;
-  /** Virtual time that takes about one stretch. */
+  /** The span of virtual time that takes about `stretch` events. */
   #pace: Micros = 10 * second;
   readonly #origin: Origin;
   readonly #stage: Stage;
   readonly #options: ReplicaOptions;
-  /** IDs that requests gave out after they had waited, by the number of the request; and how many lines were searched for them. */
+  /** The IDs that requests generated after waiting, by request number, and the number of lines searched for them. */
   readonly #late = new Map<number, Ids>();
   #searched = 1;
-  /** Wall time at which the host had its last turn. */
+  /** The wall time of the last yield to the event loop. */
   #rested: Micros;
 
-  /** The cluster is made with the first step. */
+  /** The cluster is created lazily, by the first `goTo` or `begin`. */
   constructor(origin: Origin, stage: Stage, options: ReplicaOptions = {}) {
     this.#origin = origin;
     this.#stage = stage;
@@ -44,7 +44,7 @@ export class Replica {
     this.#rested = stage.host.now();
   }
 
-  /** The cluster's course. There is none before the first `goTo`. */
+  /** The replica's run. Throws before the first `goTo`. */
   get run(): Run {
     if (!this.#run) throw new Error('the replica has not begun');
     return this.#run;
@@ -54,23 +54,25 @@ export class Replica {
     return { t: this.#run?.cluster.sim.now ?? this.#origin.t, entries: this.#entries };
   }
 
-  /** Events of the simulation that it took to come here. */
+  /** The number of simulation events run so far. */
   get work(): number {
     return this.#run?.cluster.sim.executed ?? 0;
   }
 
-  /** Whether nobody asked it anything that left a trace, however small. */
+  /** True if no request outside the journal has left any trace on the replica. */
   get clean(): boolean {
     return !this.spoiled && !this.#asked;
   }
 
-  /** Containers' resolvers are about to be asked: what they draw counts as long as it stands here. */
+  /**
+   * Call this before querying a container's resolver. The query's random draws are undone when the replica advances.
+   */
   ask(): void {
     this.#asked = true;
     this.#unask ??= this.run.cluster.fabric.markQuestions();
   }
 
-  /** Whether it can go to a place. */
+  /** Returns true if the replica can advance to a position. */
   reaches(wanted: Place): boolean {
     const { t, entries } = this.place;
     return !this.spoiled && entries <= wanted.entries && t <= wanted.t;
@@ -81,8 +83,8 @@ export class Replica {
   }
 
   /**
-   * Plays the lines of a journal, which begin at the origin, up to a place. Between two stretches it asks whether to go on, and
-   * gives false when not: then it stands somewhere on the way.
+   * Replays a journal's lines, which start at the origin, up to a position. Returns false, part of the way there, if
+   * `mayGoOn` stops it.
    */
   async goTo(place: Place, lines: readonly string[], mayGoOn: () => boolean = () => true): Promise<boolean> {
     const run = this.#run ?? (await this.#begin());
@@ -114,7 +116,7 @@ export class Replica {
     await this.#ask(later);
   }
 
-  /** Makes the cluster. What is due at its first moment is still to be done. */
+  /** Creates the cluster, without running the events due at its first moment. */
   async begin(): Promise<void> {
     if (!this.#run) await this.#begin();
   }
@@ -127,7 +129,7 @@ export class Replica {
     return this.#run;
   }
 
-  /** IDs that were given out later than at once stand in later lines: they are read ahead. */
+  /** Reads ahead for IDs that were generated with a delay, and so appear in later lines. */
   #findLate(lines: readonly string[]): void {
     for (; this.#searched < lines.length; this.#searched++) {
       const line = lines[this.#searched]!;
@@ -168,11 +170,11 @@ export class Replica {
 }
 
 export interface ReplicaOptions {
-  /** Collects what happens. */
+  /** If true, the replica records what happens. */
   readonly collects?: boolean;
   readonly retiming?: Retiming;
-  /** Hears of each entry before it is played. */
+  /** Called with each entry before it is replayed. */
   readonly playing?: (entry: JournalEntry) => void;
-  /** Hears when there is a cluster. */
+  /** Called once the cluster is created. */
   readonly begun?: (run: Run) => void;
 }

@@ -1,26 +1,26 @@
-/** Bytes that the program may take where nobody says how many. */
+/** The default heap limit, in bytes. */
 const usualMemory = 3 * 2 ** 30;
-/** The rest of the memory is for garbage. */
+/** The usable share of the heap. The rest is left for garbage. */
 const usable = 0.75;
-/** Bytes that clusters of the past may take together, where one alone does not take more. */
+/** The bytes that all replicas may take together, unless a single one needs more. */
 const comfortable = 2 ** 29;
-/** Most clusters that stand in the past at once, however small they are. */
+/** The maximum number of replicas, however small they are. */
 const mostReplicas = 48;
-/** Bytes that an object takes with all that stands for it on its node and in the networks, and a change of it that is remembered. */
+/** The estimated bytes of an object, including its state on its node and in the networks, and of a recorded change. */
 const sizes = { object: 8_000, change: 400 };
-/** Changes that are remembered although nobody looks back, and so many more for each object. */
+/** The number of changes that are kept even if the past isn't read: a base, plus some per object. */
 const unasked = { always: 20_000, each: 16 };
-/** So many objects take so long to be read again that what is remembered of them stays. */
+/** From this many objects on, a replay is so slow that the recording is always kept. */
 const large = 10_000;
 
 export interface RoomOptions {
-  /** About how many objects the cluster has. */
+  /** Estimates the number of objects in the cluster. */
   readonly size: () => number;
-  /** Bytes that the program may take for its objects. */
+  /** The heap limit, in bytes. */
   readonly memory?: number | undefined;
 }
 
-/** How much of the past there is memory for. */
+/** Estimates how much of the past fits into memory. */
 export class Room {
   readonly #options: RoomOptions;
 
@@ -28,31 +28,31 @@ export class Room {
     this.#options = options;
   }
 
-  /** How many clusters fit beside the present one, of which so many changes are remembered. */
+  /** Returns how many clusters fit beside the live one, which has `remembered` recorded changes. */
   clusters(remembered: number): number {
     const { size, memory = usualMemory } = this.#options;
     const present = size() * sizes.object + remembered * sizes.change;
     return Math.floor((memory * usable - present) / this.#clusterSize());
   }
 
-  /** How many clusters may stand at earlier moments at once; `others` serve something else. */
+  /** Returns the maximum number of replicas in the pool. `others` clusters are in use elsewhere. */
   replicas(remembered: number, others: number): number {
     const most = Math.min(mostReplicas, Math.floor(comfortable / this.#clusterSize()));
     return Math.max(1, Math.min(most, this.clusters(remembered) - others));
   }
 
-  /** It takes long to read again what is remembered of so many objects. */
+  /** True if the cluster has so many objects that recording it again would be slow. */
   get isLarge(): boolean {
     return this.#options.size() >= large;
   }
 
-  /** Whether so many changes stay remembered while nobody looks back. */
+  /** Returns true if this many recorded changes are kept while the past isn't read. */
   keeps(remembered: number): boolean {
     const size = this.#options.size();
     return this.isLarge || remembered <= unasked.always + unasked.each * size;
   }
 
-  /** Bytes that a second cluster takes. */
+  /** Estimates the bytes that a second cluster takes. */
   #clusterSize(): number {
     return (this.#options.size() + 500) * sizes.object;
   }

@@ -24,7 +24,7 @@ it('knows nothing of a place that came before what it remembers, and all since t
   expect(await at({ t: 10, entries: 10 })).toBeUndefined();
   for (const t of [last / 100, last / 100 - 1, last / 100 - 777]) {
     expect(await at({ t, entries: t })).toBe(`net-${Math.min(last, t * 100 + 99)}`);
-    // The last request at that time had not come yet.
+    // At this position, the last request of that time hadn't arrived yet.
     expect(await at({ t, entries: t - 1 })).toBe(`net-${t * 100 - 1}`);
   }
   log.stop();

@@ -7,25 +7,25 @@ import type { Place } from './moment';
 import { comesBefore } from './moment';
 
 const kinds = ['node', 'service', 'task', 'network', 'secret', 'config', 'cluster', 'volume'] as const;
-/** Changes between two whole pictures, at least; in large stores there are a quarter as many as objects. */
+/** The minimum number of changes between two snapshots. In a large store it is a quarter of the object count. */
 const stride = 4_096;
-/** Changes that are remembered, and so many more for each object; the oldest are forgotten with their picture. */
+/** The number of changes kept: a base, plus some per object. The oldest are dropped with their snapshot. */
 const most = { always: 100 * stride, each: 16 };
-/** How many objects are put into a store before the host has its turn. */
+/** The number of objects added to a store before yielding to the event loop. */
 const atOnce = 4_000;
 
 interface Step extends Place {
   readonly changes: readonly Change[];
-  /** How many changes there were with these since the log began. */
+  /** The number of changes since the log began, including these. */
   readonly total: number;
 }
 
 type Objects = { readonly [K in ObjectKind]: readonly StoredObjects[K][] };
 
 interface Picture {
-  /** How many steps were made before it. */
+  /** The number of steps before the snapshot. */
   readonly step: number;
-  /** How many changes there were before it since the log began. */
+  /** The number of changes between the log's start and the snapshot. */
   readonly total: number;
   readonly size: number;
   readonly objects: Objects;
@@ -33,14 +33,14 @@ interface Picture {
 
 interface Shown {
   readonly store: Store;
-  /** How many steps it has, and how many changes. */
+  /** The numbers of steps and of changes that the store includes. */
   steps: number;
   total: number;
 }
 
 /**
- * What a store had at each place of its history. Objects in a store never change, so it is enough to remember them, with
- * a whole picture now and then. Only what the store has is known here: for all else a cluster has to be brought there.
+ * Records a store's contents at every position of its history. Store objects are immutable, so it keeps references to
+ * them, with periodic snapshots. Any state outside the store needs a replica.
  */
 export class StoreLog {
   #sim: Simulation;
@@ -50,15 +50,15 @@ export class StoreLog {
   readonly #noted: () => void;
   #steps: Step[] = [];
   #pictures: Picture[] = [];
-  /** From where on all is known. */
+  /** The earliest position that the log covers. */
   #from: Place;
-  /** How many changes there were since the log began. */
+  /** The number of changes since the log began. */
   #total = 0;
-  /** The store that was asked for last. */
+  /** The most recently rebuilt store. */
   #shown: Shown | undefined;
   #turn: Promise<unknown> = Promise.resolve();
 
-  /** `entries` tells how many of the journal's entries were played; `noted` is called after each change. */
+  /** `entries` returns the number of journal entries applied. `noted` is called after each change. */
   constructor(sim: Simulation, store: Store, entries: () => number, noted: () => void = () => {}) {
     this.#sim = sim;
     this.#store = store;
@@ -69,7 +69,10 @@ export class StoreLog {
     this.#watch = this.#observe();
   }
 
-  /** Forgets what came after a place, and goes on with another store that is as this one was there; `anew`: about as it was. */
+  /**
+   * Discards everything after a position, and continues with another store that matches the log there. With `anew`, it
+   * matches only roughly and gets a new snapshot.
+   */
   goOn(sim: Simulation, store: Store, place: Place, { anew = false }: { readonly anew?: boolean } = {}): void {
     this.stop();
     this.#sim = sim;
@@ -88,7 +91,7 @@ export class StoreLog {
     return this.#store.observe(kinds, (changes) => this.note(changes));
   }
 
-  /** Takes in changes that the store has already. */
+  /** Records changes that the store has already applied. */
   note(changes: readonly Change[]): void {
     this.#total += changes.length;
     this.#steps.push({ t: this.#sim.now, entries: this.#entries(), changes, total: this.#total });
@@ -97,19 +100,19 @@ export class StoreLog {
     this.#noted();
   }
 
-  /** How many changes are remembered. */
+  /** The number of changes that the log holds. */
   get count(): number {
     return this.#total - this.#pictures[0]!.total;
   }
 
-  /** Looks no more. */
+  /** Stops recording. */
   stop(): void {
     this.#watch.stop();
   }
 
   /**
-   * Shows the store as it was, which is only to be looked at inside `use`; undefined for a place before what is remembered.
-   * `rest` is awaited now and then.
+   * Calls `use` with the store as it was at a position; the store is valid only during the call. Returns undefined for
+   * a position before the log. `rest` is awaited periodically.
    */
   look<T>(place: Place, rest: () => Promise<void>, use: (store: Store) => T): Promise<T | undefined> {
     const seen = this.#turn.then(async () => {
@@ -124,10 +127,10 @@ export class StoreLog {
     if (comesBefore(place, this.#from)) return undefined;
     const end = this.#stepsUpTo(place);
     const picture = this.#pictures.findLast(({ step }) => step <= end)!;
-    // What is forgotten meanwhile stays here.
+    // Hold on to the steps, since the log may be compacted meanwhile.
     const steps = this.#steps;
     let shown = this.#shown;
-    // The store that was shown last goes on where that is less work than to begin with the picture.
+    // Reuse the last rebuilt store if advancing it is cheaper than starting from the snapshot.
     if (!shown || shown.steps > end || shown.total < picture.total - picture.size) {
       shown = { store: new Store(this.#sim), steps: picture.step, total: picture.total };
       for (const kind of kinds) {
@@ -165,7 +168,7 @@ export class StoreLog {
     if (this.count > most.always + most.each * size) this.#forget();
   }
 
-  /** Forgets the older half. */
+  /** Drops the older half of the log. */
   #forget(): void {
     const kept = this.#pictures.slice(this.#pictures.length >> 1);
     const gone = kept[0]!.step;

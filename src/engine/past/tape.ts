@@ -12,18 +12,18 @@ import type { About } from './happening';
 import type { ListChange } from './list-change';
 import { listChange } from './list-change';
 
-/** The kinds of objects that are written down, in the order in which a picture has them. */
+/** The kinds of objects that are recorded, in the order of a snapshot. */
 export const seenKinds = ['cluster', 'node', 'network', 'secret', 'config', 'volume', 'service', 'task'] as const;
 
-/** Something that happened besides changes of the managers' store. */
+/** A timeline event other than a change of the managers' store. */
 export interface SeenEvent {
   readonly t: Micros;
-  /** How many entries the journal had. */
+  /** The number of journal entries at that time. */
   readonly n: number;
   readonly event: About & { readonly action: string; text?: string | undefined; refused?: number };
 }
 
-/** A change of an object: a new one, fields that have other values, or its end. */
+/** A change of an object: its creation, changed fields, or its removal. */
 export type SeenChange =
   | { readonly kind: ObjectKind; readonly is: object }
   | {
@@ -35,37 +35,37 @@ export type SeenChange =
     }
   | { readonly kind: ObjectKind; readonly id: string };
 
-/** What a transaction changed in the managers' store; a `picture` has all that is there. */
+/** The changes of one transaction in the managers' store. With `picture`, it is a snapshot of all objects. */
 export interface SeenChanges {
   readonly t: Micros;
   readonly n: number;
   readonly swarm: number;
   readonly changes: readonly SeenChange[];
   readonly picture?: true;
-  /** So many more lines have the rest of a large picture. */
+  /** The number of further lines that complete a large snapshot. */
   readonly left?: number;
 }
 
-/** Most objects in a line: writing one must not take long. */
+/** The maximum number of objects in a line, so that writing it is quick. */
 const mostInLine = 500;
 
-/** Fields whose values many objects have in common. So have the networks in `NetworksAttachments`. */
+/** The fields whose values many objects share. The networks in `NetworksAttachments` are shared too. */
 export const sharedFields: ReadonlySet<string> = new Set(['Spec', 'Endpoint', 'ServiceAnnotations', 'LogDriver']);
 
-/** Lists that are long in a large swarm and change often: a node's addresses, one for each network. Only the change is written. */
+/** Lists that are written as diffs, because they are long and change often: a node's addresses, one per network. */
 const longLists: ReadonlySet<string> = new Set(['Attachments']);
 
-/** So many notes and changes are a reason to write them down: until then they take memory. */
+/** This many buffered notes and changes trigger a write, to limit memory. */
 const mostKept = 20_000;
 
-/** All objects of a swarm at one moment, of which there may be very many: they are written down later. */
+/** A snapshot of all of a swarm's objects. There may be very many, so they are serialized later. */
 interface Picture extends Omit<SeenChanges, 'changes'> {
   readonly there: readonly (readonly [kind: ObjectKind, objects: readonly StoredObjects[ObjectKind][]])[];
 }
 
 type Note = SeenEvent | (Omit<SeenChanges, 'changes'> & { readonly changes: readonly Change[] }) | Picture;
 
-/** Writes down what happens in a cluster, so that every release can show it. It only looks. */
+/** Serializes what happens in a cluster to timeline lines that every release can read. It changes nothing. */
 export class Tape {
   readonly #cluster: Cluster;
   readonly #entries: () => number;
@@ -74,12 +74,12 @@ export class Tape {
   readonly #listened = new Set<string>();
   readonly #stops: (() => void)[] = [];
   #notes: Note[] = [];
-  /** How many notes there are, with the changes in them. */
+  /** The number of buffered notes, counting each change in them. */
   #kept = 0;
   #numbers = new WeakMap<object, number>();
   #last = 0;
 
-  /** `tooMany` is told when it is time to write the lines: a swarm whose time flies has many a second. */
+  /** `tooMany` is called when the buffer should be written. A fast-running swarm produces many lines per second. */
   constructor(cluster: Cluster, entries: () => number, tooMany: () => void = () => {}) {
     this.#tooMany = tooMany;
     this.#cluster = cluster;
@@ -94,14 +94,14 @@ export class Tape {
     if (before < mostKept && this.#kept >= mostKept) this.#tooMany();
   }
 
-  /** Begins a new file: with a picture of all that is there. */
+  /** Starts a new file with a snapshot of all objects. */
   restart(): void {
     this.#numbers = new WeakMap();
     this.#last = 0;
     for (const swarm of this.#seen) this.#draw(swarm);
   }
 
-  /** A request that is about to be handled; the result is to be told its answer. */
+  /** Records a request that is about to run. Pass its response to the returned function. */
   request(entry: RequestEntry, n = this.#entries()): (answer: Promise<EngineResponse>) => void {
     const { action, object, detail = false } = aboutRequest(this.#cluster, entry);
     const note: SeenEvent = { t: entry.t, n, event: { kind: 'request', by: entry.by ?? '', action, object, detail } };
@@ -123,7 +123,7 @@ export class Tape {
     };
   }
 
-  /** Looks for swarms that came to be. */
+  /** Starts recording newly created swarms. */
   meet(): void {
     for (const { membership } of this.#cluster.engines) {
       if (!membership || this.#seen.has(membership.swarm)) continue;
@@ -142,7 +142,7 @@ export class Tape {
     this.#note({ t: this.#cluster.sim.now, n: this.#entries(), swarm, there, picture: true });
   }
 
-  /** Lines of what happened since the last time. */
+  /** Yields the lines of the events since the last call. */
   *lines(): Generator<string> {
     const notes = this.#notes;
     this.#notes = [];
@@ -150,7 +150,7 @@ export class Tape {
     yield* this.#written(notes);
   }
 
-  /** The same lines, which will be written all the same. Numbers that are given here are given again. */
+  /** Returns the pending lines without consuming them. Their shared values get temporary numbers. */
   peek(): string[] {
     const before = this.#last;
     const numbers = this.#numbers;
@@ -216,7 +216,7 @@ export class Tape {
     return fields;
   }
 
-  /** A value that many objects have in common is written once, and has a number then. */
+  /** Serializes a field. A value that many objects share is written once, and referred to by number afterwards. */
   #field(name: string, value: unknown): unknown {
     if (!value) return value;
     if (sharedFields.has(name)) return this.#share(value);

@@ -6,22 +6,24 @@ import type { StoredTask } from '../../swarm/objects';
 import type { Store } from '../../swarm/store';
 import { slotKey } from '../../swarm/store';
 
-/** How many tasks that have ended are remembered: those that ended first are forgotten. Of the others all are known. */
+/**
+ * The maximum number of ended tasks that are kept; the oldest are dropped. Tasks that haven't ended are always kept.
+ */
 const mostEnded = 20_000;
 
-/** A state that a task came to. */
+/** A state that a task reached. */
 export interface Step {
   readonly t: Micros;
-  /** The state. */
+  /** The name of the task state. */
   readonly action: string;
   readonly text: string | undefined;
 }
 
-/** What is known of one task. */
+/** The recorded history of one task. */
 export interface Life {
   readonly id: string;
   readonly service: string;
-  /** Name of the service when the task was made. */
+  /** The service's name when the task was created. */
   readonly serviceName: string;
   readonly key: string;
   readonly slot: number;
@@ -33,19 +35,19 @@ export interface Life {
   readonly desired: Step[];
 }
 
-/** The lives of tasks: their states with times, and why each came and went. */
+/** Records the histories of tasks: their states with times, and why each was created and stopped. */
 export class TaskLives {
   readonly #lives = new Map<string, Life>();
-  /** The task that was last made for a slot. */
+  /** The newest task of each slot. */
   readonly #latest = new Map<string, Life>();
-  /** Those that have ended, in that order. */
+  /** The ended tasks, in the order in which they ended. */
   readonly #ended = new Set<Life>();
 
   get(id: string): Life | undefined {
     return this.#lives.get(id);
   }
 
-  /** Forgets all steps but those that are kept: another history begins after these. */
+  /** Drops all steps except the `kept` ones, after which another history begins. */
   cut(kept: (step: Step) => boolean): void {
     this.#latest.clear();
     this.#ended.clear();
@@ -54,7 +56,7 @@ export class TaskLives {
       const last = life.states.at(-1)?.action;
       if (last === undefined) this.#lives.delete(life.id);
       else {
-        // Where it ran was decided later.
+        // The task was assigned to its node only later.
         if (last === 'new' || last === 'pending') life.node = undefined;
         this.#latest.set(life.key, life);
         if (isTerminal(last as TaskState)) this.#ended.add(life);
@@ -62,15 +64,15 @@ export class TaskLives {
     }
   }
 
-  /** A task that is no longer in the store: nothing more will be heard of it. */
+  /** Marks a task as ended because it left the store. */
   gone(id: string): void {
     const life = this.#lives.get(id);
     if (life) this.#end(life);
   }
 
   /**
-   * Takes in a task as it is now. `reached`: it has come to another state, and who calls adds that to the states; `stops`:
-   * why it is to end from now on.
+   * Records a task's current state. `reached` is true for a new state, which the caller must add to `states`. `stops`
+   * is the cause if the task must now stop.
    */
   note(
     now: Micros,
@@ -149,7 +151,7 @@ function whyMade(task: StoredTask, before: Life | undefined, store: Store): LabC
   return 'restarted';
 }
 
-/** Why a task that has not ended has to stop. */
+/** Returns the reason why a task that hasn't ended must stop. */
 function whyStopped(task: StoredTask, store: Store): LabCause | undefined {
   const service = task.ServiceID ? store.get('service', task.ServiceID) : undefined;
   if (!service) return 'removed';

@@ -1,19 +1,21 @@
 import { partitionPoint } from '../../formats/collections';
 import type { Micros } from '../../sim';
 
-/** The times of a journal's entries, read as far as they are needed. */
+/** The times of a journal's entries, parsed lazily. */
 export class Times {
   readonly #lines: readonly string[];
   readonly #first: number;
   readonly #times: Micros[] = [];
 
-  /** The lines may grow; the last one may be replaced by a later time. `first` entries came before them. */
+  /**
+   * `lines` may grow, and its last line may be replaced by a later time. `first` is the number of entries before them.
+   */
   constructor(lines: readonly string[], first = 0) {
     this.#lines = lines;
     this.#first = first;
   }
 
-  /** How many entries there are before a time, and up to and with it. */
+  /** Returns the numbers of entries before a time, and up to and including it. */
   entriesAt(time: Micros): readonly [before: number, upTo: number] {
     this.#times.length = Math.min(this.#times.length, Math.max(0, this.#lines.length - 2));
     while (this.#times.length < this.#lines.length - 1) this.#times.push(timeOf(this.#lines[this.#times.length + 1]!));

@@ -1,4 +1,5 @@
-// A class that keeps something of a cluster may get a new field. Then somebody has to decide what a stored state does about it.
+// Fails when a class that holds cluster state gets a new field, so that its author must decide whether the field is
+// stored.
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -6,8 +7,8 @@ import { describe, expect, it } from 'vitest';
 const source = path.resolve(import.meta.dirname, '../..');
 
 /**
- * The fields of each class: first those that `state` and `restore` have, then those that are given, derived, or made anew as
- * after an engine's restart.
+ * The fields of each class: first those in `state` and `restore`, then those that are injected, derived, or recreated
+ * as after an engine restart.
  */
 const classes: Readonly<Record<string, readonly [stored: string, others: string]>> = {
   'engine/cluster.ts Cluster': [
@@ -33,7 +34,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   'swarm/ca/certificates.ts Certificates': ['#held', '#context'],
   'swarm/dispatcher/dispatcher.ts Dispatcher': [
     '#sessions #unreachable #down #unknown #unknownTimer',
-    // Agents tell again what the dispatcher had not written down.
+    // Agents report again any status that the dispatcher hadn't stored.
     '#context #awaited #rateLimit #taskUpdates #nodeUpdates #batch #watch',
   ],
   'swarm/dispatcher/assignment-stream.ts AssignmentStream': [
@@ -66,13 +67,13 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
     '#images #names',
     'refusedLogins #pulls architecture #clock #random #events #containerd #own registry',
   ],
-  // The rest follows from the configuration and the faults.
+  // The registry's other fields follow from the configuration and the faults.
   'daemon/images/registry.ts Registry': [
     '#given',
     '#pushed #mode catalogue #manifests #byDigest down assumes slowness failures',
   ],
   'daemon/volumes/volume-store.ts VolumeStore': ['#volumes', 'drivers clock random events disk marksAnonymous'],
-  // What repeats begins again with the health checks; questions are no history.
+  // Repeating events restart with the health checks, and queries aren't part of the history.
   'daemon/events/event-log.ts EventLog': [
     '#ring #first',
     '#sim #listeners #questions #repeating #onlookers #told #timer',
@@ -83,7 +84,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   ],
   'daemon/agent/task-controller.ts TaskController': [
     'task #status #container #unhealthy #usesNetworks #started #untold',
-    // What was under way begins again.
+    // An operation that was in progress starts again.
     '#operation #stopping #removed context',
   ],
   'guests/proxies/consul/consul.ts Consul': ['#pairs #changed #peers #servers #index #isLed', 'process'],
@@ -99,7 +100,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   'network/gossip/membership.ts Membership': ['loss #alive #retired #judgements #eras', 'links #seed'],
   'network/gossip/networkdb.ts NetworkDb': ['#networks #lamport #stored', '#seed #membership #now'],
   'network/gossip/loss.ts Loss': ['#changes', ''],
-  // Faults say what is cut.
+  // The faults determine which links are cut.
   'network/gossip/links.ts Links': ['', '#cut #groups #broken'],
   'network/data-plane.ts DataPlane': ['loss', 'vxlan esp limits badCards withoutIpvs underlay'],
   'network/records/endpoint-table.ts EndpointTable': [
@@ -137,7 +138,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
 const advice =
   'A field is new or has another name: if it outlives a restart, add it to state and restore; then list it here';
 
-/** The fields of a class, by its text as the formatter leaves it. */
+/** Extracts a class's fields from its formatted source. */
 function fieldsOf(file: string, name: string): string[] {
   const text = fs.readFileSync(path.join(source, file), 'utf8');
   const body = text.split(new RegExp(`^(?:export )?class ${name}\\b`, 'm'))[1]!.split(/^}/m)[0]!;

@@ -1,4 +1,4 @@
-// Parts of a cluster that are linked at their start are linked again in a stored one.
+// Tests that the links made between a cluster's parts at their start are restored in a stored cluster.
 import { expect, it } from 'vitest';
 import { minute } from '../../sim';
 import { httpRequest } from '../../unix';
@@ -35,9 +35,9 @@ it.each([undefined, 0])('engines in containers follow them in a stored cluster (
   await lab.askFor(15, 'POST', '/containers/missed/stop');
   await lab.askFor(1, 'DELETE', '/containers/kept?force=1');
   await dind('kept', 'data:/var/lib/docker');
-  // Earlier releases left machines on.
+  // Earlier releases left a stopped container's machine running.
   live.powerOn('missed');
-  // A container may have the name of a machine outside.
+  // A container may have the same name as an outer machine.
   await dind('outside');
   await lab.askFor(5, 'POST', '/containers/outside/start');
   outer(live).filesOf(outer(live).get('outside')).write('/a', 'text');

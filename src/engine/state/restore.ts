@@ -31,43 +31,43 @@ interface MachineFields {
   readonly network: StoredController;
 }
 
-/** A record with its number in the state. */
+/** A record with its position in the state. */
 interface Numbered {
   readonly number: number;
   readonly record: StateRecord | string;
 }
 
-/** The line of a record that is looked at with its network or its machine. */
+/** Matches the lines of records that are parsed lazily, with their network or machine. */
 const forLater =
   /^\{"kind":(?:"names","id":"([^"\\]+)"|"(?:image|local volume|container|agent task)","machine":"([^"\\]+)")/;
 
-/** How the line of an object in a managers' store begins. */
+/** Matches the start of a line that holds an object of the managers' store. */
 const ofStore = /^\{"kind":"([a-z]+)","swarm":(\d+),/;
 
-/** Says which record can't be read, and why. */
+/** Returns an error that names an unreadable record and the reason. */
 export function unreadable(number: number, record: StateRecord | string, error: unknown): Error {
   const kind = typeof record === 'string' ? /^\{"kind":"([^"]*)"/.exec(record)?.[1] : record?.kind;
   return new Error(`record ${number} (${kind ?? 'of no kind'}) can't be read: ${messageOf(error)}`);
 }
 
-/** A machine that gets what it had. */
+/** The working state of a machine that is being restored. */
 interface Filling {
   readonly engine: NodeEngine;
   readonly removedImages: Map<string, LocalImage>;
   readonly tasks: Map<string, StoredAgentTask>;
-  /** What is to be done when all containers are there. */
+  /** The actions to run once all containers are restored. */
   readonly sleeping: (() => void)[];
 }
 
-/** Makes a cluster from its records, which come one by one. */
+/** Rebuilds a cluster from its state records, one at a time. */
 export class Restorer {
   readonly #shared: Shared;
   #head: StoredCluster | undefined;
   #cluster: Cluster | undefined;
   readonly #swarms = new Map<number, { readonly swarm: Swarm; readonly stored: StoredSwarm }>();
-  /** The records of each machine, which are looked at when somebody asks for it. */
+  /** Each machine's records, which are parsed when the machine is first used. */
   readonly #machines = new Map<string, { readonly record: MachineRecord; readonly rest: Numbered[] }>();
-  /** By network. */
+  /** The DNS name records, by network. */
   readonly #names = new Map<string, Numbered[]>();
   readonly #sessions = new Map<string, { readonly session: Session; readonly behind: boolean }>();
   #number = 0;
@@ -81,7 +81,7 @@ export class Restorer {
     return this.#cluster;
   }
 
-  /** Takes the next record. Throws when it makes no sense. */
+  /** Adds the next record. Throws if it is invalid. */
   add(given: StateRecord | string): void {
     this.#number++;
     if (typeof given === 'string') {
@@ -90,7 +90,7 @@ export class Restorer {
       if (machine !== undefined) this.#restOf(machine).push(numbered);
       if (network !== undefined) this.#addNames(network, numbered);
       if (network ?? machine) return;
-      // Most are tasks: they are parsed without what the store doesn't keep, so that none has to be copied.
+      // Most records are tasks. Parsing them without the `kind` and `swarm` prefix saves a copy of each.
       const [beginning, kind, swarm] = ofStore.exec(given) ?? [];
       if (beginning !== undefined && isOfStore(kind)) {
         this.#addObject(kind, Number(swarm), JSON.parse(`{${given.slice(beginning.length)}`));
@@ -99,7 +99,7 @@ export class Restorer {
     }
     const record = typeof given === 'string' ? (JSON.parse(given) as StateRecord) : given;
     const { kind } = record;
-    // There are many of these: they are not copied.
+    // These records are numerous, so they are cast rather than copied.
     const fields: unknown = record;
     switch (kind) {
       case 'head':
@@ -132,8 +132,8 @@ export class Restorer {
   }
 
   /**
-   * The cluster, once all records are there. It is made in many steps, which say about how many records they looked at. Where machines
-   * have more than `most` records, these are looked at as the first events, or when somebody asks for them.
+   * Finishes the cluster after the last record, in steps that yield roughly how many records they processed. If the
+   * machines have more than `most` records, those are restored in the first events, or on first use.
    */
   *finish(most: number): Generator<number, Cluster> {
     const cluster = this.#known;
@@ -152,7 +152,7 @@ export class Restorer {
         else yield part().entries.length;
       }
     }
-    // One machine may wake another, which needs its session then.
+    // Resume all sessions first, because one machine may wake another, which then needs its session.
     for (const engine of cluster.engines) {
       this.#resumeSession(engine);
       yield 1;
@@ -196,7 +196,7 @@ export class Restorer {
     }
   }
 
-  /** Fills in what a task shares with others. */
+  /** Resolves the values that a task shares with others. */
   #task(task: { -readonly [K in keyof StoredTask]: StoredTask[K] }): StoredTask {
     const { Spec, Endpoint, ServiceAnnotations, LogDriver, NetworksAttachments } = task;
     task.Spec = this.#shared.value(Spec);
@@ -225,7 +225,9 @@ export class Restorer {
     else this.#names.set(network, [record]);
   }
 
-  /** Gives the names of a record of a network, which it reads once; the first record of each network says more than the entries that it has. */
+  /**
+   * Returns a lazy parser for a network's names record. Only a network's first record has fields besides its entries.
+   */
   #namesOf(one: Numbered): () => StoredNetworkNames {
     let names: StoredNetworkNames | undefined;
     return () => {
@@ -246,12 +248,12 @@ export class Restorer {
   }
 
   #endpoint({ service, serviceDisabled = false, ...own }: EndpointFields): EndpointRecord {
-    // The first files of this format have it in each record.
+    // Early files of this format have the service's fields in each record.
     const shared =
       service === undefined ? (own as unknown as ServiceFields) : this.#shared.value<ServiceFields>(service);
     const { serviceName, serviceID, virtualIP, aliases, ingressPorts } = shared;
     const { name, containerID, endpointIP, endpointIP6, taskAliases } = own;
-    // One shape for all of them.
+    // Give all endpoint records the same object shape.
     return {
       name,
       containerID,
@@ -287,7 +289,7 @@ export class Restorer {
     engine.membership = { swarm: this.#swarm(swarm), nodeID: agent.nodeID };
   }
 
-  /** Gives a machine all that it had. */
+  /** Restores a machine's daemon from its records. */
   #fill(
     engine: NodeEngine,
     { record, rest }: { readonly record: MachineRecord; readonly rest: readonly Numbered[] },
@@ -414,7 +416,7 @@ export class Restorer {
     };
   }
 
-  /** The dispatcher has a session for a machine, although its agent may not be there yet. */
+  /** Restores a machine's dispatcher session, even if its agent isn't restored yet. */
   #resumeSession(engine: NodeEngine): void {
     const { name, membership } = engine;
     if (!membership) return;
@@ -429,7 +431,7 @@ export class Restorer {
     this.#sessions.set(name, { session, behind: stored.behind ?? false });
   }
 
-  /** The agent of a machine has its tasks again, and the session that it had. */
+  /** Restores the tasks and the session of a machine's agent. */
   #resumeAgent({ engine, tasks }: Filling): void {
     const { name, address, membership, daemon } = engine;
     if (!membership) return;
@@ -450,14 +452,14 @@ export class Restorer {
 
 const isOfStore = (kind: string | undefined): kind is ObjectKind => objectKinds.includes(kind as ObjectKind);
 
-/** What a task's container was made of, as the agent asks for it. */
+/** Returns the configuration of a task's container, as the agent requests it. */
 function askedBy(request: ReturnType<Daemon['agent']['request']>, daemon: Daemon) {
   return { ...keptConfiguration(request, daemon), task: request.task, mounts: noMounts };
 }
 
 const noMounts: readonly never[] = [];
 
-/** All that describes a machine: a new field of it has to be listed here. */
+/** The fields that describe a machine. A new field must be listed here. */
 const describing: Readonly<Record<keyof Machine, true>> = {
   name: true,
   address: true,

@@ -11,15 +11,15 @@ import { pictureOf } from './take';
 import { recordsOf } from './write';
 
 /**
- * Completes a state that lost its last records. A lost machine comes back with an empty disk, and the swarm replaces the tasks whose
- * containers are lost. Returns nothing where the loss begins before the swarm's networks.
+ * Completes a state that lost its last records. A lost machine returns with an empty disk, and the swarm replaces tasks
+ * whose containers are lost. Returns no records if the loss starts before the swarm's networks.
  */
 export function salvage(records: readonly StateRecord[], blobs: BlobWriter): readonly StateRecord[] {
   const all = <T>(kind: string) => records.filter((one) => one.kind === kind) as (T & StateRecord)[];
   const [head] = all<StoredCluster>('head');
   if (!head || all('network').length + all('machine').length === 0) return [];
   const containers = new Set(all<StoredContainer>('container').map(({ Id }) => Id));
-  // A node without a session registers again, and then reports the tasks that it has no container for.
+  // A node without a session registers again, and then reports the tasks for which it has no container.
   const incomplete = new Set<unknown>();
   for (const { Status, NodeID } of all<StoredTask>('task'))
     if (Status.State === 'running' && !containers.has(Status.ContainerStatus?.ContainerID ?? ''))
@@ -56,7 +56,7 @@ export function salvage(records: readonly StateRecord[], blobs: BlobWriter): rea
   return [...kept, ...added];
 }
 
-/** The records of new machines for those that the head names and the state lacks. */
+/** Returns records of fresh machines for those that the head record names but the state lacks. */
 function emptyMachines(
   { config, fabric }: StoredCluster,
   present: ReadonlySet<unknown>,

@@ -3,27 +3,27 @@ import { FarBytes } from '../../formats/far-bytes';
 import { bytesOf, keptOf } from '../../formats/octets';
 import type { BlobReader, BlobWriter, StateRecord } from './state';
 
-/** A value that several records have in common: they have its number in its place. */
+/** A value that several records share, and refer to by its number. */
 export interface SharedRecord extends StateRecord {
   readonly kind: 'shared';
   readonly number: number;
   readonly value: unknown;
 }
 
-/** Contents that are longer are written apart. */
+/** Longer contents are stored as blobs. */
 const longest = 64 * 1024;
 
-/** In place of a long text: where its bytes are. */
+/** A reference to the blob that holds a long text. */
 interface Apart {
   readonly blob: string;
 }
 
-/** Gives values that several records have in common their numbers, and writes long texts apart. */
+/** Deduplicates the values that records share by numbering them, and stores long texts as blobs. */
 export class Sharing {
   readonly #numbers = new Map<unknown, number>();
   readonly #blobs: BlobWriter;
   #count: number;
-  /** Records that are to come before the one that is being made. */
+  /** The new shared records, which must precede the record being built. */
   #fresh: SharedRecord[] = [];
 
   constructor(blobs: BlobWriter, firstNumber = 0) {
@@ -31,7 +31,7 @@ export class Sharing {
     this.#blobs = blobs;
   }
 
-  /** The number of a value that never changes; equal ones are the same. */
+  /** Returns the number of an immutable value. Equal values share a number. */
   number(value: object | string): number {
     const known = this.#numbers.get(value);
     if (known !== undefined) return known;
@@ -41,20 +41,20 @@ export class Sharing {
     return number;
   }
 
-  /** The number of a small value: equal ones are the same. */
+  /** Returns the number of a small value, compared by its JSON. */
   equal(value: object): number {
     const text = `= ${JSON.stringify(value)}`;
     return this.#numbers.get(text) ?? this.#add(text, value);
   }
 
-  /** The number of an image definition, or of another object with texts by name that may be long. */
+  /** Returns the number of an image definition, or of another object whose files may be long. */
   withFiles<T extends { readonly files?: Readonly<Record<string, Content>> }>(value: T): number {
     const known = this.#numbers.get(value);
     if (known !== undefined) return known;
     return this.#add(value, value.files ? { ...value, files: this.texts(value.files) } : value);
   }
 
-  /** Texts by name, with long ones apart. */
+  /** Replaces the long texts of a map with blob references. */
   texts<T>(texts: Readonly<Record<string, T>>): Readonly<Record<string, T | Apart>> {
     let result: Record<string, T | Apart> | undefined;
     for (const [name, text] of Object.entries(texts)) {
@@ -66,13 +66,13 @@ export class Sharing {
     return result ?? texts;
   }
 
-  /** A text, or where it is. */
+  /** Returns a short text unchanged, and a blob reference for a long one. */
   text<T>(text: T): T | Apart {
     if (text instanceof FarBytes) return { blob: this.#blobs.put(text) };
     return typeof text === 'string' && text.length > longest ? { blob: this.#blobs.put(bytesOf(text)) } : text;
   }
 
-  /** Takes the records that are to come before the next one. */
+  /** Returns and clears the shared records that must precede the next record. */
   take(): readonly SharedRecord[] {
     if (this.#fresh.length === 0) return this.#fresh;
     const fresh = this.#fresh;
@@ -88,7 +88,7 @@ export class Sharing {
   }
 }
 
-/** Gives shared values and long texts back. */
+/** Resolves the shared values and blob references of a stored state. */
 export class Shared {
   readonly #values = new Map<number, unknown>();
   readonly #blobs: BlobReader;
@@ -101,13 +101,13 @@ export class Shared {
     this.#values.set(number, value);
   }
 
-  /** Throws when no record had the number. */
+  /** Returns a shared value. Throws if no record has the number. */
   value<T>(number: unknown): T {
     if (!this.#values.has(number as number)) throw new Error(`there is no shared value ${String(number)}`);
     return this.#values.get(number as number) as T;
   }
 
-  /** The value with its long texts; the same object each time. */
+  /** Returns a shared value with its blobs resolved, as the same object each time. */
   withFiles<T extends { readonly files?: Readonly<Record<string, Content>> }>(number: unknown): T {
     const value = this.value<T>(number);
     if (!value.files) return value;

@@ -15,7 +15,7 @@ import { takeState } from './state';
 
 const options = { config: defaultConfig, host: nodeTimers, paused: true };
 
-/** Stores a cluster in a file, as the end of a program does, and opens that as another release: all that it draws from then on differs. */
+/** Stores a cluster as an exiting program does, and reopens it as another release, whose random draws all differ. */
 async function reopened(live: LiveCluster, file: string, release: number): Promise<LiveCluster> {
   await live.close();
   const text = await fs.readFile(file, 'utf8');
@@ -28,16 +28,18 @@ async function reopened(live: LiveCluster, file: string, release: number): Promi
   return again;
 }
 
-/** All that clients can ask. How full subnets are is known with the leader's first event, which requests wait for. */
+/**
+ * Returns everything that clients can read, except subnet usage, which is known only after the leader's first event.
+ */
 async function everything(cluster: Cluster): Promise<unknown> {
   const found = await new Look(cluster).everything();
   return JSON.parse(JSON.stringify(found, (key, value) => (key === 'Status' && value?.IPAM ? undefined : value)));
 }
 
-/** A state's records, as they are when the cluster goes on meanwhile or when it doesn't. */
+/** Serializes a state's records, to compare them with and without the cluster running meanwhile. */
 const linesOf = (records: Iterable<object>) => Array.from(records, (record) => JSON.stringify(record));
 
-/** Services that have all their replicas, and none that failed. */
+/** Returns the services that have all their replicas and no failed task. */
 function settled({ swarms }: Cluster): string[] {
   return [...swarms].flatMap(({ number, store }) =>
     [...store.all('service')].flatMap(({ ID, Spec }) => {
@@ -63,7 +65,7 @@ describe('any stored cluster', () => {
     }
   });
 
-  // 2 and 9 are of eras before swarm mode.
+  // The seeds 2 and 9 produce eras before swarm mode.
   it.each([2, 9, 11, 14, 20])(
     'is the same for all who ask, whichever release opens it, and lives on (%i)',
     async (seed) => {
@@ -80,7 +82,7 @@ describe('any stored cluster', () => {
       cluster.sim.runUntil(then);
       await live.pacer.advanceTo(then);
       expect(settled(live.cluster)).toEqual(expect.arrayContaining(settled(cluster)));
-      // The first release takes its turn again.
+      // Reopen the swarm as the first release again.
       live = await reopened(live, file, seed);
       expect(settled(live.cluster)).toEqual(expect.arrayContaining(settled(cluster)));
       await live.close();

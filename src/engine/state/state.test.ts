@@ -9,7 +9,7 @@ import { Look } from '../testing/look';
 import type { RestoreOptions } from './state';
 import { restoreCluster, takeState } from './state';
 
-/** The cluster of its records, as they come back from a disk. */
+/** Restores a cluster from its serialized records, as if from disk. */
 async function stored(lab: Lab, options?: RestoreOptions) {
   const blobs = new MemoryBlobs();
   const lines = Array.from(takeState(lab.live.cluster).records(blobs), (record) => JSON.stringify(record));
@@ -25,7 +25,7 @@ describe('a stored cluster', () => {
     await lab.run(20);
     const before = await new Look(lab.live.cluster).everything();
     expect(await new Look(await stored(lab)).everything()).toEqual(before);
-    // A large one has its machines later.
+    // A large cluster restores its machines lazily.
     expect(await new Look(await stored(lab, { most: 0 })).everything()).toEqual(before);
     const cluster = await stored(lab, { most: 0 });
     cluster.sim.runFor(minute);
@@ -176,7 +176,7 @@ describe('a stored cluster', () => {
     control.updateService(web, Version.Index, { ...Spec, Mode: { Replicated: { Replicas: 9 } } });
     cluster.powerOff('swarm-2');
     cluster.sim.runFor(2 * minute);
-    // Nobody knows what became of those on the node that is gone.
+    // The state of the tasks on the powered-off node is unknown.
     expect(running().filter(({ DesiredState }) => DesiredState === 'running')).toHaveLength(9);
     expect(new Set(addresses()).size).toBe(addresses().length);
   });

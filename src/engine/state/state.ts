@@ -6,49 +6,52 @@ import { Shared, Sharing } from './shared';
 import { pictureOf } from './take';
 import { countOf, recordsOf } from './write';
 
-/** One object of a stored state; JSON as it stands. `kind` names the table. Large contents are named by their digest. */
+/** One plain JSON record of a stored state. `kind` names its table, and large contents are referred to by digest. */
 export interface StateRecord {
   readonly kind: string;
   readonly [field: string]: unknown;
 }
 
-/** Takes large contents: files of containers, layers of images, imported archives. Each is put before the record that names it. */
+/**
+ * Stores large contents: containers' files, image layers and imported archives. Each is put before the record that
+ * refers to it.
+ */
 export interface BlobWriter {
-  /** Keeps these bytes, once for all who have the same, and gives their digest (`sha256:` and 64 hex digits). */
+  /** Stores bytes, deduplicated, and returns their digest (`sha256:` and 64 hex digits). */
   put(bytes: Uint8Array | FarBytes): string;
 }
 
-/** Gives large contents back. */
+/** Reads stored blobs. */
 export interface BlobReader {
-  /** The bytes with this digest. Throws an Error that names the digest when they aren't there. */
+  /** Returns a blob's bytes. Throws an Error that names the digest if the blob is missing. */
   get(digest: string): Uint8Array;
-  /** As `get`. The bytes stay where they are until somebody reads them. */
+  /** Like `get`, but the bytes are read lazily. */
   far(digest: string): FarBytes;
 }
 
-/** A cluster as it was at one moment, while the cluster itself goes on. */
+/** A snapshot of a cluster at one moment, which stays valid while the cluster keeps running. */
 export interface TakenState {
-  /** The virtual time of the moment. */
+  /** The virtual time of the snapshot. */
   readonly t: Micros;
-  /** About how many records there are, for a progress bar. */
+  /** The approximate number of records, for a progress bar. */
   readonly count: number;
-  /** Makes the records one by one, so a caller can stop between two of them. The first one is the head. */
+  /** Yields the records lazily, so that a caller can pause between them. The first is the head record. */
   records(blobs: BlobWriter): Iterable<StateRecord>;
 }
 
 export interface RestoreOptions {
-  /** Gives the host time; called between slices of work. */
+  /** Yields to the event loop between slices of work. */
   readonly pause?: () => Promise<void>;
   /**
-   * Up to so many records of machines (10,000 when absent) are all looked at before the cluster is there. What is on the machines of
-   * a larger one is looked at as its first events, or when somebody asks for it: so its lists are there soon.
+   * The maximum number of machine records that are restored eagerly (default 10,000). A larger cluster restores its
+   * machines in its first events or on first use, so that its lists are available sooner.
    */
   readonly most?: number;
 }
 
 /**
- * Takes a consistent picture of a cluster between two events. It notes references to objects that never change, and copies what
- * is small and changes. What is on the machines follows by and by, while the cluster goes on: each is copied before it changes.
+ * Takes a consistent snapshot of a cluster between two events. It references immutable objects and copies small mutable
+ * ones. Each machine is copied lazily while the cluster keeps running, at the latest before it changes.
  */
 export function takeState(cluster: Cluster): TakenState {
   const picture = pictureOf(cluster);
@@ -59,12 +62,12 @@ export function takeState(cluster: Cluster): TakenState {
   };
 }
 
-/** So many records are taken without a pause, and so many are looked at, which is more work. */
+/** The records processed between two pauses: when they are added, and when they are restored, which is more work. */
 const atOnce = { taken: 500, looked: 50 };
 
 /**
- * Makes a cluster from records, or from their lines of JSON, many at a time: then those that aren't needed yet are parsed later. Throws an Error that
- * names the record that can't be read, with its number.
+ * Restores a cluster from records, or from batches of their JSON lines, which are parsed only when needed. Throws an
+ * Error with the kind and number of an unreadable record.
  */
 export async function restoreCluster(
   records: Iterable<StateRecord | string> | AsyncIterable<readonly string[]>,

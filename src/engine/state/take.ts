@@ -18,7 +18,7 @@ import type { Cluster, StoredCluster } from '../cluster';
 import type { Machine, NodeEngine, StoredEngine } from '../node-engine';
 import type { StoredSwarm } from '../swarm';
 
-/** The kinds of objects in a managers' store, in the order in which they are stored. */
+/** The kinds of objects in the managers' store, in the order in which they are stored. */
 export const objectKinds: readonly ObjectKind[] = [
   'cluster',
   'node',
@@ -30,35 +30,38 @@ export const objectKinds: readonly ObjectKind[] = [
   'task',
 ];
 
-/** A swarm with the objects in its managers' store. */
+/** A snapshot of a swarm and the objects in its store. */
 export interface SwarmPicture {
   readonly state: StoredSwarm;
   readonly objects: { readonly [K in ObjectKind]: readonly StoredObjects[K][] };
 }
 
-/** A machine with all that is on it. */
+/** A snapshot of a machine and everything on it. */
 export interface MachinePicture {
   readonly machine: Machine;
   readonly engine: StoredEngine;
-  /** How its engine ended, where the machine runs without it. */
+  /** How the machine's engine ended, if the machine runs without it. */
   readonly ended: 'stopped' | 'killed' | undefined;
-  /** The number of its swarm. */
+  /** The number of the machine's swarm. */
   readonly swarm: number | undefined;
   readonly daemon: StoredDaemon;
   readonly network: StoredController;
   readonly images: readonly StoredImage[];
-  /** Images that are there no more, but for their containers. */
+  /** Removed images that containers still use. */
   readonly removedImages: readonly StoredImage[];
   readonly volumes: readonly StoredVolume[];
   readonly containers: readonly StoredContainer[];
   readonly tasks: readonly StoredAgentTask[];
 }
 
-/** All of a cluster at one moment, as data that doesn't change any more. */
+/** An immutable snapshot of a whole cluster at one moment. */
 export interface Picture {
   readonly cluster: StoredCluster;
   readonly swarms: readonly SwarmPicture[];
-  /** Each gives a machine's picture, which is drawn by then, or earlier when something on the machine is about to change. */
+  /**
+   * Each function returns a machine's snapshot, which is taken at the call, or earlier if the machine is about to
+   * change.
+   */
   readonly machines: readonly (() => MachinePicture)[];
 }
 
@@ -88,7 +91,7 @@ export function pictureOf(cluster: Cluster): Picture {
   return { machines, swarms, cluster: cluster.state };
 }
 
-/** Finds the tasks that a store has at this moment: `all` of them. */
+/** Returns a lookup by ID for the store's tasks as they are now, which `all` lists. */
 function tasksOf(store: Store, all: readonly StoredTask[]): (id: string) => StoredTask | undefined {
   const { index } = store;
   let byID: Map<string, StoredTask> | undefined;
@@ -104,7 +107,7 @@ function tasksOf(store: Store, all: readonly StoredTask[]): (id: string) => Stor
 
 type Contents = Omit<MachinePicture, 'machine' | 'engine' | 'ended' | 'swarm' | 'network'>;
 
-/** What is on a machine; `taskOf` gives its swarm's tasks. */
+/** Returns a snapshot of a machine's contents. `taskOf` looks up its swarm's tasks. */
 function contentsOf({ daemon }: NodeEngine, taskOf: (id: string) => StoredTask | undefined): Contents {
   const { agent, execs, images, volumes } = daemon;
   const table = daemon.containers;
@@ -128,12 +131,12 @@ function contentsOf({ daemon }: NodeEngine, taskOf: (id: string) => StoredTask |
   };
 }
 
-/** Whether all that a container was made of follows from its task. */
+/** Returns true if a container's whole configuration can be derived from its task. */
 function followsFrom(task: StoredTask, { task: plan, updated, mounts, name }: Container): boolean {
   return !updated && mounts.length === 0 && !plan?.files && plan?.unreadable === undefined && name === taskName(task);
 }
 
-/** The tasks of a node that aren't what `usualTask` says. */
+/** Returns a node's agent tasks that differ from `usualTask`. */
 function agentTasks(daemon: Daemon, taskOf: (id: string) => StoredTask | undefined): StoredAgentTask[] {
   const tasks: StoredAgentTask[] = [];
   for (const { task, status, container, state } of daemon.agent.tasks.values()) {
@@ -145,12 +148,12 @@ function agentTasks(daemon: Daemon, taskOf: (id: string) => StoredTask | undefin
   return tasks;
 }
 
-/** What the agent knows of a task whose container is there and whose status the managers have heard. */
+/** Returns the agent's default state for a task that has a container and whose status the managers know. */
 export function usualTask(ID: string, { State }: TaskStatus, ContainerID: string, isUp: boolean): StoredAgentTask {
   return { ID, ContainerID, ...(!isTerminal(State) && { UsesNetworks: true }), ...(isUp && { Started: true }) };
 }
 
-/** Whether a task with a container is as `usualTask` has it. */
+/** Returns true if a task with a container matches `usualTask`. */
 function isUsual(task: Omit<StoredAgentTask, 'ID'>, { State }: TaskStatus, isUp: boolean): boolean {
   const { UsesNetworks = false, Started = false, Unhealthy, Untold } = task;
   return UsesNetworks === !isTerminal(State) && Started === isUp && !Unhealthy && Untold === undefined;

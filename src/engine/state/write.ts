@@ -6,10 +6,10 @@ import type { StateRecord } from './state';
 import type { MachinePicture, Picture, SwarmPicture } from './take';
 import { objectKinds } from './take';
 
-/** Most events of engines that are stored, of all machines together: a large cluster has very many. */
+/** The maximum number of stored engine events, over all machines. A large cluster has very many. */
 const mostEvents = 20_000;
 
-/** About how many records a picture makes: most tasks have a container. */
+/** Estimates the number of a snapshot's records, assuming a container for each task. */
 export function countOf({ cluster, swarms, machines }: Picture): number {
   let count = 1 + cluster.fabric.networks.length + swarms.length + 2 * machines.length;
   for (const { objects } of swarms) {
@@ -19,7 +19,7 @@ export function countOf({ cluster, swarms, machines }: Picture): number {
   return count;
 }
 
-/** The records of a picture, made one by one. */
+/** Yields a snapshot's records lazily. */
 export function* recordsOf(picture: Picture, sharing: Sharing): Generator<StateRecord> {
   for (const record of plainRecords(picture, sharing)) {
     yield* sharing.take();
@@ -32,18 +32,18 @@ function* plainRecords({ cluster, swarms, machines }: Picture, sharing: Sharing)
   yield { kind: 'head', ...cluster, fabric };
   for (const swarm of swarms) yield* swarmRecords(swarm, sharing);
   const events = Math.floor(mostEvents / machines.length);
-  // Endpoints on machines find their names here.
+  // The names come first, because the machines' endpoints refer to them.
   for (const network of networks) yield* namesRecords(network, sharing);
   for (const machine of machines) yield* machineRecords(machine(), events, sharing);
 }
 
-/** What the endpoints of a service say of it. */
+/** The fields of an endpoint record that describe its service. */
 export type ServiceFields = Pick<
   EndpointRecord,
   'serviceName' | 'serviceID' | 'virtualIP' | 'aliases' | 'ingressPorts'
 >;
 
-/** An endpoint's record as it is stored: what it says of its service is shared. */
+/** The stored form of an endpoint record, with the service's fields as a shared value. */
 export interface EndpointFields extends Omit<EndpointRecord, keyof ServiceFields | 'serviceDisabled'> {
   readonly service: number;
   readonly serviceDisabled?: boolean;
@@ -55,10 +55,10 @@ function endpointFields(record: EndpointRecord, sharing: Sharing): EndpointField
   return { ...own, service, ...(serviceDisabled && { serviceDisabled }) };
 }
 
-/** Most names in a record: making one must not take long. */
+/** The maximum number of names in one record, so that building it is quick. */
 const mostNames = 200;
 
-/** The names of a network. Very many take several records: the later ones have further entries alone. */
+/** Yields a network's names. A large network takes several records, of which the later ones hold only entries. */
 function* namesRecords(
   { entries, ...names }: StoredFabric['networks'][number],
   sharing: Sharing,
@@ -175,7 +175,7 @@ function containerFields(container: StoredContainer, sharing: Sharing): object {
   const { Image, Name, TaskID, Sandbox, Files, Logs } = container;
   return {
     ...container,
-    // The name of a task's container follows from the task as well.
+    // The name of a task's container is derived from the task, so it isn't stored.
     Name: TaskID === undefined ? Name : undefined,
     Image: sharing.number(Image),
     ...(Sandbox && { Sandbox: sandboxFields(Sandbox, container, sharing) }),
@@ -184,7 +184,7 @@ function containerFields(container: StoredContainer, sharing: Sharing): object {
   };
 }
 
-/** Servers say the same when they start. */
+/** Shares medium-sized log texts, because servers print the same lines when they start. */
 function logText(text: string, sharing: Sharing): unknown {
   return text.length > 40 && text.length < 4_096 ? sharing.number(text) : sharing.text(text);
 }

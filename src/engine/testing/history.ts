@@ -17,11 +17,11 @@ const commands: readonly (readonly string[])[] = [
 ];
 const networks = ['net', 'front', 'macs', 'br'];
 
-/** A random life of a cluster: the same seed gives the same one. What is refused is part of it. For tests. */
+/** Applies a seeded, random sequence of requests to a cluster, including refused ones. For tests. */
 export class RandomHistory {
   readonly #random: Random;
   #made = 0;
-  /** What was done, for messages of failed tests. */
+  /** The requests sent so far, for the messages of failed tests. */
   readonly log: string[] = [];
 
   private constructor(
@@ -61,7 +61,7 @@ export class RandomHistory {
     const asked = this.lab.ask(method, path, body, node).then((found) => {
       answer = found;
     });
-    // What only time gives is part of the history all the same.
+    // A request that must wait for virtual time is left pending, and is still part of the history.
     for (let turn = 0; turn < 100 && !answer; turn++) await this.lab.run(0);
     if (!answer) void asked.catch(() => {});
     this.log.push(`${node} ${method} ${path} ${JSON.stringify(body) ?? ''} ${answer?.status ?? 'waits'}`);

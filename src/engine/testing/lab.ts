@@ -11,37 +11,37 @@ const decoder = new TextDecoder();
 // biome-ignore lint/suspicious/noExplicitAny: tests look at many shapes of answers
 type Json = any;
 
-/** A client of a simulated cluster whose time passes only when it says so. For tests. */
+/** A test client for a simulated cluster whose time advances only on request. */
 export class Lab {
   constructor(readonly live: LiveCluster) {}
 
-  /** With a sink its journal is kept there. */
+  /** Creates a paused cluster. Its journal goes to `sink`, if given. */
   static async create(config: Partial<ClusterConfig> = {}, sink?: JournalSink): Promise<Lab> {
     const options = { config: { ...defaultConfig, ...config }, host: nodeTimers, paused: true };
     return new Lab(await LiveCluster.create({ ...options, ...(sink && { sink }) }));
   }
 
-  /** Lets virtual seconds pass. */
+  /** Advances the virtual time by some seconds. */
   async run(seconds: number): Promise<void> {
     await this.live.pacer.advanceTo(this.live.cluster.sim.now + Math.round(seconds * second));
   }
 
-  /** Virtual seconds since the Unix epoch. */
+  /** The virtual time, in seconds since the Unix epoch. */
   get now(): number {
     return this.live.cluster.sim.now / second;
   }
 
-  /** An answer that does not wait for anything in the simulation. */
+  /** Sends a request that doesn't need virtual time to pass. */
   async ask(method: string, path: string, body?: unknown, node = 'swarm-1'): Promise<{ status: number; json: Json }> {
     const headers = { 'content-type': 'application/json' };
     const { status, json } = await this.live.request(node, { method, path, body, headers });
     return { status, json };
   }
 
-  /** An answer that takes up to `seconds`, which pass. */
+  /** Sends a request, and advances the virtual time by `seconds` while it waits. */
   async askFor(seconds: number, method: string, path: string, node?: string): Promise<{ status: number; json: Json }> {
     const answer = this.ask(method, path, undefined, node);
-    // The request comes in one turn after it is sent.
+    // The request enters one turn after it is sent.
     await this.run(0);
     await this.run(seconds);
     return answer;
@@ -51,7 +51,7 @@ export class Lab {
     return this.must('GET', path, undefined, node);
   }
 
-  /** As `ask`; throws for refusals. */
+  /** Like `ask`, but returns the body and throws for an error status. */
   async must(method: string, path: string, body?: unknown, node?: string): Promise<Json> {
     const { status, json } = await this.ask(method, path, body, node);
     if (status >= 400) throw new Error(`${method} ${path}: ${status} ${json?.message}`);
@@ -62,7 +62,7 @@ export class Lab {
     return (await this.must('POST', '/networks/create', { Name: name, Driver: 'overlay' })).Id;
   }
 
-  /** Creates a service; `container` and `more` are parts of its specification. */
+  /** Creates a service. `container` and `more` are parts of its spec. */
   async service(
     name: string,
     container: object,
@@ -81,16 +81,16 @@ export class Lab {
     return (await this.must('POST', '/services/create', spec)).ID;
   }
 
-  /** Changes a service's specification. */
+  /** Updates a service's spec. */
   async change(service: string, change: (spec: Json) => void): Promise<void> {
     const { Version, Spec } = await this.get(`/services/${service}`);
-    // The answer is the store's own object.
+    // Clone the spec, because the response holds the store's own object.
     const changed = structuredClone(Spec);
     change(changed);
     await this.must('POST', `/services/${service}/update?version=${Version.Index}`, changed);
   }
 
-  /** A service's tasks, newest first. */
+  /** Returns a service's tasks, newest first. */
   async tasks(service: string): Promise<readonly Task[]> {
     const filters = encodeURIComponent(JSON.stringify({ service: [service] }));
     const tasks: Task[] = await this.get(`/tasks?filters=${filters}`);
@@ -101,19 +101,19 @@ export class Lab {
     return (await this.tasks(service)).map((task) => task.Status.State);
   }
 
-  /** The containers on machines that run. */
+  /** Returns the containers on running machines. */
   async containers(): Promise<readonly LabContainer[]> {
     return this.get('/lab/containers');
   }
 
-  /** The one container, in any state, whose name begins so. */
+  /** Returns the only container, in any state, whose name starts with a prefix. */
   async container(prefix: string): Promise<LabContainer> {
     const found = (await this.containers()).filter(({ name }) => name.startsWith(prefix));
     if (found.length !== 1) throw new Error(`${found.length} containers ${prefix}*`);
     return found[0]!;
   }
 
-  /** Runs a command in a container for up to `seconds`; its output so far and its exit code. */
+  /** Runs a command in a container for up to `seconds`, and returns its output so far and its exit code. */
   async exec(
     container: LabContainer,
     command: readonly string[],
@@ -140,7 +140,7 @@ export class Lab {
     return { output: output.replaceAll('\r\n', '\n'), exitCode: ExitCode };
   }
 
-  /** Addresses that a name has from inside a container, sorted. */
+  /** Resolves a name from inside a container, and returns the addresses sorted. */
   async addresses(container: LabContainer, name: string): Promise<readonly string[]> {
     const { output } = await this.exec(container, ['drill', name], 0.1);
     return [...output.matchAll(/\tIN\tA\t(\S+)/g)].map((match) => match[1]!).sort();

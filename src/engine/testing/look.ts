@@ -10,13 +10,13 @@ const decoder = new TextDecoder();
 // biome-ignore lint/suspicious/noExplicitAny: tests look at many shapes of answers
 type Json = any;
 
-/** Asks a cluster as clients do, without letting time pass. For tests. */
+/** A test client that reads a cluster through the API without advancing time. */
 export class Look {
   readonly #door = new Door(allRoutes());
 
   constructor(readonly cluster: Cluster) {}
 
-  /** An answer with all that its stream says at once; `waits` where there is none yet. */
+  /** Returns a response with its stream's immediate output, or `waits` if there is no response yet. */
   async ask(node: string, method: string, path: string, body?: unknown): Promise<Json> {
     const request = { method, path, body, headers: { 'content-type': 'application/json' } };
     const engine = engineFor(this.cluster, node, request);
@@ -35,7 +35,7 @@ export class Look {
     return structuredClone({ json, text, bytes: bytes && decoder.decode(allOf(bytes)), written: written.join('') });
   }
 
-  /** All that clients can ask, by node and path. */
+  /** Returns everything that clients can read, keyed by node and path. */
   async everything(): Promise<Record<string, Json>> {
     const found: Record<string, Json> = {};
     const get = async (node: string, path: string): Promise<Json> => {
@@ -81,7 +81,7 @@ export class Look {
       await get(node, `/containers/${Id}/logs?stdout=1&stderr=1&timestamps=1`);
       await get(node, `/containers/${Id}/export`);
       if (State !== 'running') continue;
-      // What runs beside the first process starts again.
+      // Compare only the first process, because a restore restarts the others.
       const top = await this.ask(node, 'GET', `/containers/${Id}/top`);
       found[`${node} first process of ${Id}`] = top.json?.Processes[0];
       for (const name of [...(services.map?.(({ Spec }: Json) => Spec.Name) ?? []), Names[0].slice(1), 'docker.com'])
@@ -90,7 +90,7 @@ export class Look {
   }
 }
 
-/** What is there without time going on is there after so many turns. */
+/** Waits enough promise ticks for any response that doesn't need virtual time. */
 async function moment(): Promise<undefined> {
   for (let turn = 0; turn < 50; turn++) await undefined;
 }

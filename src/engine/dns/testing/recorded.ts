@@ -1,6 +1,6 @@
 /**
- * Messages as they were sent to the resolver of a container by a real engine (20.10.24), and what came back; undefined:
- * nothing within two seconds. The container shares a bridge with `dw-bc2`, 172.19.0.3.
+ * Messages sent to a container's resolver on a real engine (20.10.24), with their replies; undefined means no reply
+ * within two seconds. The container shares a bridge with `dw-bc2`, 172.19.0.3.
  */
 export const recorded: readonly (readonly [what: string, message: string, reply: string | undefined])[] = [
   [

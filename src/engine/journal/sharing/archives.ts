@@ -19,13 +19,13 @@ const rewritten = (entries: readonly NearEntry[], change: (entry: NearEntry, tex
     }),
   );
 
-/** An archive for a container's folder, without secrets. */
+/** Removes the secrets from an archive that is copied into a container's folder. */
 export const archiveWithout = (left: LeftOut, body: Uint8Array, folder: string): Uint8Array =>
   rewritten(extracted(body) ?? [], ({ name }, text) => fileWithout(left, normalizePath(`${folder}/${name}`), text));
 
 /**
- * A build's context without its secrets, and without the files that its Dockerfile doesn't use. `triggers` has the ONBUILD
- * instructions of earlier images by their names, and gets those of this one.
+ * Removes from a build context its secrets and the files that its Dockerfile doesn't use. `triggers` maps earlier
+ * images to their ONBUILD instructions, and receives those of this image.
  */
 export function contextWithout(
   left: LeftOut,

@@ -5,15 +5,15 @@ import { digestForm } from '../blobs';
 import type { LeftOut } from './left-out';
 import { fileWithout, pairsWithout, variableWithout } from './passwords';
 
-/** The place of a text in a request's body or a state's record. The members of a list have the list's name. */
+/** The position of a string in a request body or state record. A list's elements have the list's name. */
 export interface Field {
   readonly name: string;
-  /** The object that has the field, and that object's name. */
+  /** The object that contains the field, and that object's name. */
   readonly owner: Readonly<Record<string, unknown>>;
   readonly above: string;
-  /** The text comes from a person or a program, and the engine doesn't read it. */
+  /** True for free text from a person or a program, which the engine doesn't interpret. */
   readonly isFree: boolean;
-  /** The text before this one in a list. */
+  /** The preceding string, if the field is a list element. */
   readonly before?: string;
 }
 
@@ -21,12 +21,12 @@ const free =
   /^(?:action|args|body|checkLogs|cmd|command|createdBy|entrypoint|env|err|error|headers|labels|linkVariables|logs|output|server|siteMemory|test|url)$/i;
 const naming = /(?:name|image|user|id|source|target|aliases)$/i;
 
-/** A private key of zeros that does not tell its public part, so it is taken with any certificate. */
+/** An all-zero private key without a public part, so that it is accepted with any certificate. */
 const silentKey = `-----BEGIN EC PRIVATE KEY-----\nMCUCAQEEI${'A'.repeat(43)}\n-----END EC PRIVATE KEY-----\n`;
 
 /**
- * Copies a value without the credentials in its commands, labels and options, and lets `change` replace each text. `apart` does that
- * for the digest of a large content.
+ * Copies a value without the credentials in its commands, labels and options. `change` maps each string, and `apart`
+ * maps each blob digest.
  */
 export function mapFields(
   left: LeftOut,
@@ -57,14 +57,18 @@ export function mapFields(
   return copy(value, { name: '', owner: {}, above: '', isFree: false });
 }
 
-/** Changes the content of a text in base64. An invalid text stays invalid, and loses its letters. */
+/**
+ * Applies `change` to the content of a base64 text. Invalid base64 stays invalid, with its letters and digits masked.
+ */
 export function inBase64(data: string, change: (text: string) => string): string {
   const letters = data.replace(/[\r\n]/g, '');
   if (!/^[A-Za-z0-9+/]*={0,2}$/.test(letters) || letters.length % 4 !== 0) return data.replace(/[A-Za-z0-9]/g, 'x');
   return toBase64(bytesOf(change(contentOf(fromBase64(letters)))));
 }
 
-/** The text of a field without secrets. `isOfSecret`: the field belongs to a secret, and not to a config. */
+/**
+ * Removes the secrets from a field's text. `isOfSecret` is true if the field belongs to a secret rather than a config.
+ */
 export function fieldWithout(left: LeftOut, text: string, field: Field, isOfSecret: boolean): string {
   const { name, above, isFree, before } = field;
   const rest = (shown: string) => left.within(shown, isFree, before);

@@ -3,25 +3,31 @@ import { bytesOf } from '../../../formats/octets';
 import { decoded } from '../../../formats/percent';
 import { toBase64 } from '../../../sim/base64';
 
-/** Default passwords that are also words of commands, paths and programs. */
+/** Default passwords that are also common words in commands, paths and programs. */
 const usual =
   /^(?:admin|default|docker|example|false|guest|mariadb|mongo|mysql|none|null|pass|passwd|password|postgres|redis|root|secret|test|token|true|user)$/i;
 
-/** The end of an option or a variable that takes a password. */
+/** Matches the end of an option or variable that is followed by a password. */
 const cue = /(?:(?:^|\s)-p|--[\w-]*pass(?:word)?[= ]|(?:PASS(?:WORD)?|_PWD)=)["']?$/;
 
-/** No state, address or path looks like this. The swarm needs its own tokens and keys. */
+/**
+ * Matches strings too unusual to be a state, address or path. The swarm's own tokens and keys are excluded, because it
+ * needs them.
+ */
 const rare = /^(?!SWM(?:TKN|KEY)-|\d{4}-\d\d-)(?=.*[a-zA-Z]{2})(?=.+[^a-z./:_ -]).{8}/s;
 
-/** Longer secrets stay out of the pattern, whose size has a limit. */
+/** Secrets longer than this are left out of the regular expression, whose size is limited. */
 const longest = 200;
 
-/** A stand-in keeps the size of a secret with more bytes, so the engine's limit applies as before. */
+/**
+ * The stand-in for a secret above this many bytes keeps the secret's size, so that the engine's size limit still
+ * applies.
+ */
 const large = 100_000;
 
 /**
- * The secrets of a journal, and their stand-ins. Equal secrets get equal stand-ins, so a client still logs in to its server.
- * A first pass over the journal learns them. After `close`, `within` finds them in other texts.
+ * Maps a journal's secrets to stand-ins. Equal secrets get equal stand-ins, so that a client can still log in to its
+ * server. A first pass over the journal collects the secrets. After `close`, `within` replaces them in other texts.
  */
 export class LeftOut {
   readonly #standIns = new Map<string, string>();
@@ -30,7 +36,7 @@ export class LeftOut {
   #short: RegExp | undefined;
   #long: readonly string[] = [];
 
-  /** The stand-in for a secret, with the white space around it. */
+  /** Returns a secret's stand-in, and keeps the surrounding white space. */
   secret(text: string): string {
     const secret = text.trim();
     // A swarm that came from a shared file keeps its stand-ins.
@@ -49,11 +55,14 @@ export class LeftOut {
     return text.replace(secret, standIn);
   }
 
-  /** Replaces a credential. The swarm needs its own tokens and keys. */
+  /** Replaces a credential, except the swarm's own tokens and keys, which it needs. */
   readonly hide: Hide = (credential, isInUrl) =>
     /^SWM(?:TKN|KEY)-/.test(credential) ? credential : this.secret(isInUrl ? decoded(credential) : credential);
 
-  /** Notes a name. A password that is a word of it stays there: the swarm would break without that name. */
+  /**
+   * Registers a name. A password that is a word of the name stays in it, because the swarm would break without the
+   * name.
+   */
   name(text: string): void {
     if (this.#names.has(text)) return;
     for (const word of [text, ...text.split(/[^\w-]/), ...text.split(/[\W_]/)]) this.#names.add(word);
@@ -66,7 +75,10 @@ export class LeftOut {
     if (short.length > 0) this.#short = new RegExp(short.join('|'), 'g');
   }
 
-  /** Replaces the known secrets in a text. A plain word counts only in a free text, such as a command. `before` precedes the text. */
+  /**
+   * Replaces the known secrets in a text. A plain word is replaced only in free text, such as a command. `before` is
+   * the preceding text.
+   */
   within(given: string, isFree = true, before = ''): string {
     if (this.#long.length === 0 && !this.#short) return given;
     const isBinary = given.includes('\0');

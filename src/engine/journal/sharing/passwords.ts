@@ -4,34 +4,37 @@ import { isNaming, runnableValue, shownText } from '../../../formats/credentials
 import { isNamedCredential } from '../../../formats/credentials/names';
 import type { LeftOut } from './left-out';
 
-/** Whether a value of a file comes from a variable or a command. */
+/** Returns true if a value in a file is computed from a variable or a command. */
 const isComputed = (value: string): boolean => /^\$\w+$|^`|\$[{(]/.test(value);
 
-/** The value of a variable without its passwords. */
+/** Removes the passwords from a variable's value. */
 export function valueWithout(left: LeftOut, name: string, value: string): string {
   if (/^left-out-\d+$/.test(value)) return left.secret(value);
-  // A word such as `Hello` leaves its variable, but programs and pages keep it.
+  // A word such as `Hello` is removed from its variable, but stays in programs and pages.
   if (!isNamedCredential(name, value) && (isNaming(name, value) || /^[A-Z][A-Za-z]{0,6}$/.test(value)))
     left.name(value);
   return runnableValue(name, value, left.hide);
 }
 
-/** `NAME=value` without its passwords. */
+/** Removes the passwords from `NAME=value`. */
 export const variableWithout = (left: LeftOut, variable: string): string =>
   variable.replace(/^([^=]+)=(.*)/s, (_, name, value) => `${name}=${valueWithout(left, name, value)}`);
 
-/** `pattern` has three groups: a name, the sign behind it, and a value that may be in quotes. */
+/**
+ * Removes the passwords from assignments. `pattern` has three groups: the name, the separator, and a value that may be
+ * quoted.
+ */
 const written = (left: LeftOut, text: string, pattern: RegExp): string =>
   text.replace(pattern, (all, name: string, sign: string, given: string) => {
     const [, quote = '', value = given] = /^(["'])(.*)\1$/s.exec(given) ?? [];
     return quote !== "'" && isComputed(value) ? all : name + sign + quote + valueWithout(left, name, value) + quote;
   });
 
-/** A line such as `ENV A=1 B="2 3"` without its passwords. */
+/** Removes the passwords from a line such as `ENV A=1 B="2 3"`. */
 export const pairsWithout = (left: LeftOut, line: string): string =>
   written(left, line, /(?<!\S)([\w.-]+)(=)("(?:[^"\\]|\\.)*"|'[^']*'|(?:\\.|[^\s\\])+)/g);
 
-/** A Dockerfile without the passwords of its variables, commands and labels. */
+/** Removes the passwords from a Dockerfile's variables, commands and labels. */
 export const dockerfileWithout = (left: LeftOut, text: string): string =>
   text
     .replace(/^[ \t]*(?:CMD|ENTRYPOINT|HEALTHCHECK|LABEL)\s(?:.*\\\r?\n)*.*/gim, (line) => shownText(line, left.hide))
@@ -47,7 +50,7 @@ export const dockerfileWithout = (left: LeftOut, text: string): string =>
 
 export const isSecretFile = (path: string): boolean => /^(?:\/var)?\/run\/secrets\//.test(path);
 
-/** The text of a file in an image, a container or a volume, without secrets. */
+/** Removes the secrets from a file in an image, a container or a volume. */
 export function fileWithout(left: LeftOut, path: string, text: string): string {
   if (isSecretFile(path)) return left.secret(text);
   if (path.includes('/.git/')) return '';

@@ -1,4 +1,4 @@
-// A swarm that a script has made loses its secrets when it is shared, and still works.
+// Tests that a swarm built by a script loses its secrets when it is shared, and still works.
 import fs from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { EngineClient } from '../../../client/engine-client';
@@ -12,7 +12,7 @@ import { withoutSecrets } from './without-secrets';
 const { run } = scriptFolder();
 const { cwd: stored } = scriptFolder();
 
-/** Runs a script on a stored swarm, and gives its journal. */
+/** Runs a script on a stored swarm, and returns its journal. */
 async function session(name: string, script: string) {
   const sink = new FileSink(`${stored}/${name}`);
   const swarm = await openSimulation({ config: { nodes: 1 }, host: nodeTimers, speed: 200, sink, reopen: true });
@@ -26,7 +26,7 @@ async function session(name: string, script: string) {
   return { ...ran, lines: journal.trimEnd().split('\n') };
 }
 
-/** The marked secrets in a journal, also those in base64. */
+/** Returns the canary secrets in a journal, including those in base64. */
 function secretsIn(lines: readonly string[]): string[] {
   const text = lines.join('\n');
   const decoded = text.split('"').map((part) => Buffer.from(part, 'base64').toString());

@@ -21,7 +21,7 @@ async function picture(live: LiveCluster): Promise<string> {
   return JSON.stringify((await Promise.all(answers)).map(({ json }) => json));
 }
 
-/** All lines of a journal, with the large contents that they name. */
+/** Returns all lines of a journal, with the blobs that they refer to. */
 async function journalOf(lines: Lines, blobs: BlobReader): Promise<string[]> {
   const all: string[] = [];
   for await (const line of withBlobs(lines, blobs)) all.push(line);
@@ -35,13 +35,13 @@ describe('a journal for others', () => {
       live.request('swarm-1', {
         method: 'POST',
         path,
-        // As text, as from a socket.
+        // The body is text, as it would be from a socket.
         body: JSON.stringify(body),
         headers: { 'content-type': 'application/json', ...headers },
       });
     const secret = await post('/secrets/create', { Name: 'db', Data: btoa('hunter2 hunter2'), Labels: { a: 'b' } });
     const { ID } = secret.json as { ID: string };
-    // Refused, as the contents differ: so it must be without them.
+    // This update is refused because the contents differ, and must still be refused after they are replaced.
     const spec = { Name: 'db', Data: btoa('other'), Labels: {} };
     await post(`/secrets/${ID}/update?version=11`, spec);
     const service = (password: string) => ({
@@ -57,14 +57,14 @@ describe('a journal for others', () => {
     });
     const settings = { 'config.json': '{"auths":{"r.test":{"auth":"hunter2"}}}' };
     await live.request('swarm-1', { method: 'PATCH', path: '/lab/docker', body: settings });
-    // A file that somebody mounts, and a large one.
+    // A file to be mounted, and a large file.
     const files = { '/home/me/notes.txt': 'my hunter notes', '/home/me/book.txt': 'hunter '.repeat(20_000) };
     await live.request('swarm-1', { method: 'PUT', path: '/lab/nodes/swarm-1/files', body: JSON.stringify(files) });
     await live.pacer.advanceTo(live.cluster.sim.now + 20 * second);
     const web = (made.json as { ID: string }).ID;
     const { json } = await live.request('swarm-1', { method: 'GET', path: `/services/${web}` });
     const version = (json as { Version: { Index: number } }).Version.Index;
-    // Only the password changes: that is an update all the same.
+    // A change of only the password must still count as an update.
     expect((await post(`/services/${web}/update?version=${version}`, service('hunter3'))).status).toBe(200);
     await live.pacer.advanceTo(live.cluster.sim.now + 60 * second);
     const whole = await journalOf(live.whole, live.blobs);
@@ -73,7 +73,7 @@ describe('a journal for others', () => {
     const login = btoa('{"password":"hunter2"}');
     for (const hidden of ['hunter', login, btoa('hunter2 hunter2'), btoa('other')]) expect(text).not.toContain(hidden);
     expect(text).toContain('MODE=fast');
-    // The same after the swarm was stored and opened again: then its state has them.
+    // Repeats the check after the swarm was stored and reopened, when the secrets are in its state.
     const sink = new FileSink(path.join(await fs.mkdtemp(path.join(os.tmpdir(), 'secrets-')), 'journal'));
     const { live: stored } = await LiveCluster.restore(whole, { ...options, sink });
     await stored.store();

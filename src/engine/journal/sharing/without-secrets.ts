@@ -18,15 +18,15 @@ import { fieldWithout, inBase64, mapFields } from './fields';
 import { LeftOut } from './left-out';
 import { dockerfileWithout, isSecretFile, valueWithout } from './passwords';
 
-/** The lines of a journal for others to read. `docs/sharing.md` lists the contents that they lose. */
+/** Removes the secrets from a journal's lines, for sharing. `docs/sharing.md` lists what is removed. */
 export const withoutSecrets = (lines: readonly string[]): string[] => finish(leaveOutSecrets(lines));
 
-/** As `withoutSecrets`, with a step for each line. */
+/** Like `withoutSecrets`, but yields after each line. */
 export function* leaveOutSecrets([head, ...lines]: readonly string[]): Generator<void, string[]> {
   if (head === undefined) return [];
   const blobs = new Map<string, Uint8Array>();
   const cleaner = new Cleaner(blobs);
-  // A password may stand in a command or a log before the line that shows it to be one.
+  // Two passes are needed: a password may appear in a command or log before the line that identifies it.
   for (const line of lines) {
     const blob = isBlobLine(line) && readBlobLine(line);
     if (blob) blobs.set(blob.digest, blob.bytes);
@@ -49,17 +49,17 @@ export function* leaveOutSecrets([head, ...lines]: readonly string[]): Generator
   return shown;
 }
 
-/** Takes each line twice: before `close` it learns the secrets, and afterwards its results are complete. */
+/** Processes each line twice: before `close` it collects the secrets, and afterwards its results are final. */
 class Cleaner {
   readonly #left = new LeftOut();
   readonly #configs = new Set<unknown>();
   readonly #triggers = new Map<string, readonly string[]>();
-  /** Files of the machines, and the paths of those that containers mount as secrets. */
+  /** The machines' files, and the paths of those that containers mount as secrets. */
   readonly #files: (readonly [path: string, text: string])[] = [];
   readonly #secretFiles = new Set<unknown>();
   #isClosed = false;
 
-  /** `blobs` has the large contents by their digests, and gets the changed ones. */
+  /** `blobs` maps digests to large contents, and receives the changed ones. */
   constructor(private readonly blobs: Map<string, Uint8Array>) {}
 
   close(): void {
@@ -84,7 +84,7 @@ class Cleaner {
     const change = (text: string, field: Field): string => {
       if (field.name === 'content' && field.above.startsWith('/'))
         return this.#configs.has(field.owner.id) ? left.within(text) : left.secret(text);
-      // A shared text is a line of a log.
+      // A shared record whose value is a string holds a log line.
       return text === record.value ? left.within(text) : this.#field(text, field, !this.#configs.has(ID));
     };
     const apart = (digest: string, field: Field): string => {
@@ -92,14 +92,14 @@ class Cleaner {
       const shown = change(text, field);
       return shown === text ? digest : this.#put(bytesOf(shown));
     };
-    // The attributes of a container's events have its labels.
+    // The attributes of a container's events include its labels.
     const isLabels = record.kind === 'shared' && Object.hasOwn(Object(record.value), 'image');
     const value = isLabels && shownMember({ Labels: record.value }, 'Labels', left.hide);
     const cleaned = mapFields(left, value ? { ...record, value } : record, change, apart) as object;
     return hostFiles ? { ...cleaned, hostFiles: this.#disk(hostFiles) } : cleaned;
   }
 
-  /** A machine's own files without their contents and prints, but for its name. */
+  /** Removes the contents and fingerprints of a machine's own files, except for its host name. */
   #disk({ files = {}, copies: _, ...rest }: StoredDisk): StoredDisk {
     const empty = Object.entries(files).map(([path, text]) => [
       path,
@@ -108,7 +108,9 @@ class Cleaner {
     return { ...rest, files: Object.fromEntries(empty) };
   }
 
-  /** A file of a secret gets a stand-in, as a database doesn't start with an empty password. */
+  /**
+   * Empties a machine's file. A secret's file gets a stand-in, because a database won't start with an empty password.
+   */
   #machineFile(path: string, text: string): string {
     if (!this.#isClosed) this.#files.push([path, text]);
     return this.#secretFiles.has(path) ? this.#left.secret(text) : '';
@@ -140,10 +142,10 @@ class Cleaner {
     return { ...bare, ...(blob ? { blob: shown === given ? blob : this.#put(shown) } : bodyOf(shown)) };
   }
 
-  /** The path of a request with another query; undefined where it stays. */
+  /** Returns a request's path with the secrets removed from its query, or undefined if nothing changes. */
   #path(start: string, query: URLSearchParams): string | undefined {
     const left = this.#left;
-    // The reader's own files at the same paths must not count as the swarm's.
+    // Drop the fingerprints, so that the recipient's own files at the same paths don't count as the swarm's.
     if (start.endsWith('/files') && query.has('copies')) return start;
     const argument = (value: string, { name }: Field) => left.within(valueWithout(left, name, value));
     const shown = new URLSearchParams();
@@ -159,7 +161,7 @@ class Cleaner {
   #body(path: string, query: URLSearchParams, body: Uint8Array): Uint8Array {
     if (path === '/build') return contextWithout(this.#left, body, query, this.#triggers);
     if (path.endsWith('/archive')) return archiveWithout(this.#left, body, query.get('path') ?? '');
-    // The digests in an image's archive must fit its files.
+    // An image archive stays unchanged, because its digests must match its files.
     if (path.startsWith('/images/')) return body;
     const text = contentOf(body);
     const json = parsed(text);
@@ -183,7 +185,7 @@ class Cleaner {
   }
 }
 
-/** A login to a registry becomes a made-up one, as a push needs one. */
+/** Replaces a registry login with a made-up one, because a push needs a login. */
 function withoutLogin(headers: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   const given = headers['x-registry-auth']?.replaceAll('-', '+').replaceAll('_', '/');
   if (!given) return headers;

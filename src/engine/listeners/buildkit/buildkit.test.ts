@@ -18,7 +18,7 @@ let lab: Lab;
 let listener: HttpListener;
 let buildx: Buildx;
 let clock: NodeJS.Timeout;
-/** The requests that may change something. */
+/** The mutating requests received so far. */
 let changes: string[];
 
 async function start(profile: ProfileName = '28'): Promise<void> {

@@ -6,13 +6,13 @@ import { Spool } from '../spool';
 import { call, codes, frame, GrpcError } from './grpc';
 import type { Message } from './protobuf';
 
-/** Kinds of the packets that carry a folder. */
+/** The packet types of BuildKit's folder transfer. */
 export const packets = { stat: 0, request: 1, data: 2, finish: 3, error: 4 } as const;
 
-/** Bits of Go's file modes. Pipes, sockets and devices are special. */
+/** The bits of Go's file modes. `special` covers pipes, sockets and devices. */
 export const modes = { folder: 2 ** 31, link: 2 ** 27, special: 2 ** 26 + 2 ** 25 + 2 ** 24 + 2 ** 21 + 2 ** 19 };
 
-/** Bytes that an archive needs for an entry beside its contents. */
+/** The bytes that a tar entry needs besides its contents. */
 const entryHead = 512;
 
 export function checkSize(size: number): void {
@@ -21,31 +21,37 @@ export function checkSize(size: number): void {
   throw new Error(`the build context is larger than ${most}: list what the build doesn't need in .dockerignore`);
 }
 
-/** A file of the client without its contents; undefined for a special one. Throws for a path that leaves the folder. */
+/**
+ * Converts a client's file metadata to a tar entry, or undefined for a special file. Throws for a path that leaves the
+ * folder.
+ */
 function entryOf(stat: Message): Omit<TarEntry, 'data'> | undefined {
   const [name, mode, target] = [stat.text(1), stat.number(2), stat.text(7)];
   if (`${name}${target}`.includes('\0') || name.split('/').some((part) => ['', '.', '..'].includes(part)))
     throw new Error(`invalid path ${JSON.stringify(name)} in the build context`);
   if (mode & modes.special) return undefined;
   const kind = mode & modes.folder ? 'folder' : mode & modes.link ? 'link' : 'file';
-  // Go keeps setuid, setgid and the sticky bit in other places than Unix.
+  // Go uses other bits than Unix for setuid, setgid and sticky.
   const bits = (mode & 0o777) | ((mode >> 12) & 0o6000) | ((mode >> 11) & 0o1000);
   const time = Math.min(Math.max(Math.floor(stat.number(6) / 1e9), 0), 2 ** 33 - 1);
   return { name, kind, mode: bits, time, ...(kind === 'link' && { target }) };
 }
 
-/** The line on which a client offers its files and accounts to one build. Here the engine calls, and the client answers. */
+/**
+ * The connection on which a client offers its files and credentials to one build. On it, the engine calls and the
+ * client responds.
+ */
 export class ClientSession {
   constructor(
     private readonly connection: http2.ClientHttp2Session,
     private readonly signal: AbortSignal,
   ) {}
 
-  /** The texts of some files in a folder, in the order of their names; undefined for a missing one. */
+  /** Fetches the texts of files in a folder, in the order of `names`. A missing file yields undefined. */
   async texts(folder: string, names: readonly string[]): Promise<(string | undefined)[]> {
     const entries = await this.#copy(folder, 'followpaths', names);
     return names.map((name) => {
-      // The client sends a link together with the file that it leads to.
+      // The client sends a symbolic link together with its target.
       let path = posix.normalize(name);
       for (let hops = 0; hops < 40; hops++) {
         const entry = entries.find((one) => one.name === path);
@@ -57,7 +63,7 @@ export class ClientSession {
     });
   }
 
-  /** All of a folder that a `.dockerignore` doesn't leave out. The client applies the patterns. */
+  /** Fetches a folder without the files that a `.dockerignore` excludes. The client applies the patterns. */
   folder(folder: string, ignored: string): Promise<TarEntry[]> {
     const patterns = ignored
       .split('\n')
@@ -69,7 +75,7 @@ export class ClientSession {
     return this.#copy(folder, 'exclude-patterns', patterns);
   }
 
-  /** The client lists the files, and then sends those that are asked for by their number, several at a time. */
+  /** Copies files from the client, which lists them first and then sends the requested ones, interleaved. */
   async #copy(folder: string, filter: string, patterns: readonly string[]): Promise<TarEntry[]> {
     const headers = { 'dir-name': folder, [filter]: patterns.map(encodeURIComponent), [`${filter}-encoded`]: '1' };
     const { stream, answers } = call(this.connection, '/moby.filesync.v1.FileSync/DiffCopy', headers, this.signal);
@@ -95,7 +101,7 @@ export class ClientSession {
       } else if (kind !== packets.data || !awaited?.has(id)) throw new Error('invalid packet in the build context');
       else if (data.length === 0) awaited.delete(id);
       else {
-        // Each piece takes some memory beside its bytes.
+        // Each chunk takes some memory besides its bytes.
         size += Math.max(data.length, entryHead);
         checkSize(size);
         listed[id]!.parts.push([spool.length, spool.length + data.length]);
@@ -112,7 +118,7 @@ export class ClientSession {
     );
   }
 
-  /** An archive that the client reads from its input. */
+  /** Fetches the archive that the client reads from its standard input. */
   async upload({ host, pathname }: URL): Promise<Uint8Array | FarBytes> {
     const headers = { urlhost: host, urlpath: pathname };
     const spool = new Spool();
@@ -123,7 +129,7 @@ export class ClientSession {
     return spool.end();
   }
 
-  /** The secret of an ID; undefined where the client has none. */
+  /** Fetches a secret by its ID. Returns undefined if the client doesn't have it. */
   async secret(id: string): Promise<Uint8Array | undefined> {
     const { stream, answers } = call(this.connection, '/moby.buildkit.secrets.v1.Secrets/GetSecret', {}, this.signal);
     stream.end(frame({ 1: id }));
@@ -138,7 +144,7 @@ export class ClientSession {
     return data;
   }
 
-  /** The client's account at a registry, as the header `X-Registry-Auth` has it. */
+  /** Fetches the client's credentials for a registry, encoded for the `X-Registry-Auth` header. */
   async account(host: string): Promise<string> {
     const { stream, answers } = call(this.connection, '/moby.filesync.v1.Auth/Credentials', {}, this.signal);
     stream.end(frame({ 1: host }));
@@ -151,7 +157,7 @@ export class ClientSession {
   }
 }
 
-/** Longest Dockerfile or list of patterns, in bytes. */
+/** The maximum size of a Dockerfile or `.dockerignore`, in bytes. */
 const longestFile = 2 ** 20;
 
 export function textOf({ name, data }: TarEntry): string {

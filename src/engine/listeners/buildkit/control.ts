@@ -1,6 +1,7 @@
 /**
- * The methods that buildx calls on one connection. A build is three calls at once: `Control.Solve` lasts as long as the build,
- * `Control.Status` gets its progress, and the gateway (`LLBBridge`) hears the frontend's options and then `Return`.
+ * The gRPC methods that buildx calls on one connection. A build is three concurrent calls: `Control.Solve` lasts as
+ * long as the build, `Control.Status` streams its progress, and the gateway (`LLBBridge`) receives the frontend's
+ * options and then `Return`.
  */
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
@@ -20,7 +21,7 @@ import { Status } from './status';
 /** The state that the calls of one build share. */
 interface Build {
   readonly status: Status;
-  /** Aborted when the client has no more to say at the gateway. */
+  /** Aborts when the client has called the gateway's `Return`. */
   readonly returned: AbortController;
   readonly ended: AbortController;
   isBegun?: true;
@@ -28,7 +29,7 @@ interface Build {
   failure?: Error;
 }
 
-/** Builds that a connection knows at most. */
+/** The maximum number of builds that one connection tracks. */
 const mostBuilds = 1_000;
 
 const gatewayAbilities = [
@@ -38,21 +39,24 @@ const gatewayAbilities = [
 const builderAbilities = ['exporter.multiple', 'gc.freespacefilter'];
 const enabled = (names: readonly string[]): Fields[] => names.map((name) => ({ 1: name, 2: 1 }));
 
-/** A result in LLB: a source, the last operation and metadata. A client reads it where another build has this one as its context. */
+/**
+ * Returns a placeholder result in LLB: a source, the last operation and metadata. A client reads it when another build
+ * uses this one as its context.
+ */
 function placeholder(): Fields {
   const source = encode({ 3: { 1: 'local://result' } });
   const digest = { 1: `sha256:${createHash('sha256').update(source).digest('hex')}` };
   return { 1: 'result', 2: { 1: [source, { 1: digest }], 2: { ...digest, 2: {} } } };
 }
 
-/** Waits for an event. Rejects when the client no longer waits. */
+/** Waits for an event. Rejects if the client cancels the call. */
 async function until({ signal: event }: AbortController, { signal }: Call): Promise<void> {
   if (!event.aborted) await once(event, 'abort', { signal });
 }
 
 export function controlMethods(door: Door, profile: Profile, sessions: Sessions): ReadonlyMap<string, Method> {
   const builds = new Map<string, Build>();
-  /** Any of a build's calls may come first, or after its end. */
+  /** Finds or creates a build, since its calls may come in any order, even after its end. */
   const buildOf = (ref: string): Build => {
     const known = builds.get(ref);
     if (known) return known;
@@ -80,7 +84,7 @@ export function controlMethods(door: Door, profile: Profile, sessions: Sessions)
       if (build.failure) throw build.failure;
       const output = outputOf(request);
       const options = isDirect ? optionsOf(request.text(6), request.map(7)) : build.options;
-      // A client learns the builder's abilities with a build of nothing.
+      // A client probes the builder's capabilities with an empty build.
       if (!options) return {};
       const sessionFor = (folder: string) =>
         sessions.get(options.get(`local-sessionid:${folder}`) ?? request.text(5), signal);
@@ -106,7 +110,7 @@ export function controlMethods(door: Door, profile: Profile, sessions: Sessions)
   const control: Record<string, Method> = {
     ListWorkers: async () => ({ 1: await worker() }),
     ...(profile.buildkit !== '' && { Info: () => ({ 1: version }) }),
-    // No build leaves a cache.
+    // The simulated builder keeps no build cache to report or prune.
     DiskUsage: () => ({}),
     Prune: () => undefined,
     Session: (call) => sessions.tunnel(call),
@@ -120,7 +124,7 @@ export function controlMethods(door: Door, profile: Profile, sessions: Sessions)
   };
   const gateway: Record<string, Method> = {
     Ping: () => ({ 1: enabled(gatewayAbilities), 2: enabled(builderAbilities) }),
-    // The build begins with `Return`.
+    // This call only records the options. The build starts with `Return`.
     Solve: unary((request, call) => {
       atGateway(call).options = optionsOf(request.text(2), request.map(3));
       return { 3: { 3: placeholder() } };

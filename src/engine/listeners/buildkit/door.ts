@@ -6,7 +6,7 @@ import type { RequestHandler } from '../http-listener';
 import { rawSink } from '../raw-line';
 import { wholeBody } from '../whole-body';
 
-/** Asks the node's engine what any other client could ask it. A refusal throws with the engine's message. */
+/** Calls a node's Engine API like any other client. An error response throws with the engine's message. */
 export class Door {
   constructor(private readonly handle: RequestHandler) {}
 
@@ -25,16 +25,16 @@ export class Door {
     await this.#ask({ method: 'DELETE', path: `/images/${image}` }).catch(() => {});
   }
 
-  /** Posts a request that tells its progress. The lines end with the signal, and the engine hears that its client has gone. */
+  /** Posts a request and yields its progress lines. Aborting the signal ends them, and the engine sees a disconnect. */
   async *progress(request: Omit<EngineRequest, 'method'> & { signal: AbortSignal }): AsyncGenerator<AnswerLine> {
     const { signal } = request;
     signal.throwIfAborted();
     const answer = await this.#ask({ method: 'POST', ...request });
     const input = new PassThrough();
     const reader = createInterface({ input, signal });
-    // A line that is cut has no end.
+    // A destroyed stream emits no `end`, so the reader must be closed explicitly.
     input.once('close', () => reader.close());
-    // The reader drops what comes before its iterator is there.
+    // Create the iterator first, because readline drops the lines that arrive before it exists.
     const lines = reader[Symbol.asyncIterator]();
     try {
       answer.stream?.(rawSink(input));

@@ -1,4 +1,4 @@
-/** gRPC on streams of HTTP/2, for both sides of a call. */
+/** The gRPC status codes in use. This file implements gRPC on HTTP/2 streams, for both client and server. */
 import type http2 from 'node:http2';
 import querystring from 'node:querystring';
 import { messageOf } from '../../../api/errors';
@@ -7,7 +7,7 @@ import { encode, Message } from './protobuf';
 
 export const codes = { canceled: 1, unknown: 2, notFound: 5, exhausted: 8, unimplemented: 12 } as const;
 
-/** The end of a call that failed. Each detail is a `google.protobuf.Any`. */
+/** The status of a failed gRPC call. Each detail is a `google.protobuf.Any`. */
 export class GrpcError extends Error {
   constructor(
     readonly code: number,
@@ -18,17 +18,17 @@ export class GrpcError extends Error {
   }
 }
 
-/** Megabytes that a connection may hold. */
+/** The memory that one HTTP/2 connection may use, in megabytes. */
 export const maxSessionMemory = 64;
-/** Longest message, in bytes: gRPC's usual limit. */
+/** The maximum size of a message in bytes, which is gRPC's usual limit. */
 const longestMessage = 4 * 2 ** 20;
-/** A byte that tells of compression, and the length. */
+/** The size of a gRPC message's prefix: a compression flag and the length. */
 const headLength = 5;
 const grpcType = { 'content-type': 'application/grpc' };
 
 /**
- * Node runs promises in the middle of reading a frame, and uses freed memory when they destroy an open stream or connection. So
- * all that may destroy one waits for the next turn of the event loop.
+ * Node runs promise callbacks while it reads a frame, and uses freed memory if they destroy an open stream or
+ * connection. So such work is deferred to the next turn of the event loop.
  */
 const afterReading = (destroy: () => void): void => void setImmediate(destroy);
 
@@ -39,7 +39,10 @@ export function frame(fields: Fields): Buffer {
   return Buffer.concat([head, body]);
 }
 
-/** The messages of a stream, as they come. The stream stays open when they are wrong, so that it can say so. */
+/**
+ * Yields a stream's messages as they arrive. The stream stays open after a malformed message, so that the error can be
+ * sent.
+ */
 async function* messagesOf(stream: http2.Http2Stream): AsyncGenerator<Message> {
   let chunks: Buffer[] = [];
   let have = 0;
@@ -65,20 +68,20 @@ async function* messagesOf(stream: http2.Http2Stream): AsyncGenerator<Message> {
   if (have > 0) throw new Error('unexpected EOF');
 }
 
-/** A call that a client made. */
+/** An incoming gRPC call. */
 export interface Call {
   readonly requests: AsyncIterable<Message>;
   readonly headers: http2.IncomingHttpHeaders;
-  /** Takes the messages of a method that gives many. */
+  /** The stream to which a streaming method writes its responses. */
   readonly stream: http2.ServerHttp2Stream;
-  /** Aborted when the client no longer waits. */
+  /** Aborts when the client cancels the call. */
   readonly signal: AbortSignal;
 }
 
-/** Gives the one message of its answer, or nothing where it has written them itself. */
+/** A gRPC method. It returns its single response, or undefined if it wrote its responses to the stream. */
 export type Method = (call: Call) => Fields | undefined | Promise<Fields | undefined>;
 
-/** A method whose call has one message. */
+/** Wraps a method that takes exactly one request message. */
 export const unary =
   (method: (request: Message, call: Call) => ReturnType<Method>): Method =>
   async (call) => {
@@ -91,7 +94,7 @@ export const unary =
     return method(request, call);
   };
 
-/** Answers a call. Never rejects. */
+/** Serves a gRPC call. Never rejects. */
 export async function answer(
   stream: http2.ServerHttp2Stream,
   headers: http2.IncomingHttpHeaders,
@@ -113,7 +116,10 @@ export async function answer(
   stream.resume().end();
 }
 
-/** HTTP/2 in Node sends no more than 64 KB of headers: a long message is cut, and long details are left out. */
+/**
+ * Builds the trailers of a failed call. Node sends at most 64 KB of headers, so a long message is cut and long details
+ * are omitted.
+ */
 function trailersOf({ code, message, details }: GrpcError): http2.OutgoingHttpHeaders {
   const text = Buffer.from(message.slice(0, 2_000)).toString();
   const status = encode({ 1: code, 2: text, 3: details });
@@ -124,7 +130,10 @@ function trailersOf({ code, message, details }: GrpcError): http2.OutgoingHttpHe
   };
 }
 
-/** Calls a method. The answers throw when the call fails; it ends when nothing reads them any more, or with the signal. */
+/**
+ * Calls a gRPC method. Iterating over `answers` throws if the call fails. The call ends when the iteration stops or the
+ * signal aborts.
+ */
 export function call(
   connection: http2.ClientHttp2Session,
   path: string,

@@ -9,7 +9,9 @@ import { Door } from './door';
 import { answer, maxSessionMemory } from './grpc';
 import { Sessions } from './sessions';
 
-/** The BuildKit of one node: it speaks gRPC on the lines that `POST /grpc` and `POST /session` have turned raw. */
+/**
+ * One node's BuildKit server. It speaks gRPC on the connections that `POST /grpc` and `POST /session` have hijacked.
+ */
 export class BuildKit {
   readonly #door: Door;
   readonly #sessions = new Sessions();
@@ -18,7 +20,7 @@ export class BuildKit {
     this.#door = new Door(handle);
   }
 
-  /** Speaks on a line until it closes. `rest` was read of it already. */
+  /** Serves a hijacked connection until it closes. `rest` holds the bytes that were already read from it. */
   take({ url = '', headers }: http.IncomingMessage, socket: net.Socket, rest: Buffer, profile: ProfileName): void {
     if (socket.readableEnded || !socket.writable) {
       socket.destroy();

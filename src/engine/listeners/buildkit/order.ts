@@ -1,22 +1,22 @@
-/** Reads what a client orders from BuildKit, and refuses what can't be simulated. */
+/** Parses a client's BuildKit request, and refuses features that can't be simulated. */
 import { codes, GrpcError } from './grpc';
 import type { Message } from './protobuf';
 
 /** The options of a frontend, such as `target` or `build-arg:NAME`. */
 export type Options = ReadonlyMap<string, string>;
 
-/** Where the image goes. */
+/** The destination of the built image. */
 export interface Output {
   readonly keep: boolean;
   readonly names: readonly string[];
   readonly push: boolean;
 }
 
-// With the code for what isn't implemented, buildx would advise a newer frontend.
+// Returns an error with the code `unknown`. With `unimplemented`, buildx would advise a newer frontend.
 export const refusal = (what: string, advice: string) =>
   new GrpcError(codes.unknown, `${what} isn't simulated: ${advice}`);
 
-/** The output in a request of `Control.Solve`. Older clients have other fields for one exporter. */
+/** Reads the output of a `Control.Solve` request. Older clients send a single exporter in other fields. */
 export function outputOf(request: Message): Output {
   const exporters = request.messages(13).map((one) => [one.text(1), one.map(2)] as const);
   if (exporters.length === 0 && request.text(3) !== '') exporters.push([request.text(3), request.map(4)]);
@@ -33,13 +33,13 @@ export function outputOf(request: Message): Output {
 
 const listOf = (text = ''): string[] => text.split(',').filter((one) => one !== '');
 
-/** Throws for an image of a frontend that reads something else than Dockerfiles. */
+/** Throws unless a frontend image is one that reads Dockerfiles. */
 export function checkSyntax(image: string): void {
   if (!/(?:^|\/)docker\/dockerfile(?:-upstream)?(?:[:@]|$)/.test(image))
     throw refusal(`the frontend ${image}`, 'use a Dockerfile with the syntax docker/dockerfile');
 }
 
-/** The options for the frontend that reads Dockerfiles. Throws for any other way to build. */
+/** Returns the options for the Dockerfile frontend. Throws for any other kind of build. */
 export function optionsOf(frontend: string, options: Options): Options {
   if (frontend === '') throw refusal('a build from LLB', 'use a Dockerfile');
   if (frontend !== 'dockerfile.v0') checkSyntax(options.get('source') ?? frontend);
@@ -53,7 +53,10 @@ export function optionsOf(frontend: string, options: Options): Options {
   return options;
 }
 
-/** Options by the rest of their names. They come in any order, and an image's ID must not follow from that. */
+/**
+ * Returns the options that have a prefix, without it. They are sorted, because an image's ID must not depend on their
+ * order.
+ */
 export const withPrefix = (options: Options, prefix: string): Record<string, string> =>
   Object.fromEntries(
     [...options]
@@ -62,7 +65,7 @@ export const withPrefix = (options: Options, prefix: string): Record<string, str
       .map(([key, value]) => [key.slice(prefix.length), value]),
   );
 
-/** The same order as the query of `POST /build`. Of several platforms the first is built. */
+/** Converts the options to the query of `POST /build`. Only the first of several platforms is built. */
 export function queryOf(options: Options, { names }: Output, dockerfile: string): URLSearchParams {
   const query = new URLSearchParams({
     version: '2',

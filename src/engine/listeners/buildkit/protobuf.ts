@@ -1,6 +1,6 @@
 /** The wire format of Protocol Buffers, without schemas: callers name fields by their numbers. */
 
-/** A message to write. A list repeats its field; numbers are whole and not negative. */
+/** A protobuf message to encode. An array repeats its field, and numbers must be non-negative integers. */
 export interface Fields {
   readonly [field: number]: Value | readonly Value[] | undefined;
 }
@@ -31,20 +31,20 @@ export function encode(fields: Fields): Buffer {
   return Buffer.concat(parts);
 }
 
-/** A map of texts, as the value of a field. */
+/** Converts a string map to the value of a protobuf map field. */
 export const pairs = (map: Readonly<Record<string, string>>): Fields[] =>
   Object.entries(map).map(([key, value]) => ({ 1: key, 2: value }));
 
 const malformed = () => new Error('cannot parse invalid wire-format data');
 const nothing = Buffer.alloc(0);
-/** No message of a build has more fields. */
+/** The maximum number of fields in a message. No build needs more. */
 const mostFields = 65_536;
 
-/** A message that was read. A field that is missing, or of another type, has its zero value. */
+/** A decoded protobuf message. A missing field, or one of another type, reads as its zero value. */
 export class Message {
   readonly #fields: (readonly [field: number, value: bigint | Buffer])[] = [];
 
-  /** Throws for bytes that are no message. */
+  /** Throws if the bytes aren't a valid message. */
   constructor(bytes: Buffer) {
     let at = 0;
     const take = (length: number): Buffer => {
@@ -101,7 +101,7 @@ export class Message {
     return this.#all(field).map((bytes) => new Message(bytes));
   }
 
-  /** A map of texts. */
+  /** Reads a field that is a map of strings. */
   map(field: number): Map<string, string> {
     return new Map(this.messages(field).map((pair) => [pair.text(1), pair.text(2)]));
   }

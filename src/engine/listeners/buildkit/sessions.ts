@@ -6,17 +6,17 @@ import { ClientSession } from './client-session';
 import type { Call } from './grpc';
 import { frame, maxSessionMemory } from './grpc';
 
-/** Milliseconds that a build waits for its session, which comes on another connection. */
+/** The milliseconds that a build waits for its session, which arrives on another connection. */
 const patience = 10_000;
-/** Bytes that a client may send ahead. */
+/** The HTTP/2 flow control window: the bytes that a client may send ahead. */
 const window = 2 ** 20;
 
-/** The sessions that clients have open at one node. */
+/** The open BuildKit sessions of one node's clients. */
 export class Sessions {
   readonly #open = new Map<string, http2.ClientHttp2Session>();
   readonly #arrivals = new EventEmitter().setMaxListeners(0);
 
-  /** Keeps a session until its line closes. */
+  /** Registers a session until its connection closes. */
   keep(line: Duplex, headers: IncomingHttpHeaders): void {
     const id = String(headers['x-docker-expose-session-uuid']);
     const settings = { initialWindowSize: window, enablePush: false };
@@ -31,7 +31,10 @@ export class Sessions {
     this.#arrivals.emit(`session ${id}`);
   }
 
-  /** `Control.Session`: the line is the messages of a call. Builds that share a folder get it in this way. */
+  /**
+   * Serves `Control.Session`, which tunnels a session through a call's messages. Builds that share a folder receive it
+   * this way.
+   */
   async tunnel({ requests, stream, headers, signal }: Call): Promise<undefined> {
     let wanted = () => {};
     const line = new Duplex({
@@ -51,7 +54,7 @@ export class Sessions {
     }
   }
 
-  /** A session for the build that ends with the signal. Throws when it doesn't come. */
+  /** Returns a session for the build that `signal` ends. Throws if the session doesn't arrive in time. */
   async get(id: string, signal: AbortSignal): Promise<ClientSession> {
     if (!this.#open.has(id))
       await once(this.#arrivals, `session ${id}`, { signal: AbortSignal.timeout(patience) }).catch(() => {});

@@ -1,4 +1,4 @@
-/** One build for a client of BuildKit: its files become one `POST /build`, and the answer becomes its progress. */
+/** One build for a BuildKit client. Its files are sent as one `POST /build`, and the response becomes its progress. */
 import { messageOf } from '../../../api/errors';
 import type { Profile } from '../../../api/profile';
 import type { Instruction } from '../../../daemon/build/dockerfile';
@@ -22,7 +22,7 @@ export interface Job {
   readonly output: Output;
   readonly status: Status;
   readonly signal: AbortSignal;
-  /** The session that has the folder of a name; the build's own for any other name. */
+  /** Returns the session that offers the named folder, or else the build's own session. */
   readonly sessionFor: (folder: string) => Promise<ClientSession>;
 }
 
@@ -31,7 +31,7 @@ interface ListedImage {
   readonly RepoTags?: readonly string[] | null;
 }
 
-/** Builds the image. Gives what an exporter tells of it. */
+/** Builds the image, and returns the exporter's metadata about it. */
 export async function solve(job: Job): Promise<Record<string, string>> {
   const { door, profile, options, output, status, signal } = job;
   const sources = await sourcesOf(options, status, job.sessionFor);
@@ -58,7 +58,7 @@ export async function solve(job: Job): Promise<Record<string, string>> {
       return {};
     }
     tellExport(status, id, output.names, profile.containerdStore);
-    // With the older store the client pushes.
+    // Without containerd's image store, the client does the push itself.
     if (output.push && profile.containerdStore) for (const name of own) await push(job, name);
     return {
       'containerimage.digest': id,
@@ -68,12 +68,12 @@ export async function solve(job: Job): Promise<Record<string, string>> {
   } catch (error) {
     throw placed(error, sources, instructions);
   } finally {
-    // BuildKit has these in its cache, not among the images.
+    // Remove the temporary images, because real BuildKit keeps them in its cache and not in the image list.
     for (const name of passing) if (!before.has(name) && !own.includes(wholeName(name))) await door.forget(name);
   }
 }
 
-/** Asks the client for the secrets that the instructions mount. Undefined where they mount none. */
+/** Fetches the secrets that the instructions mount from the client. Returns undefined if they mount none. */
 async function secretsFor({ options, sessionFor }: Job, instructions: readonly Instruction[]) {
   const args = new Map(Object.entries(withPrefix(options, 'build-arg:')));
   const ids = new Set(
@@ -97,7 +97,9 @@ async function push({ door, status, signal, sessionFor }: Job, name: string): Pr
   status.end();
 }
 
-/** Adds the lines of the Dockerfile to an error that has some: the client prints and marks them. */
+/**
+ * Attaches the Dockerfile's source to an error that has a line number, so that the client prints and marks the lines.
+ */
 function placed(error: unknown, { filename, text }: Sources, instructions: readonly Instruction[]): unknown {
   const message = messageOf(error);
   const [, unreadable] = /^dockerfile parse error on line (\d+)/.exec(message) ?? [];

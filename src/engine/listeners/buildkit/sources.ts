@@ -12,21 +12,21 @@ import type { Status } from './status';
 
 type Secrets = ReadonlyMap<string, Uint8Array>;
 
-/** The Dockerfile of a build, and the way to its other files. */
+/** A build's Dockerfile, and access to its context. */
 export interface Sources {
-  /** Its name for the user. */
+  /** The Dockerfile's name as the user sees it. */
   readonly filename: string;
   readonly text: string;
-  /** Its name in the archive. */
+  /** The Dockerfile's name in the archive. */
   readonly dockerfile: string;
-  /** Fetches the context. The client shows that as a step where the Dockerfile copies from it. */
+  /** Fetches the context. With `isShown`, for a Dockerfile that copies from it, the client shows that as a step. */
   archive(isShown: boolean, secrets?: Secrets): Promise<Uint8Array | FarBytes>;
 }
 
-/** The builder reads a Dockerfile of this name, and no COPY finds it. */
+/** The Dockerfile's name in the context archive. The builder reads it, but COPY never sees it. */
 const guest = '.dockerfile.0';
 
-/** Fetches the Dockerfile. `sessionFor` gives the session that has the folder of a name. */
+/** Fetches the Dockerfile. `sessionFor` returns the session that offers the named folder. */
 export async function sourcesOf(
   options: Options,
   status: Status,
@@ -50,7 +50,7 @@ export async function sourcesOf(
   const read = async (step: string, folder: string, names: readonly string[]) => {
     status.begin(`[internal] load ${step}`);
     const texts = await (await sessionFor(folder)).texts(folder, names);
-    // The list of an empty folder has two bytes.
+    // An empty folder's listing counts as two bytes.
     status.note(`transferring ${folder}:`, Math.max(Buffer.byteLength(texts.join('')), 2));
     status.end();
     return texts;

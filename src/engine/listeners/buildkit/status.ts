@@ -5,19 +5,19 @@ import { mostWaiting } from '../raw-line';
 import { frame } from './grpc';
 import type { Fields } from './protobuf';
 
-/** The time, finer than in milliseconds: clients order steps by it. */
+/** Returns the current time with microsecond precision, because clients order steps by it. */
 function now(): Fields {
   const microseconds = Math.floor((performance.timeOrigin + performance.now()) * 1_000);
   return { 1: Math.floor(microseconds / 1e6), 2: (microseconds % 1e6) * 1_000 };
 }
 
-/** The progress of a build as the messages of `Control.Status`, which the client may call after the first steps. */
+/** Sends a build's progress as `Control.Status` messages, and buffers them until the client calls that method. */
 export class Status implements StepDisplay {
   readonly #early: Buffer[] = [];
   #earlyBytes = 0;
   #reader: Writable | undefined;
   #steps = 0;
-  /** The open step: its digest, name and start, and whether the cache had it. */
+  /** The current step: its digest, name and start time, and whether it was cached. */
   #vertex: { readonly 1: string; readonly 3: string; readonly 4?: number; readonly 5: Fields } | undefined;
 
   constructor(private readonly ref: string) {}
@@ -39,7 +39,7 @@ export class Status implements StepDisplay {
   }
 
   begin(step: string): void {
-    // A client that builds several images takes steps with the same digest for one.
+    // Digests must be unique, because a client that builds several images merges steps with the same digest.
     const digest = createHash('sha256')
       .update(`${this.ref} ${this.#steps++}`)
       .digest('hex');
@@ -52,7 +52,7 @@ export class Status implements StepDisplay {
     this.#send({ 2: { 1: text, 2: this.#vertex?.[1], 4: bytes, 6: time, 7: time, 8: time } });
   }
 
-  /** A client that doesn't read loses lines. */
+  /** Sends a line of a step's output. Lines are dropped while the client doesn't read. */
   printed(line: string): void {
     if ((this.#reader?.writableLength ?? this.#earlyBytes) > mostWaiting) return;
     this.#send({ 3: { 1: this.#vertex?.[1], 2: now(), 3: 1, 4: `${line.slice(0, 2 ** 20)}\n` } });
@@ -62,7 +62,7 @@ export class Status implements StepDisplay {
     this.#vertex &&= { ...this.#vertex, 4: 1 };
   }
 
-  /** Does nothing where no step is open. */
+  /** Ends the current step, if there is one. */
   end(error?: string): void {
     if (this.#vertex) this.#send({ 1: { ...this.#vertex, 6: now(), 7: error } });
     this.#vertex = undefined;

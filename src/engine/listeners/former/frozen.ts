@@ -1,23 +1,23 @@
 import type { LibraryFactory, provideShellLibrary } from '../../../unix';
 import type { FormerOpener } from '../../journal/former';
 
-/** The simulation of an earlier release, which `scripts/former` packs, as the body of a CommonJS module. */
+/** An earlier release's simulation, packed by `scripts/former` as the body of a CommonJS module. */
 export type FrozenModule = (module: { exports: unknown }, exports: unknown, require: (name: string) => unknown) => void;
 
-/** Where a browser has it, as the editor or the page says; Node finds it by itself. */
+/** Loads the frozen module in a browser, where the editor or the page sets it. Node finds the module by itself. */
 export const packed: { load?: () => FrozenModule | Promise<FrozenModule> } = {};
 
-/** What it exports. */
+/** The exports of the frozen module. */
 interface Frozen {
   provideShellLibrary: typeof provideShellLibrary;
-  /** The shell library of that release. */
+  /** The shell library of the frozen release. */
   shellLibrary: () => LibraryFactory;
   convert: FormerOpener;
 }
 
 /**
- * Opens a journal of format 1. It has requests alone, and the IDs that they gave out follow from the code of that time: so the
- * simulation of that release plays it once more, and hands its state over. It is loaded for such files only.
+ * Creates the opener for journals of format 1. They hold only requests, whose IDs depend on the code of that time, so
+ * the frozen simulation replays them and exports its state. It is loaded only for such files.
  */
 export const formerOpener =
   (load: () => FrozenModule | Promise<FrozenModule>, require: (name: string) => unknown): FormerOpener =>

@@ -9,7 +9,7 @@ import { formerOpener } from './frozen';
 const name = 'format-1.cjs.gz';
 
 function load(): FrozenModule {
-  // Beside the bundle, or beside this source.
+  // The file is beside the bundle, or beside this source.
   const file = [name, path.join('former', name)].map((one) => path.join(__dirname, one)).find(fs.existsSync) ?? name;
   const source = gunzipSync(fs.readFileSync(file)).toString('utf8');
   return new Script(`(function (module, exports, require) {${source}\n})`, { filename: name }).runInThisContext();

@@ -1,11 +1,11 @@
 import { Buffer } from 'node:buffer';
 import { formerOpener, packed } from './frozen';
 
-/** The modules of Node that the program asks for. */
+/** The Node modules that the frozen simulation requires. */
 const modules: Readonly<Record<string, unknown>> = {
   buffer: { Buffer },
   process: { env: {} },
-  // Whatever is asked of this one is done without.
+  // Any module required through `createRequire` is an empty stub.
   module: { createRequire: () => () => ({}) },
 };
 

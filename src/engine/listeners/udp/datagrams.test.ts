@@ -12,7 +12,7 @@ afterEach(() => {
   for (const close of closers.splice(0)) close();
 });
 
-/** A socket whose datagrams nobody takes but the test, and its port. */
+/** Opens a socket that only the test reads from, and returns it with its port. */
 async function server(host: string) {
   const name = writeSocketName(host, 0);
   const fd = calls!.bind(name)!;
@@ -41,7 +41,7 @@ it.skipIf(!calls).each(loopbacks)(
   async (host) => {
     const { datagrams, port } = await server(host);
     const clients = await Promise.all(Array.from({ length: 5 }, () => client(host, port)));
-    // Every third one takes time; replies are longer and shorter than the messages.
+    // Every third message takes the slow path. Replies are both longer and shorter than the messages.
     for (let index = 0; index < 30; index++) {
       for (const [who, { say }] of clients.entries()) await say(`${who}:${'x'.repeat(index)}`);
     }
@@ -78,7 +78,7 @@ it.skipIf(!calls)(
       slow: () => {},
     });
     await expect.poll(() => got).toEqual(['one', 'three']);
-    // The places of long and short ones are whole again.
+    // The buffer slots must be intact again, for both long and short messages.
     const long = 'y'.repeat(60_000);
     await say(long);
     await say('four');

@@ -1,33 +1,33 @@
 import type { CType, SocketCalls } from './socket-calls';
 import { readSocketName } from './socket-name';
 
-/** Datagrams that are taken and sent with one call. */
+/** The number of datagrams that one system call receives or sends. */
 const most = 64;
-/** No datagram is larger. The system gives no memory before something is written to it. */
+/** The buffer size for one datagram, which none exceeds. The OS commits memory only when it is written to. */
 const room = 65_536;
 
-/** What becomes of datagrams. The message is overwritten when the call is over. */
+/** The handlers for received datagrams. A message's memory is reused after the call. */
 export interface Answering {
-  /** The reply, where it takes no more than a look. */
+  /** Returns the reply if it is available at once. */
   quick(message: Uint8Array): Uint8Array | undefined;
-  /** Takes a message that has no quick reply, with its sender's address. */
+  /** Handles a message that has no quick reply, with its sender's address. */
   slow(message: Uint8Array, port: number, address: string): void;
 }
 
 /**
- * Answers the datagrams that wait at a socket, many with one call of the system. For a flood of questions, of which Node's
- * own way takes three times as long for each as it takes to find the answer.
+ * Answers a socket's queued datagrams in batches, with one system call each way. This helps in a flood, because Node's
+ * own I/O takes three times as long per query as finding the answer.
  */
 export class Datagrams {
   readonly #calls: SocketCalls;
   readonly #socket: number;
-  // The system writes where the headers point to, so all this lives as long as they do.
+  // The kernel writes to the buffers that the headers point to, so the buffers must live as long as the headers.
   readonly #messages = Buffer.allocUnsafeSlow(most * room);
   readonly #names: Buffer;
   readonly #pieces: Structs;
   readonly #headers: Structs;
 
-  /** `socket`: a file descriptor. `nameSize`: how many octets names of its family have. */
+  /** `socket` is a file descriptor, and `nameSize` is the size of a socket address in its family. */
   constructor(calls: SocketCalls, socket: number, nameSize: number) {
     this.#calls = calls;
     this.#socket = socket;
@@ -51,7 +51,7 @@ export class Datagrams {
     }
   }
 
-  /** Answers up to 64 messages; gives how many there were. */
+  /** Answers up to 64 messages, and returns their number. */
   answer({ quick, slow }: Answering): number {
     const came = this.#calls.receive(this.#socket, this.#headers.memory, most);
     const nameSize = this.#names.length / most;
@@ -66,7 +66,7 @@ export class Datagrams {
         slow(Uint8Array.from(message), port, address);
         continue;
       }
-      // Replies stand in a row from the first place on, where the messages were read already.
+      // Replies are packed into the first slots, whose messages were already read.
       this.#messages.set(reply, replies * room);
       this.#pieces.setSize(replies, reply.length);
       if (replies < index) this.#names.copyWithin(replies * nameSize, name, name + nameSize);
@@ -77,7 +77,7 @@ export class Datagrams {
     return Math.max(0, came);
   }
 
-  /** What cannot be sent is lost, as on any network. */
+  /** Sends the replies. One that can't be sent is dropped, as on any network. */
   #send(count: number): void {
     for (let sent = 0; sent < count; ) {
       sent += Math.max(1, this.#calls.send(this.#socket, this.#headers.from(sent), count - sent));
@@ -85,12 +85,12 @@ export class Datagrams {
   }
 }
 
-/** A row of C structures in memory, one field of which is a size below 4 GiB that is read and written often. */
+/** An array of C structs in memory, with fast access to one size field below 4 GiB. */
 class Structs {
   readonly memory: Buffer;
   readonly #type: CType;
   readonly #koffi: SocketCalls['koffi'];
-  /** The memory in words of 32 bits. */
+  /** A view of the memory as 32-bit words. */
   readonly #words: Uint32Array;
   readonly #stride: number;
   readonly #field: number;

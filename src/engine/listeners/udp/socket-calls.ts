@@ -1,32 +1,32 @@
 import { createRequire } from 'node:module';
 import type * as Koffi from 'koffi';
 
-/** A C type, of which size and layout are known. */
+/** A C type with a known size and layout. */
 export type CType = ReturnType<typeof Koffi.struct>;
 
-/** Functions of the system for UDP sockets that Node does not offer, and what they are told of memory. */
+/** The UDP system calls that Node doesn't offer, and their struct types. */
 export interface SocketCalls {
   readonly koffi: typeof Koffi;
-  /** `struct iovec`: a piece of memory. */
+  /** The type `struct iovec`, which describes a buffer. */
   readonly iovec: CType;
-  /** `struct mmsghdr`: where a datagram and its sender's name are, and its size. */
+  /** The type `struct mmsghdr`, which points to a datagram and its sender's address, and holds its size. */
   readonly mmsghdr: CType;
-  /** A UDP socket with this name (`struct sockaddr`), as a file descriptor; undefined when the system refuses. */
+  /** Binds a UDP socket to a `struct sockaddr`. Returns its file descriptor, or undefined on failure. */
   bind(name: Buffer): number | undefined;
-  /** Takes up to `count` datagrams that have come; gives their number, or -1 when there is none. */
+  /** Receives up to `count` queued datagrams. Returns their number, or -1 if there are none. */
   receive(socket: number, headers: Uint8Array, count: number): number;
-  /** Sends `count` datagrams; gives how many went, or -1 when the first one did not. */
+  /** Sends `count` datagrams. Returns the number sent, or -1 if the first one failed. */
   send(socket: number, headers: Uint8Array, count: number): number;
 }
 
-/** Constants of Linux on the processors below. */
+/** Linux's constants on x64 and arm64. */
 const datagramSocket = 0o2_004_002; // SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC
 const doNotWait = 0x40;
 const processors = ['x64', 'arm64'];
 
 let calls: SocketCalls | undefined | null = null;
 
-/** The functions; undefined where the system has none, and where the package that calls them is not installed. */
+/** Returns the system calls, or undefined if the platform lacks them or koffi isn't installed. */
 export function socketCalls(): SocketCalls | undefined {
   if (calls === null) calls = load();
   return calls;
@@ -36,7 +36,7 @@ function load(): SocketCalls | undefined {
   if (process.platform !== 'linux' || !processors.includes(process.arch)) return undefined;
   let koffi: typeof Koffi;
   try {
-    // In no bundle: what is in it is made for one kind of machine.
+    // koffi isn't bundled, because it contains platform-specific binaries.
     koffi = createRequire(__filename)('koffi');
   } catch {
     return undefined;

@@ -1,10 +1,10 @@
 import ipaddr from 'ipaddr.js';
 
-/** Linux's numbers of the families. */
+/** Linux's numbers for the address families. */
 const inet = 2;
 const inet6 = 10;
 
-/** An address and a port as the system's functions want them: `struct sockaddr_in` or `struct sockaddr_in6`. */
+/** Encodes an address and a port as `struct sockaddr_in` or `struct sockaddr_in6`. */
 export function writeSocketName(address: string, port: number): Buffer {
   const octets = ipaddr.parse(address).toByteArray();
   const six = octets.length === 16;
@@ -15,7 +15,7 @@ export function writeSocketName(address: string, port: number): Buffer {
   return name;
 }
 
-/** What `writeSocketName` wrote. */
+/** Decodes a socket address that `writeSocketName` encoded. */
 export function readSocketName(name: Buffer): { readonly address: string; readonly port: number } {
   const octets = name.readUInt16LE(0) === inet6 ? name.subarray(8, 24) : name.subarray(4, 8);
   return { address: ipaddr.fromByteArray([...octets]).toString(), port: name.readUInt16BE(2) };

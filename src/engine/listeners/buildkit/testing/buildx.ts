@@ -12,7 +12,7 @@ import { pairs } from '../protobuf';
 
 const never = new AbortController().signal;
 
-/** Offers files as a client does. A text that begins with `-> ` is a link. Of the filters it knows the names of files. */
+/** Serves files as a client does. A text that starts with `-> ` is a link. Filters are only recorded, in `excluded`. */
 export const offering =
   (files: Readonly<Record<string, string>>, excluded: string[] = []): Method =>
   async ({ requests, stream, headers }) => {
@@ -31,12 +31,12 @@ export const offering =
     return { 1: packets.finish };
   };
 
-/** A small client that calls what buildx calls. */
+/** A small test client that makes the same calls as buildx. */
 export class Buildx {
   readonly #lines: Duplex[] = [];
   #builds = 0;
   connection!: http2.ClientHttp2Session;
-  /** Steps, their lines and their errors, as they came. */
+  /** The steps, their output and their errors, in order of arrival. */
   readonly shown: string[] = [];
 
   private constructor(private readonly socketPath: string) {}
@@ -57,7 +57,7 @@ export class Buildx {
     return line;
   }
 
-  /** Calls a method with one message, and hands each answer over. */
+  /** Calls a method with one message, and passes each response to `each`. */
   async ask(method: string, request: Fields | Buffer, ref = '', each = (_: Message) => {}): Promise<void> {
     const headers = { 'buildkit-controlapi-buildid': ref };
     const { stream, answers } = call(this.connection, `/moby.buildkit.v1.${method}`, headers, never);
@@ -65,7 +65,7 @@ export class Buildx {
     for await (const one of answers) each(one);
   }
 
-  /** Opens a session, on a line of its own or within `Control.Session`. */
+  /** Opens a session, on its own connection or tunnelled through `Control.Session`. */
   async offer(id: string, method: Method, isTunnel = false): Promise<void> {
     const headers = { 'x-docker-expose-session-uuid': id };
     const server = http2.createServer().on('stream', (stream, asked) => void answer(stream, asked, method));
@@ -85,7 +85,7 @@ export class Buildx {
     return line;
   }
 
-  /** Builds with the files of the session `own`. Gives what the exporter says. */
+  /** Builds with the files of the session `own`, and returns the exporter's metadata. */
   async build(options: Record<string, string> = {}, exporter: Fields = { 1: 'moby', 2: pairs({ name: 'app' }) }) {
     const ref = `build-${this.#builds++}`;
     let result = new Map<string, string>();
@@ -113,9 +113,9 @@ export class Buildx {
     for (const log of status.messages(3)) this.shown.push(log.text(4));
   }
 
-  /** Goes away without a word. */
+  /** Disconnects abruptly. */
   async close(): Promise<void> {
-    // Node may be in the middle of a frame.
+    // Wait a turn, because Node may be in the middle of reading a frame.
     await setImmediate();
     this.connection.destroy();
     for (const line of this.#lines) line.destroy();
