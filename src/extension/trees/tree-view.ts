@@ -13,6 +13,8 @@ import { remedyButtons, remedyCommand } from '../commands/remedies';
 const pace = 120;
 /** VS Code takes one change after the other. Until it asks for the last one, others wait here, where they become one. */
 const patience = 1_000;
+/** The attempts to select a row, and the milliseconds between them. VS Code collects changes for 200. */
+const reveals = { most: 5, pause: 250 };
 
 /** One tree of the Activity Bar container: gives VS Code the rows, and names those that changed. */
 export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode.Disposable {
@@ -119,7 +121,14 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
       element = (await this.getChildren(element)).find(({ row }) => row.id === id);
       if (!element) return false;
     }
-    if (element) await this.view.reveal(element, { focus: true, expand: true });
+    // VS Code drops a reveal that a refresh overtakes, so it is repeated until the row is selected.
+    for (let attempt = 1; element && attempt <= reveals.most; attempt++) {
+      await this.view.reveal(element, { focus: true, expand: true }).then(undefined, (error: unknown) => {
+        if (attempt === reveals.most) throw error;
+      });
+      await new Promise((done) => setTimeout(done, reveals.pause));
+      if (this.view.selection.includes(element)) break;
+    }
     return true;
   }
 

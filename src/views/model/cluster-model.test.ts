@@ -33,6 +33,8 @@ afterEach(() => {
 
 describe('the model of the cluster', () => {
   it('goes by the clock of a real engine, and by its own if the engine gives no time', async () => {
+    cluster.clock = undefined;
+    await model.refresh();
     expect(model.now()).toBe(new Date().toISOString());
     cluster.systemTime = '2040-01-01T00:00:00.000000001Z';
     await model.refresh();
