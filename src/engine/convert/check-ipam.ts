@@ -6,7 +6,7 @@ import { EngineError } from '../http';
 
 const named = (family: 4 | 6) => `an IPv${family} block`;
 
-/** The CIDR of a text with its host bits cleared; undefined where it has none set. */
+/** Returns the CIDR with its host bits cleared, or undefined if none are set. */
 function masked(text: string, prefix: Prefix): string | undefined {
   const own = parseAddress(text.slice(0, text.indexOf('/')))!;
   return own.value === prefix.first ? undefined : formatPrefix(prefix);
@@ -34,7 +34,7 @@ function addressFault(text: string | undefined, subnet: Prefix): string | undefi
   return holds(subnet, address) ? undefined : `parent subnet ${formatPrefix(subnet)} doesn't contain this address`;
 }
 
-/** Refuses what a network's subnets cannot have, all faults at once (API-37). */
+/** Validates a network's subnets, and throws one error that lists all problems (API-37). */
 export function checkSubnets({ IPAM, EnableIPv6 = false }: NetworkCreateRequest): void {
   const faults: string[] = [];
   for (const { Subnet = '', IPRange, Gateway, AuxiliaryAddresses } of IPAM?.Config ?? []) {

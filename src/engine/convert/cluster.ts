@@ -2,12 +2,12 @@ import type { ClusterSpec } from '../../api';
 import { defaultClusterSpec } from '../../swarm/ca';
 import { EngineError } from '../http';
 
-/** The engine takes them and tells nobody, not even its managers (recorded). */
+/** The recorded engines accept `TaskDefaults` but drop them, without passing them to the managers. */
 const noTaskDefaults: ClusterSpec['TaskDefaults'] = {};
 
 /**
- * The spec of a swarm that begins: what a request leaves out, or leaves at zero, stays as it was before, which for a new
- * one are the engine's defaults (ORCH-9). Clients send the whole structure with most of it empty.
+ * Builds the spec of a new swarm. Omitted and zero fields keep the values of `before`, by default the engine's defaults
+ * (ORCH-9), since clients send the whole structure mostly empty.
  */
 export function completeClusterSpec(
   given: Partial<ClusterSpec> = {},
@@ -22,18 +22,18 @@ export function completeClusterSpec(
   return {
     ...before,
     Labels: Object.keys(given.Labels ?? {}).length > 0 ? given.Labels! : (before.Labels ?? {}),
-    // Zero is a wish here: keep no history.
+    // Here zero is a real value: keep no task history.
     Orchestration: { TaskHistoryRetentionLimit: limit ?? before.Orchestration?.TaskHistoryRetentionLimit ?? 5 },
     Raft: fill(before.Raft, given.Raft),
     Dispatcher: fill(before.Dispatcher, given.Dispatcher),
     CAConfig: fill(before.CAConfig, given.CAConfig),
     TaskDefaults: noTaskDefaults,
-    // A wish of its own, which nobody can leave out.
+    // An omitted `EncryptionConfig` is reset to the default instead of being kept.
     EncryptionConfig: given.EncryptionConfig ?? defaultClusterSpec.EncryptionConfig,
   };
 }
 
-/** What an update makes of a cluster's spec: parts that the client leaves out are empty afterwards, as recorded. */
+/** Builds a cluster's spec for an update. Omitted parts become empty, as on the recorded engines. */
 export function wholeClusterSpec(given: Partial<ClusterSpec>): ClusterSpec {
   for (const { Protocol = '' } of given.CAConfig?.ExternalCAs ?? []) {
     if (Protocol.toLowerCase() !== 'cfssl') throw new EngineError(400, `invalid protocol: ${JSON.stringify(Protocol)}`);

@@ -13,7 +13,9 @@ function invalid(message: string): EngineError {
   return new EngineError(400, message);
 }
 
-/** Refuses what the engine cannot put into the managers' own form of a container, in its order (API-27). */
+/**
+ * Rejects a container spec that the engine can't convert to SwarmKit's form, checking in the engine's order (API-27).
+ */
 export function checkContainerSpec(spec: ContainerSpec, profile: ProfileName): void {
   const credential = spec.Privileges?.CredentialSpec;
   if (credential) checkCredential(credential as Readonly<Record<string, unknown>>);

@@ -17,7 +17,7 @@ function ipamOptions({ Driver, Options, Config }: NonNullable<NetworkCreateReque
   };
 }
 
-/** A request for a swarm network as the managers take it. */
+/** Converts a request for a swarm network to the managers' network spec. */
 export function convertNetwork(request: NetworkCreateRequest): NetworkSpec {
   return {
     Name: request.Name,
@@ -44,14 +44,14 @@ function isAddress(text: string): boolean {
   return text.includes(':') && /^[0-9a-fA-F:.]+$/.test(text);
 }
 
-/** Whether a text is an address with a prefix length. */
+/** Returns true if a text is an IP address with a prefix length. */
 export function isCidr(text: string): boolean {
   const [address = '', length = '', ...rest] = text.split('/');
   if (rest.length > 0 || !/^\d{1,3}$/.test(length) || !isAddress(address)) return false;
   return Number(length) <= (address.includes(':') ? 128 : 32);
 }
 
-/** An empty subnet is as none for the newest engines; not so for a swarm's network. */
+/** The newest engines ignore empty subnets, but reject them for an overlay network. */
 export function withoutEmptySubnets(request: NetworkCreateRequest, { leanAnswers }: Profile): NetworkCreateRequest {
   const { IPAM, Driver } = request;
   if (!leanAnswers || !IPAM?.Config?.some(({ Subnet }) => !Subnet)) return request;
@@ -60,13 +60,13 @@ export function withoutEmptySubnets(request: NetworkCreateRequest, { leanAnswers
   return { ...request, IPAM: { ...IPAM, Config: IPAM.Config.filter(({ Subnet }) => Subnet) } };
 }
 
-/** Refuses subnets that are none, as engines did before they looked at the rest (API-37). */
+/** Rejects invalid subnets, which engines check before the rest of the request (API-37). */
 export function checkIpam(request: NetworkCreateRequest, profile: Profile): void {
   if (profile.checksNetworks) {
     checkSubnets(request);
     return;
   }
-  // The older engine wants a subnet of every network that is to be made.
+  // The older engine requires a subnet in every IPAM entry, except for config-only networks.
   const needed = profile.needsSubnets && !request.ConfigOnly;
   for (const { Subnet = '' } of request.IPAM?.Config ?? []) {
     if (Subnet ? !isCidr(Subnet) : needed)

@@ -11,7 +11,7 @@ const people = (
   'meitner mendel newton noether pasteur perlman ritchie sammet shannon tesla thompson torvalds turing wilson wozniak'
 ).split(' ');
 
-/** A name for what the user did not name: `adjective_surname` (API-26). */
+/** Generates an `adjective_surname` name for an unnamed object (API-26). */
 export function randomName(random: Random): string {
   return `${random.pick(moods)}_${random.pick(people)}`;
 }

@@ -1,6 +1,9 @@
 import type { Profile, ServiceSpec, TaskSpec } from '../../api';
 
-/** Parts of a task's spec, and the minor version of the API that brought each. Older clients that send one mean nothing by it. */
+/**
+ * Fields of a task's spec, with the minor API version that introduced each. They are ignored if an older client sends
+ * them.
+ */
 const brought: readonly (readonly [
   since: number,
   part: 'container' | 'privileges' | 'limits' | 'resources',
@@ -38,7 +41,7 @@ function taskFor(task: TaskSpec, minor: number): TaskSpec {
   };
 }
 
-/** A service as the client's version of the API means it (API-26). */
+/** Interprets a service spec according to the client's API version (API-26). */
 export function serviceFor(
   given: ServiceSpec,
   [major, minor]: readonly [number, number],
@@ -47,7 +50,7 @@ export function serviceFor(
   const version = major > 1 ? Number.POSITIVE_INFINITY : minor;
   const task = taskFor(given.TaskTemplate ?? {}, version);
   if (!profile.movesServiceNetworks) return { ...given, TaskTemplate: task };
-  // Networks of the service itself are read from clients before 1.44 alone, and are those of its tasks.
+  // Service-level networks are read only from clients before API 1.44, and move to the task template.
   const { Networks: own, ...spec } = given;
   const moved = version < 44 && !task.Networks?.length && own?.length;
   return { ...spec, TaskTemplate: moved ? { ...task, Networks: own } : task };

@@ -17,8 +17,8 @@ function invalid(message: string): EngineError {
 }
 
 /**
- * What the engine makes of a service spec before the managers see it: names of networks become IDs, a name is made up
- * where there is none, and words that it does not know are refused (API-26, API-27).
+ * Prepares a service spec for the managers: resolves network names to IDs, generates a missing name, and rejects
+ * unknown enum values (API-26, API-27).
  */
 export function convertServiceSpec(
   given: ServiceSpec,
@@ -35,13 +35,13 @@ export function convertServiceSpec(
     ...withNetworks,
     ...(endpoint?.Ports ? { EndpointSpec: { ...endpoint, Ports: endpoint.Ports.map(knownWords) } } : {}),
     Name: withNetworks.Name || randomName(random),
-    // Stored in the form in which it is shown: what a client read and sends back is no change (ORCH-80).
-    // Not by spreading, which would give each service's tasks a spec with a hidden class of its own.
+    // The template is stored as it is shown, so that sending it back isn't a change (ORCH-80). Object spread would give
+    // each service's spec its own V8 hidden class.
     TaskTemplate: Object.assign({}, taskSpec(task), { Runtime: task.Runtime || 'container' }),
   };
 }
 
-/** Refuses words that the engine does not know. */
+/** Rejects unknown enum values and inconsistent modes in a service spec. */
 export function checkServiceWords(spec: ServiceSpec, profile: ProfileName): void {
   const { TaskTemplate: task, EndpointSpec: endpoint } = spec;
   checkRuntime(spec);
@@ -56,7 +56,7 @@ export function checkServiceWords(spec: ServiceSpec, profile: ProfileName): void
   if (modes.length > 1) throw invalid('must specify only one service mode');
 }
 
-/** Words for a protocol or a way of publishing that are not known count as the first of their kind (API-27). */
+/** An unknown protocol becomes `tcp`, and an unknown publish mode becomes `ingress` (API-27). */
 function knownWords(port: PortConfig): PortConfig {
   const protocol = (port.Protocol ?? 'tcp').toLowerCase();
   const mode = (port.PublishMode ?? 'ingress').toLowerCase();
@@ -99,7 +99,10 @@ function resolveNetworks(given: ServiceSpec, store: Store, network: NetworkContr
   return { ...given, TaskTemplate };
 }
 
-/** An unknown network is an error without a type (500); one that is not the swarm's is forbidden (ALLOC-36). */
+/**
+ * Resolves a network to its ID. An unknown network is an untyped error (500), and a network that isn't swarm-scoped is
+ * forbidden (ALLOC-36).
+ */
 function networkId(target: string, store: Store, network: NetworkController): string {
   const exact = store.get('network', target) ?? store.named('network', target);
   if (exact) return exact.ID;

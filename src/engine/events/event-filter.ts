@@ -2,13 +2,13 @@ import type { EventMessage } from '../../api';
 import type { FilterArgs } from '../router/filters';
 import { matchLabels } from '../router/filters';
 
-/** Actions whose name goes on after a colon: a filter names the part before it. */
+/** Actions whose name continues after a colon. A filter matches the part before the colon. */
 const families = ['exec_create', 'exec_start', 'health_status'];
 
-/** Filters that name an actor, by ID or name or the beginning of either. */
+/** Filters that match an event's actor by a prefix of its ID or name. */
 const actors = ['container', 'plugin', 'volume', 'network', 'daemon', 'service', 'secret', 'config', 'node'] as const;
 
-/** Whether an event passes the filters of `GET /events`; keys that mean nothing here are no hindrance (API-73). */
+/** Returns true if an event passes the filters of `GET /events`. Unknown filter keys are ignored (API-73). */
 export function includes(filters: FilterArgs, event: EventMessage): boolean {
   return (
     exact(filters, 'event', event.Action, family(event.Action)) &&

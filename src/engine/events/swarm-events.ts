@@ -5,18 +5,18 @@ import { second } from '../../sim';
 import type { StoredNode, StoredService } from '../../swarm/objects';
 import type { Change, Store } from '../../swarm/store';
 
-/** How many events an engine keeps for replay (API-73). */
+/** The number of events that an engine keeps for replay (API-73). */
 export const keptEvents = 256;
 
 const kinds = ['service', 'node', 'network', 'secret', 'config'] as const;
 
-/** What happened to the objects of a swarm, as its managers tell it: the last 256 events and those to come (API-71). */
+/** Turns changes of a swarm's objects into Docker events, and keeps the last 256 for replay (API-71). */
 export class SwarmEvents {
   readonly #sim: Simulation;
   readonly #tell: (event: EventMessage) => void;
   #kept: EventMessage[] = [];
 
-  /** `tell` hears each event as it happens. */
+  /** `emit` is called with each new event. */
   constructor(sim: Simulation, store: Store, tell: (event: EventMessage) => void) {
     this.#sim = sim;
     this.#tell = tell;
@@ -25,12 +25,11 @@ export class SwarmEvents {
     });
   }
 
-  /** What is kept, oldest first. */
+  /** Returns the retained events, oldest first. */
   list(): readonly EventMessage[] {
     return this.#kept.slice(-keptEvents);
   }
 
-  /** Takes over events that were stored. */
   restore(events: readonly EventMessage[]): void {
     this.#kept = [...events];
   }

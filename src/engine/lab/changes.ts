@@ -4,10 +4,13 @@ import type { EngineResponse, RouteContext } from '../http';
 import type { NodeEngine } from '../node-engine';
 import { keeperOf } from './clock';
 
-/** Changes are collected for so long before they are told; wall milliseconds. */
+/** Changes are batched for this many wall milliseconds. */
 const collecting = 50;
 
-/** Names what changes in the swarm's store, tasks included: those have no events of their own (API-71). */
+/**
+ * Streams which services and nodes change in the swarm's store. This includes changes of tasks, which have no Docker
+ * events (API-71).
+ */
 export function changes({ engine }: RouteContext<NodeEngine>): EngineResponse {
   const { host } = keeperOf(engine);
   return {
@@ -23,7 +26,7 @@ export function changes({ engine }: RouteContext<NodeEngine>): EngineResponse {
         nodes = false;
         services.clear();
       };
-      // An empty line at once: from here on nothing is missed.
+      // An immediate empty message signals that the subscription is active.
       tell();
       const { changeListeners } = engine.cluster;
       const listen = (changes: readonly Change[] | 'managers') => {

@@ -16,7 +16,10 @@ import { done, ok } from '../routes/answers';
 import { takeState } from '../state/state';
 import type { Keeper, ResetKind } from './keeper';
 
-/** Time, and the journal as a whole. These requests act on the keeper, not inside the simulation: the journal tells their effect. */
+/**
+ * The routes for the clock and the whole journal. They act on `ClusterControl`, outside the simulation; the journal
+ * records only their effects.
+ */
 export const clockRoutes: readonly NodeRoute[] = [
   outside('GET', '/lab/clock', ({ engine }) => ok(clock(engine, keeperOf(engine)))),
   outside('PATCH', '/lab/clock', async ({ engine, json }) => {
@@ -42,7 +45,8 @@ export const clockRoutes: readonly NodeRoute[] = [
     for await (const line of withBlobs(whole, blobs)) lines.push(line);
     return { status: 200, headers: { 'Content-Type': 'application/x-ndjson' }, text: `${lines.join('\n')}\n` };
   }),
-  // The cluster as it is, or was at the moment that is asked about, as a journal without a past: for copies to try things on.
+  // Returns a snapshot of the cluster at the requested moment, as a journal without history. Trials use it to make
+  // copies.
   outside('GET', '/lab/state', async ({ engine }) => {
     const { cluster } = engine;
     const { host } = keeperOf(engine);
@@ -67,7 +71,7 @@ export const clockRoutes: readonly NodeRoute[] = [
   }),
 ];
 
-/** A route that acts on the keeper: the journal does not tell of it, but of its effect. */
+/** Defines a route that acts outside the simulation. The journal records its effect, but not the request. */
 export function outside(method: string, path: string, handle: NodeRoute['handle']): NodeRoute {
   return { method, path, writes: false, handle };
 }
@@ -76,7 +80,7 @@ function isResetKind(text: string): text is ResetKind {
   return text === 'none' || text === 'swarm1' || text === 'swarm3' || text === 'managers3';
 }
 
-/** Throws 501 where nobody keeps the cluster. */
+/** Returns the cluster's `ClusterControl`, or throws 501 if it has none. */
 export function keeperOf(engine: NodeEngine): Keeper {
   const { keeper } = engine.cluster;
   if (!keeper) throw new EngineError(501, 'this cluster has no clock of its own: whoever made it moves it');
@@ -94,10 +98,10 @@ function clock(engine: NodeEngine, { pacer, present }: Keeper): LabClock {
   };
 }
 
-/** Steps without a duration go no further: a container may sleep for years. */
+/** The limit of a step without a duration, since a container may sleep for years. */
 const longestStep = hour;
 
-/** To the next event, or for a duration; then the clock stands. */
+/** Pauses the clock, and advances it to the next event or by a duration. */
 async function step({ engine, json, request }: RouteContext<NodeEngine>) {
   const keeper = keeperOf(engine);
   const { milliseconds } = bodyText(request.body) === '' ? {} : json<{ milliseconds?: unknown }>();

@@ -6,13 +6,10 @@ import type { NodeEngine } from '../node-engine';
 import type { NodeRoute } from '../routes/answers';
 import { ok, reads, writes } from '../routes/answers';
 
-/** Most characters that all files together may have: contexts and logins take a few kilobytes. */
+/** The size limit of all files together. Contexts and logins take only a few kilobytes. */
 const most = 4 * 1024 ** 2;
 
-/**
- * The folder that the docker command inside the simulation has its settings in (`~/.docker` there). The cluster keeps it, and
- * looks at nothing in it.
- */
+/** The routes for the simulation's `~/.docker` folder. The cluster stores the files without interpreting them. */
 export const dockerFolderRoutes: readonly NodeRoute[] = [
   reads('GET', '/lab/docker', ({ engine }) => ok(engine.cluster.dockerFolder)),
   writes('PATCH', '/lab/docker', change),

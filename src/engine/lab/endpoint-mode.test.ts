@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Lab } from '../testing/lab';
 
-// As recorded of 20.10.
+// The expected behaviour was recorded from Docker 20.10.
 describe('a service that gets another endpoint mode', () => {
   async function place(replicas: number, Mode: 'vip' | 'dnsrr') {
     const lab = await Lab.create({ profile: '20.10' });

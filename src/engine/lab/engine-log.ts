@@ -2,7 +2,7 @@ import type { LabLogLine } from '../../api';
 import { timestamp } from '../../sim';
 import type { NodeEngine } from '../node-engine';
 
-/** The lines that a real engine would have logged about its present troubles with gossip and addresses. */
+/** Returns the lines that a real engine would have logged about its current gossip and address problems. */
 export function engineLog(engine: NodeEngine): LabLogLine[] {
   if (engine.power === 'off' || !engine.membership) return [];
   return [...ofGossip(engine), ...ofAllocator(engine)].sort((a, b) => a.time.localeCompare(b.time, 'en'));

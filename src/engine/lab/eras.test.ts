@@ -12,7 +12,7 @@ interface Run {
   readonly image?: string;
 }
 
-/** A cluster of an era, and requests to it as `docker run` makes them. */
+/** A cluster of an older Docker era, with helpers that send the requests of `docker run`. */
 class OldLab {
   constructor(readonly lab: Lab) {}
 
@@ -133,7 +133,7 @@ describe('era 1.9: hosts files', () => {
     const answer = await old.dns('web', 'db');
     expect(answer.reply.answers[0]?.data).toBe(address);
     expect(hop(answer, 'hosts-file')).toMatchObject({ stale: true, learnedFrom: 'swarm-2' });
-    // One is cleaned by the container itself, the other by hand.
+    // One stale entry is cleared by starting its container, the other by a forced disconnect.
     await old.must('POST', '/containers/db/start', 'swarm-2');
     expect(hop(await old.dns('web', 'db'), 'hosts-file')).toMatchObject({ hit: true, stale: false });
     await old.lab.must('POST', '/networks/net/disconnect', { Container: 'far', Force: true }, 'swarm-2');

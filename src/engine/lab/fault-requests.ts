@@ -1,11 +1,11 @@
 import type { LabFaultRequest, LabPlane } from '../../api';
 import { EngineError } from '../http';
 
-/** What a fault request may name, looked up in the cluster. Both throw 404. */
+/** Resolves the nodes and containers that a fault request names. Both methods throw 404 for unknown names. */
 export interface FaultNames {
-  /** Host name of a machine given by name or node ID. */
+  /** Returns the host name of a machine, given its name or node ID. */
   node(reference: string): string;
-  /** Full ID of a container that is there. */
+  /** Returns the full ID of an existing container. */
   container(reference: string): string;
 }
 
@@ -19,7 +19,7 @@ const planes: readonly unknown[] = ['control', 'gossip', 'data', 'esp'];
 
 type Given = Readonly<Record<string, unknown>>;
 
-/** A fault request with everything checked and names made whole. Throws 400 for what is no fault. */
+/** Validates a fault request and resolves its names. Throws 400 if it is invalid. */
 export function checkFault(request: unknown, names: FaultNames): LabFaultRequest {
   const given: Given = typeof request === 'object' && request !== null ? (request as Given) : {};
   const node = () => names.node(text(given, 'node'));

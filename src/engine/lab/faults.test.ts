@@ -5,7 +5,7 @@ import { Lab } from '../testing/lab';
 const sleeper = { Image: 'alpine', Command: ['sleep', '1000000'] };
 const onNode = (name: string) => ({ Placement: { Constraints: [`node.hostname==${name}`] } });
 
-/** Three nodes, a network, and a client on swarm-1. */
+/** Creates three nodes, a network, and a client on swarm-1. */
 async function cluster(options: object = {}): Promise<Lab> {
   const lab = await Lab.create();
   await lab.run(10);
@@ -21,7 +21,7 @@ const client = (lab: Lab) => lab.container('client.');
 const ask = async (lab: Lab, url: string): Promise<LabHttpResponse> =>
   lab.must('POST', '/lab/http', { from: (await client(lab)).id, url });
 
-/** Addresses that the client on swarm-1 gets for a name. */
+/** Resolves a name from the client on swarm-1. */
 const addresses = async (lab: Lab, name: string): Promise<readonly string[]> => {
   const { reply } = await lab.must('POST', '/lab/dns', { from: (await client(lab)).id, name });
   return reply.answers.map((answer: { data: string }) => answer.data);
@@ -48,7 +48,8 @@ describe('a machine without power, and one without its engine', () => {
   );
 
   it.each([
-    // Whether the name is known half a second later, who answers, and how the container has ended.
+    // Each case lists whether the name resolves after half a second, whether task and machine answer pings, and the
+    // container's exit code.
     [undefined, { known: true, task: false, machine: false, ended: 255 }],
     ['killed', { known: true, task: true, machine: true, ended: 0 }],
     ['stopped', { known: false, task: false, machine: true, ended: 0 }],
@@ -65,7 +66,7 @@ describe('a machine without power, and one without its engine', () => {
     const from = await client(lab);
     const ping = async (to: string) => (await lab.exec(from, ['ping', '-c1', '-W1', to], 5)).output;
     const task = (await ping(address)).includes('ttl=64');
-    // Other machines are behind the gateway.
+    // Other machines are one hop away, behind the gateway.
     const machine = (await ping(lab.live.cluster.machine('swarm-2').address)).includes('ttl=63');
     await heal(lab, fault);
     expect({ known, task, machine, ended: web.exitCode }).toEqual(expected);
@@ -105,7 +106,7 @@ describe('faults on one plane', () => {
       (await lab.get('/lab/nodes/swarm-2/networkdb')).failed.map(({ node }: { node: string }) => node);
     await lab.run(24 * 3_600);
     expect(await failed()).toEqual([]);
-    // The only manager has new keys by now; the others still share the old ones.
+    // By now the only manager has rotated its keys, while the other nodes still share the old keys.
     await lab.run(12 * 3_600);
     expect(await failed()).toEqual(['swarm-1']);
     await heal(lab, fault);
@@ -162,7 +163,7 @@ describe('faults on one plane', () => {
     expect(failed).toEqual([]);
     const running = (await lab.tasks('web')).filter((task) => task.DesiredState === 'running');
     expect(running).toHaveLength(3);
-    // The old container still runs behind the cut, and its name is still known.
+    // The old container still runs on the isolated node, and its name still resolves.
     expect(await addresses(lab, 'tasks.web')).toHaveLength(4);
   });
 

@@ -7,27 +7,27 @@ import { checkFault } from './fault-requests';
 import type { FoundContainer } from './find-container';
 import { findContainer } from './find-container';
 
-/** Text of every pull while the registry is down, as the recorded engines had it. */
+/** The error of every pull while the registry is down, as recorded from real engines. */
 const registryDown =
   'Get "https://registry-1.docker.io/v2/": dial tcp: lookup registry-1.docker.io on 192.168.99.1:53: no such host';
 
-/** What is broken, as it is stored. */
+/** The stored form of a cluster's injected faults. */
 export interface StoredFaults {
   readonly faults: readonly LabFault[];
-  /** Containers that crashed, by the IDs of those faults. */
+  /** The IDs of crashed containers, by fault ID. */
   readonly crashed: Readonly<Record<string, string>>;
-  /** How many faults there ever were. */
+  /** The number of the last fault that was added. */
   readonly last: number;
 }
 
 /**
- * What is broken in a simulated cluster. Each fault has an ID and can be healed alone; what is reachable follows from
- * all that are there.
+ * The faults injected into a simulated cluster. Each has an ID and can be healed separately; reachability is computed
+ * from all of them.
  */
 export class Faults {
   readonly #cluster: Cluster;
   readonly #faults = new Map<string, LabFault>();
-  /** Containers that crashed, by the IDs of those faults: they can be started again. */
+  /** The IDs of crashed containers by fault ID, so that healing can restart them. */
   readonly #crashed = new Map<string, string>();
   #last = 0;
 
@@ -39,7 +39,7 @@ export class Faults {
     return { faults: this.list(), crashed: Object.fromEntries(this.#crashed), last: this.#last };
   }
 
-  /** Takes over what was stored; `refresh` makes the world so. */
+  /** Loads stored faults. Call `refresh` to apply them. */
   restore({ faults, crashed, last }: StoredFaults): void {
     for (const fault of faults) this.#faults.set(fault.id, fault);
     for (const [id, container] of Object.entries(crashed)) this.#crashed.set(id, container);
@@ -50,14 +50,16 @@ export class Faults {
     return [...this.#faults.values()];
   }
 
-  /** The faults without those stale records that their nodes have dropped since. */
+  /** Lists the faults, except stale records that the nodes have since dropped. */
   present(): readonly LabFault[] {
     return this.list().filter(
       (one) => one.kind !== 'stale record' || this.#cluster.fabric.stale.hasStale(one.container),
     );
   }
 
-  /** Breaks something. Throws 400 for what is no fault, 404 for unknown names; nothing is broken then. */
+  /**
+   * Injects a fault. Throws 400 for an invalid request and 404 for unknown names, and changes nothing in either case.
+   */
   add(request: unknown): LabFault {
     const cluster = this.#cluster;
     const fault: LabFault = {
@@ -72,7 +74,7 @@ export class Faults {
       throw new EngineError(400, 'swarm mode needs no key-value store: only eras before 1.12 have one');
     }
     if (fault.kind === 'crash') {
-      // It happens and is over: what follows is the swarm's answer to it.
+      // A crash is a single event, so it isn't listed among the active faults.
       this.#find(fault.container).engine.daemon.crash(fault.container, fault.exitCode ?? 1);
       this.#crashed.set(fault.id, fault.container);
       return fault;
@@ -85,7 +87,7 @@ export class Faults {
     return fault;
   }
 
-  /** Heals a fault; a container that crashed is started again. Throws 404 when there is none of that ID. */
+  /** Heals a fault, or restarts a crashed container. Throws 404 for an unknown ID. */
   remove(id: string): void {
     const fault = this.#faults.get(id);
     const crashed = this.#crashed.get(id);
@@ -102,14 +104,14 @@ export class Faults {
     this.refresh();
   }
 
-  /** A machine was switched by hand: the fault that told of it is no more. */
+  /** Drops a machine's `node down` faults after the user has switched its power directly. */
   forgetDown(node: string): void {
     for (const fault of this.#faults.values()) {
       if (fault.kind === 'node down' && fault.node === node) this.#faults.delete(fault.id);
     }
   }
 
-  /** A machine lost its power: its kernel forgets what programs told it. */
+  /** Drops the faults that a machine's own programs configured in its kernel, after the machine lost power. */
   forgetOwnCuts(node: string): void {
     const own = this.list().filter((fault) => 'by' in fault && fault.node === node && !('lasts' in fault));
     for (const { id } of own) this.remove(id);
@@ -117,7 +119,7 @@ export class Faults {
       this.#cluster.machine(node).daemon.disk.files.remove(file);
   }
 
-  /** Whether two machines reach each other on a plane; without one: by the machines' own cables. */
+  /** Returns true if two machines reach each other on a plane, or physically if no plane is given. */
   reaches(a: string, b: string, plane?: LabPlane): boolean {
     if (a === b || this.#faults.size === 0) return true;
     return this.list().every((fault) => {
@@ -128,14 +130,14 @@ export class Faults {
     });
   }
 
-  /** The nodes that are cut off from all others on a plane; without one: those whose cable is pulled. */
+  /** Lists the nodes that are cut off from all others on a plane, or physically if no plane is given. */
   cutOff(plane?: LabPlane): readonly string[] {
     return this.list().flatMap((fault) =>
       fault.kind === 'cut' && !fault.from && this.#closes(fault, plane) ? [fault.node] : [],
     );
   }
 
-  /** The pairs of machines between which single links of a plane are cut. */
+  /** Lists the pairs of machines whose link on a plane is cut. */
   cutLinks(plane: LabPlane): readonly (readonly [string, string])[] {
     const exists = (name: string) => this.#cluster.engines.some((engine) => engine.name === name);
     return this.list()
@@ -147,12 +149,15 @@ export class Faults {
       .filter((pair) => pair.every(exists));
   }
 
-  /** A machine has entered a swarm, whose `DataPathPort` its firewall may leave open. */
+  /**
+   * Re-evaluates port faults after a machine joins a swarm, since its firewall may not block that swarm's
+   * `DataPathPort`.
+   */
   swarmEntered(): void {
     if (this.list().some((fault) => 'port' in fault)) this.refresh();
   }
 
-  /** A machine is gone, and its firewall with it. */
+  /** Removes the firewall cuts of a removed machine. */
   forgetMachine(node: string): void {
     for (const fault of this.list()) if (fault.kind === 'cut' && fault.node === node) this.remove(fault.id);
   }
@@ -163,14 +168,14 @@ export class Faults {
     );
   }
 
-  /** The external key-value store of an old era is stopped (TALK-4). */
+  /** True if the external key-value store of an old Docker era is stopped (TALK-4). */
   get storeDown(): boolean {
     return this.list().some(({ kind }) => kind === 'key-value store down');
   }
 
   /**
-   * The groups that all partitions of a plane make together: nodes in one group are on the same side of each, and in the
-   * same `ring` where there is more that parts them.
+   * Groups the nodes that can reach each other on a plane: they are on the same side of every partition, and have the
+   * same `ring` value.
    */
   groups(plane: LabPlane, ring: (node: string) => string = () => ''): readonly (readonly string[])[] {
     const partitions = this.list().flatMap((fault) =>
@@ -186,7 +191,7 @@ export class Faults {
     return [...bySides.values()];
   }
 
-  /** The shares of packets that get lost, from 0 to 1. Where several faults lose some, each takes its part of the rest. */
+  /** Returns the packet loss rates, from 0 to 1. Several faults lose packets independently of each other. */
   losses(plane: 'gossip' | 'data'): { readonly everywhere: number; readonly nodes: ReadonlyMap<string, number> } {
     let arrives = 1;
     const nodes = new Map<string, number>();
@@ -199,13 +204,13 @@ export class Faults {
     return { everywhere: 1 - arrives, nodes };
   }
 
-  /** Makes the world as the faults have it. */
+  /** Applies the current faults to the network, the registry and the machines. */
   refresh(): void {
     const faults = this.list();
     const { fabric, registry, config, engines } = this.#cluster;
     const is = (kind: LabFault['kind']) => faults.some((fault) => fault.kind === kind);
     fabric.upstream.on = !is('upstream dns down');
-    // The recorded machines had no internet. Their own server was on a host that stayed up, and refused at once.
+    // The recorded machines had no internet. Their DNS server's host stayed up, and refused queries at once.
     fabric.upstream.hasPublicServers = config.registry !== 'offline';
     fabric.upstream.isUnreachable = !fabric.upstream.on && config.registry !== 'offline';
     registry.down = is('registry down') || config.registry === 'offline' ? registryDown : undefined;
@@ -237,7 +242,9 @@ export class Faults {
     this.#cluster.reachabilityChanged();
   }
 
-  /** Ends a task, while nodes keep its records. Throws 409. */
+  /**
+   * Kills a task's container while the nodes keep its DNS records. Throws 409 unless it is a running task with records.
+   */
   #endUnheard(reference: string, node: string | undefined): void {
     const { engine, container } = this.#find(reference);
     if (!container.task || !container.isUp) throw new EngineError(409, `${container.name} isn't a running task`);
@@ -249,14 +256,14 @@ export class Faults {
     engine.daemon.crash(container.id, 137);
   }
 
-  /** Throws 404. */
+  /** Finds a container, or throws 404. */
   #find(reference: string): FoundContainer {
     const found = findContainer(this.#cluster, reference);
     if (!found) throw new EngineError(404, `No such container: ${reference}`);
     return found;
   }
 
-  /** Undoes a crash. Throws 409 for tasks: the swarm has its own answer to that. */
+  /** Restarts a crashed container. Throws 409 for a task, which the swarm replaces instead. */
   #startAgain(reference: string): void {
     const { engine, container } = this.#find(reference);
     if (container.task)
@@ -264,7 +271,7 @@ export class Faults {
     if (!container.isUp) engine.daemon.containers.startNow(container);
   }
 
-  /** A container that is gone needs no healing. */
+  /** Clears a container's forced unhealthy state, if the container still exists. */
   #healed(container: string): void {
     for (const { daemon } of this.#cluster.engines) {
       if (daemon.containers.find(container)) daemon.setUnhealthy(container, false);
@@ -272,12 +279,12 @@ export class Faults {
   }
 }
 
-/** Whether a fault on one plane, or on all, is one of another plane. */
+/** Returns true if a fault's plane covers the given plane. An undefined fault plane covers all planes. */
 function touches(fault: LabPlane | undefined, plane: LabPlane | undefined): boolean {
   return fault === undefined || fault === plane;
 }
 
-/** Which group a node is in; nodes in none stay with the first. */
+/** Returns the index of a node's group. Unlisted nodes belong to the first group. */
 function sideOf(groups: readonly (readonly string[])[], node: string): number {
   return Math.max(
     0,

@@ -8,13 +8,13 @@ export interface FoundContainer {
 }
 
 /**
- * A container on a machine that runs: by ID, the beginning of it, or name; by its task's ID, as `service.slot`, or by
- * its service, of which the first by name is meant. One that runs goes before one that does not.
+ * Finds a container on any powered machine by ID, ID prefix, name, task ID, `service.slot`, or service (its first
+ * container by name). Running containers are preferred.
  */
 export function findContainer(cluster: Cluster, reference: string): FoundContainer | undefined {
   const engines = cluster.engines.filter(({ power }) => power === 'on');
   let stopped: FoundContainer | undefined;
-  // Each engine finds an ID or a name at once. Only other references cost a look at every container.
+  // IDs and names are indexed. Only other references need a scan of all containers.
   for (const engine of engines) {
     const container = engine.daemon.containers.find(reference);
     if (container?.sandbox) return { engine, container };
@@ -34,7 +34,7 @@ export function findContainer(cluster: Cluster, reference: string): FoundContain
   return stopped ?? first;
 }
 
-/** `web.1.<task>` is of `web` and of `web.1`. */
+/** Returns true if a container such as `web.1.<task>` matches a reference such as `web` or `web.1`. */
 function isTaskOf(name: string, reference: string): boolean {
   if (!name.startsWith(reference)) return false;
   const slot = name.slice(0, name.lastIndexOf('.'));

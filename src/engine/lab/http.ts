@@ -12,10 +12,13 @@ import { ok } from '../routes/answers';
 import { findContainer } from './find-container';
 import { nameTroubles, portTroubles, troublesField } from './troubles';
 
-/** `POST /lab/http`: one HTTP request from a container, a node or outside, with the way that it took (DISC-70, DISC-71). */
+/**
+ * `POST /lab/http`: sends one HTTP request from a container, a node or outside, and returns the response and its route
+ * (DISC-70, DISC-71).
+ */
 export function http({ engine, json }: RouteContext<NodeEngine>) {
   const [response, all] = traced(() => send(engine, json<LabHttpRequest>()));
-  // An address that the swarm's own records gave isn't one of the LAN.
+  // An address from the swarm's own DNS records isn't a hidden LAN address.
   const isOfSwarm = response.dns?.some(({ hop }) => hop === 'record');
   const isAsked = (one: Trouble) => one.kind === 'subnet-hides-address' && one.address === response.address;
   const troubles = isOfSwarm ? all.filter((one) => !isAsked(one)) : all;
@@ -37,7 +40,7 @@ function send(engine: NodeEngine, asked: LabHttpRequest): LabHttpResponse {
   return fromNode(engine, target, request, node);
 }
 
-/** As curl reads it, as far as the simulation speaks it. Throws 400. */
+/** Parses a URL as curl does. Throws 400 unless it is an http URL. */
 function readUrl(url: unknown): Target {
   if (typeof url !== 'string') throw new EngineError(400, 'give a url');
   const target = parseUrl(url);
@@ -74,7 +77,7 @@ function readRequest(
   if (raw !== undefined && typeof raw !== 'string') throw new EngineError(400, 'raw must be a text');
   if (headers !== undefined && (typeof headers !== 'object' || headers === null))
     throw new EngineError(400, 'headers must be an object of texts');
-  // Earlier releases named the protocol as the method, and their journals still do.
+  // Earlier releases sent the protocol as the method, and their journals still have it there.
   const protocol = databaseProtocols.find((one) => one === (named ?? method?.toLowerCase()));
   if (named !== undefined && !protocol)
     throw new EngineError(400, `protocol must be one of ${databaseProtocols.join(', ')}`);
@@ -118,7 +121,7 @@ function fromContainer(
   return { ...show(address, containers.http(container, address, target.port, request)), dns };
 }
 
-/** Looks a host up as the container's C library does: in /etc/hosts, and then with its search domains. */
+/** Resolves a host as the container's C library does: in /etc/hosts, and then with its search domains. */
 function resolved(container: Container, host: string) {
   const process = container.serverProcess();
   const listed = process && known(process, host);

@@ -8,37 +8,40 @@ import type { TimelineQuery } from '../past/history';
 import type { Moment } from '../past/moment';
 import type { BlobReader } from '../state/state';
 
-/** What a reset leaves: no swarm, one of the first node alone, one of all with one manager, or one of managers only. */
+/**
+ * The state after a reset: no swarm, a swarm of the first node alone, a swarm of all nodes with one manager, or one in
+ * which all are managers.
+ */
 export type ResetKind = 'none' | 'swarm1' | 'swarm3' | 'managers3';
 
-/** Who keeps a living cluster: its time and its journal. The `/lab` routes reach it through the cluster. */
+/** Controls a live cluster's clock and journal. The `/lab` routes reach it through the cluster. */
 export interface Keeper {
   readonly pacer: Pacer;
   readonly host: HostTimers;
-  /** The journal as a text of its own, from which the cluster can be made elsewhere. */
+  /** The complete journal, from which the cluster can be rebuilt elsewhere. */
   readonly whole: Lines;
-  /** The large contents that it names. */
+  /** The large contents that the journal refers to. */
   readonly blobs: BlobReader;
-  /** Resolvers that are open to programs of the host. */
+  /** The containers' resolvers that are open to programs on the host. */
   readonly resolvers: Resolvers;
-  /** Where programs of this machine reach the nodes' engines, as in DOCKER_HOST: host name -> address. */
+  /** The DOCKER_HOST address at which local programs reach each node's engine, by host name. */
   readonly hosts: ReadonlyMap<string, string>;
-  /** Histories that were left. */
+  /** The saved alternative histories. */
   readonly branches: Pick<Branches, 'list' | 'remove'>;
   readonly past: {
     timeline(query: TimelineQuery): Promise<LabTimeline>;
     service(term: string): Promise<LabServicePast | undefined>;
   };
-  /** The present, where the cluster is one of the past. */
+  /** The live cluster's current time, if this cluster shows a past moment. */
   readonly present?: Micros;
   setClock(change: { readonly speed?: number; readonly paused?: boolean }): Promise<void>;
   reset(kind: ResetKind): Promise<void>;
-  /** Puts another journal in place of this one; with `keep` this one is kept, and its ID given. */
+  /** Replaces the journal. With `keep`, saves the current history as a branch and returns its ID. */
   load(lines: readonly string[], options?: { readonly keep?: boolean }): Promise<string | undefined>;
-  /** Goes back to a moment, and forgets what came after it. */
+  /** Rewinds to a moment, and discards all later history. */
   rewind(to: Moment): Promise<void>;
-  /** Goes back to a moment, and keeps the history so far; gives its ID. */
+  /** Rewinds to a moment, saves the current history as a branch, and returns the branch's ID. */
   fork(to: Moment): Promise<string>;
-  /** Returns to a history that was left. */
+  /** Switches to a saved branch. */
   switchTo(branch: string): Promise<void>;
 }

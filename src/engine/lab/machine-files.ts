@@ -7,10 +7,10 @@ import type { NodeEngine } from '../node-engine';
 import type { NodeRoute } from '../routes/answers';
 import { done, ok, reads, writes } from '../routes/answers';
 
-/** Most characters that come with one request. */
+/** The limit of file content in one request. */
 const most = 32 * 1024 ** 2;
 
-/** Files of a machine's own disk, which bind mounts show. */
+/** The routes for the files on a machine's disk, which containers see through bind mounts. */
 export const machineFileRoutes: readonly NodeRoute[] = [
   writes('PUT', '/lab/nodes/{id}/files', put),
   reads('GET', '/lab/nodes/{id}/files', written),
@@ -31,7 +31,7 @@ function written({ engine, params, query, request }: RouteContext<NodeEngine>) {
     throw new EngineError(400, 'since must be a number that was given before');
   const { disk, containers } = engine.cluster.machine(params.id!).daemon;
   const written = disk.writtenSince(since, request.headers?.[shellHeader]);
-  // Logs don't bring back a folder that a user has moved or removed.
+  // Log files must not recreate a folder that the user has moved or removed.
   const logs = disk.files.isFolder('/var/lib/docker/containers') ? logFiles(containers, query.has('logs')) : {};
   return ok({ ...written, files: { ...written.files, ...logs } });
 }
@@ -82,7 +82,7 @@ function put({ engine, params, json, query, request }: RouteContext<NodeEngine>)
   return done;
 }
 
-/** Undefined for what isn't a file's text. */
+/** Returns an entry's text or link target, or undefined if it isn't a valid file entry. */
 function textOf(file: LabFiles[string]): string | undefined {
   if (isGrown(file) && !(Number.isSafeInteger(file.known) && file.known >= 0)) return undefined;
   if (isOwned(file)) {

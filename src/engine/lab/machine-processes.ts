@@ -9,13 +9,13 @@ import type { NodeRoute } from '../routes/answers';
 import { done, ok, reads, writes } from '../routes/answers';
 import { number } from './fault-requests';
 
-/** The processes of a machine's containers, for `ps` and `kill` there. */
+/** The routes for the processes of a machine's containers, which `ps` and `kill` on that machine use. */
 export const processRoutes: readonly NodeRoute[] = [
   reads('GET', '/lab/nodes/{id}/processes', (context) => ok(processes(context).map(withLoad))),
   writes('POST', '/lab/nodes/{id}/processes/{pid}', signal),
 ];
 
-/** Where numbers meet, a container's first process keeps its own: `docker inspect` tells that one. */
+/** Lists the processes. If PIDs collide, a container's main process wins, because `docker inspect` reports its PID. */
 function processes({ engine, params }: RouteContext<NodeEngine>) {
   const { power, daemon } = engine.cluster.machine(params.id!);
   const running = power === 'on' ? daemon.containers.list().filter(({ pid }) => pid > 0) : [];
@@ -26,7 +26,7 @@ function processes({ engine, params }: RouteContext<NodeEngine>) {
   return [...new Map([...all, ...firsts].map((one) => [one.line.pid, one])).values()];
 }
 
-/** A busy process gets its part of its container's processors. */
+/** Adds a busy process's share of its container's CPU use. */
 function withLoad({ container, daemon, line }: ReturnType<typeof processes>[number]): LabProcess {
   const own = loadOf(line.argv)?.cpus;
   if (!own || container.status !== 'running') return line;

@@ -1,31 +1,30 @@
 import type { Micros, Simulation, Timer } from '../../sim';
 import { minute } from '../../sim';
 
-/** The leader makes new keys for the gossip and for encrypted networks this often (DISC-89). */
+/** The interval at which the leader rotates the keys for gossip and encrypted networks (DISC-89). */
 const rotationInterval: Micros = 12 * 60 * minute;
-/** Keys of earlier rotations that nodes still accept (DISC-89). */
+/** The number of earlier key generations that nodes still accept (DISC-89). */
 const acceptedBefore = 2;
 
 export interface StoredKeys {
   readonly began: Micros;
-  /** By node. */
+  /** The time since which each node has received no keys. */
   readonly missing: Readonly<Record<string, Micros>>;
 }
 
 /**
- * Which nodes have keys that the others accept. Keys come with the managers' sessions: a node that no leader reaches
- * keeps its own, and falls out of the gossip and of encrypted networks when those are too old. There is a timer only
- * while such a node is there.
+ * Tracks which nodes have valid network keys. Keys arrive through the managers' sessions, so a node that no leader
+ * reaches drops out of gossip and encrypted networks when its keys expire. A timer runs only while such a node exists.
  */
 export class NetworkKeys {
   readonly #sim: Simulation;
   readonly #began: Micros;
   readonly #expired: () => void;
-  /** Nodes that got no keys since a time. */
+  /** The time since which each unreachable node has received no keys. */
   readonly #missing = new Map<string, Micros>();
   #timer: Timer | undefined;
 
-  /** `expired` is called when a node's keys have become too old. */
+  /** `expired` is called when a node's keys expire. */
   constructor(sim: Simulation, expired: () => void, stored?: StoredKeys) {
     this.#sim = sim;
     this.#began = stored?.began ?? sim.now;
@@ -33,12 +32,11 @@ export class NetworkKeys {
     this.#expired = expired;
   }
 
-  /** When keys were first made, and since when nodes got none. */
   get state(): StoredKeys {
     return { began: this.#began, missing: Object.fromEntries(this.#missing) };
   }
 
-  /** Says who is out of a leader's reach now. */
+  /** Sets the nodes that no leader currently reaches, and schedules the next expiry. */
   update(unreached: ReadonlySet<string>): void {
     for (const node of this.#missing.keys()) if (!unreached.has(node)) this.#missing.delete(node);
     for (const node of unreached) if (!this.#missing.has(node)) this.#missing.set(node, this.#sim.now);
@@ -50,13 +48,15 @@ export class NetworkKeys {
     if (Number.isFinite(next)) this.#timer = this.#sim.after(next - this.#sim.now, this.#expired);
   }
 
-  /** Nodes of the same text understand each other: it is empty where keys are accepted, else says how old they are. */
+  /**
+   * Returns a label for a node's keys, empty while they are valid. Nodes with the same label can talk to each other.
+   */
   ringOf(node: string): string {
     const since = this.#missing.get(node);
     return since !== undefined && this.#end(since) <= this.#sim.now ? `keys until ${this.#end(since)}` : '';
   }
 
-  /** When the keys of a time are accepted no longer. */
+  /** Returns when the keys that were current at a given time expire. */
   #end(since: Micros): Micros {
     const generation = Math.floor((since - this.#began) / rotationInterval);
     return this.#began + (generation + acceptedBefore + 1) * rotationInterval;

@@ -1,7 +1,7 @@
 import type { NodeRoute } from '../routes/answers';
 import { outside } from './clock';
 
-/** The packets on a machine's card, for `tcpdump` there. */
+/** Streams the packets on a machine's network interface, for `tcpdump` on that machine. */
 export const packetRoute: NodeRoute = outside('GET', '/lab/nodes/{id}/packets', ({ engine: { cluster }, params }) => {
   const tap = cluster.wire.tunnels.tapOf(cluster.machine(params.id!).name, cluster.sim);
   return {

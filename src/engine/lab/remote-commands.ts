@@ -7,13 +7,16 @@ import { writes } from '../routes/answers';
 import { rawAnswer } from '../routes/containers-context';
 import { outside } from './clock';
 
-/** Commands of containers that run outside: who listens hears of them, and runs each on a line of its own. */
+/**
+ * The routes for containers' commands that run outside the simulation. A client subscribes to the commands, and runs
+ * each over its own raw connection.
+ */
 export const remoteCommandRoutes: readonly NodeRoute[] = [
   outside('GET', '/lab/errands', ({ engine }) => ({
     status: 200,
     headers: { 'Content-Type': 'application/x-ndjson' },
     stream: (sink) => {
-      // An empty line at once: from here on nothing is missed.
+      // An immediate empty line signals that the subscription is active.
       sink.write('\n');
       sink.onClose(engine.cluster.wire.remoteCommands.listen((order) => sink.write(`${JSON.stringify(order)}\n`)));
     },
@@ -36,19 +39,19 @@ function run(context: RouteContext<NodeEngine>): EngineResponse {
         rest = said.pop()!;
         for (const line of said) remote.hear(readWord(line));
       });
-      // The command ends with the shell that ran it.
+      // The command ends when the shell that runs it disconnects.
       sink.onClose(() => remote.end(137));
     },
   };
 }
 
-/** A line that can't be read ends the command. */
+/** Parses a line from the shell. An invalid line ends the command with status 1. */
 function readWord(line: string): LabRemoteCommandWord {
   let word: Record<string, unknown> | null = null;
   try {
     word = JSON.parse(line);
   } catch {
-    // The line isn't JSON.
+    // A line that isn't JSON is treated as invalid below.
   }
   const { out, err, exit, ask, of, words } = word ?? {};
   if (typeof out === 'string') return { out };

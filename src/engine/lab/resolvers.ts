@@ -7,8 +7,8 @@ import { created, noContent, ok } from '../routes/answers';
 import { outside } from './clock';
 
 /**
- * Containers' resolvers on loopback ports. They act on the keeper, not inside the simulation: sockets are no part of a
- * cluster's history, so these requests are not written down.
+ * The routes that open containers' resolvers on loopback ports. Sockets aren't part of a cluster's history, so these
+ * requests aren't journaled.
  */
 export const resolverRoutes: readonly NodeRoute[] = [
   outside('GET', '/lab/resolvers', ({ engine }) => ok(resolvers(engine).list())),

@@ -31,7 +31,9 @@ import { timelineRoutes } from './timeline';
 import { nameTroubles, troublesField } from './troubles';
 import { upstreamRoutes } from './upstream';
 
-/** What only a simulation has: time, faults, explanations. Any node's engine answers for the whole cluster. */
+/**
+ * The simulation's own routes: time, faults and explanations. Every node's engine serves them for the whole cluster.
+ */
 export const labRoutes: readonly NodeRoute[] = [
   ...clockRoutes,
   outside('GET', '/lab/changes', changes),
@@ -44,11 +46,11 @@ export const labRoutes: readonly NodeRoute[] = [
   ...processRoutes,
   packetRoute,
   ...remoteCommandRoutes,
-  // A lookup advances the resolver's chance, so it is part of the history.
+  // A lookup advances the resolver's random generator, so it is journaled.
   writes('POST', '/lab/dns', dns),
-  // For those who watch a name: the same answer, but no chance is drawn and nothing is written down.
+  // For polling a name: the same answer, but without drawing random numbers or writing to the journal.
   reads('GET', '/lab/dns', lookUp),
-  // As does a request the round robin of virtual servers.
+  // An HTTP request advances the virtual servers' round robin, so it is journaled too.
   writes('POST', '/lab/http', http),
   reads('GET', '/lab/tasks/{id}/explain', explain),
   reads('GET', '/lab/images', ({ engine, query }) => ok(query.getAll('name').map((name) => about(engine, name)))),
@@ -83,7 +85,7 @@ function about({ cluster }: NodeEngine, name: string): LabImage {
       !unknown && behaviour?.listens?.length && !(behaviour.logs ?? behaviour.readyLogs ?? behaviour.site);
     return { name, assumed: unknown, ...(lacksLog ? { lacksLog: true } : {}) };
   } catch {
-    // Not a name of an image: the engine says so when somebody uses it.
+    // An invalid image name is reported by the engine when the image is used.
     return { name, assumed: false };
   }
 }
@@ -96,7 +98,7 @@ function showNodes({ config, engines }: Cluster): LabNode[] {
 function showNode(engine: NodeEngine, isInitial: boolean): LabNode {
   const host = engine.cluster.keeper?.hosts.get(engine.name);
   const ended = engine.cluster.endOf(engine.name);
-  // An address belongs to the machine that has it, whichever other one advertises it.
+  // An address belongs to the machine that has it, even if another machine advertises it.
   const isFurther =
     engine.swarmAddress !== engine.address &&
     !engine.cluster.engines.some(({ address }) => address === engine.swarmAddress);
@@ -149,14 +151,14 @@ function dns({ engine, json }: RouteContext<NodeEngine>) {
   const asker = findContainer(engine.cluster, from);
   const sandbox = asker?.container.sandbox;
   if (!sandbox) throw new EngineError(404, `No such container: ${from}`);
-  // The trace is made when it is read.
+  // The trace is built lazily, when it is read.
   const { reply, trace } = sandbox.ask(name, type ?? 'A');
   return ok({ reply, trace, ...troublesField(nameTroubles(asker, name, reply.answers.length > 0)) });
 }
 
 function lookUp({ engine, query }: RouteContext<NodeEngine>) {
   const from = query.get('from');
-  // The resolver sees names with their final dot.
+  // The resolver expects names with a trailing dot.
   const name = query.get('name')?.replace(/\.?$/, '.');
   if (!from || name === undefined) throw new EngineError(400, 'give from and name');
   const asker = findContainer(engine.cluster, from);
@@ -192,14 +194,16 @@ function* containers(engine: NodeEngine): Iterable<LabContainer> {
   }
 }
 
-/** What the scheduler decided, or what holds the task before it gets there. */
+/** Explains the scheduler's decision for a task, or why the task hasn't reached the scheduler. */
 function explain({ engine, params }: RouteContext<NodeEngine>) {
   const swarm = engine.cluster.managedSwarm(engine);
   const task = taskNamed(swarm.store, params.id!) ?? lookup(swarm.store, 'task', params.id!);
   return ok(swarm.explain(task));
 }
 
-/** The newest task of a slot that is named as `docker service ps` does: `web.1`, or `util.<node>` of a global service. */
+/**
+ * Finds the newest task of a slot by its name in `docker service ps`: `web.1`, or `util.<node>` for a global service.
+ */
 function taskNamed(store: Store, name: string): StoredTask | undefined {
   const dot = name.lastIndexOf('.');
   const service = dot < 0 ? undefined : store.named('service', name.slice(0, dot));

@@ -10,10 +10,10 @@ import type { NodeRoute } from '../routes/answers';
 import { created, done, noContent, ok } from '../routes/answers';
 import { keeperOf, outside } from './clock';
 
-/** Most events that one answer has, and most parts that they are counted in. */
+/** The most events in one response, and the most intervals in which events are counted. */
 const most = { limit: 5_000, parts: 2_000 };
 
-/** What was, and other ways on from there. */
+/** The routes for a cluster's history: timeline, rewind, fork and branches. */
 export const timelineRoutes: readonly NodeRoute[] = [
   outside('GET', '/lab/timeline', async ({ engine, query }) => {
     const since = time(query, 'since');
@@ -64,13 +64,13 @@ export const timelineRoutes: readonly NodeRoute[] = [
   }),
 ];
 
-/** The clock after a return to a moment. */
+/** Returns the clock after a rewind to a moment. */
 function clockAt(engine: NodeEngine, { t }: Moment): LabClock {
   const { speed, paused } = keeperOf(engine).pacer;
   return { now: timestamp(Math.max(t, engine.cluster.config.start)), speed, paused };
 }
 
-/** The moment that a body's `to` names. Throws 400 for none, and for one that is to come. */
+/** Parses the moment in the body's `to`. Throws 400 if it is invalid or in the future. */
 function moment({ engine, json }: RouteContext<NodeEngine>): Moment {
   const { to } = json<{ to?: unknown }>();
   const read = typeof to === 'string' ? readMoment(to) : undefined;

@@ -1,4 +1,5 @@
-// The scenarios in examples/network test the causes in traces. These scripts test the tools that make and fix the troubles.
+// The scenarios in examples/network test the causes in traces. These scripts test the tools that cause and fix network
+// problems.
 
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
@@ -6,7 +7,7 @@ import { Lab } from '../testing/lab';
 
 const { run, runText } = emptyFolder();
 
-/** Runs a script with a client on swarm-1, and gives its lines that begin with `=`. */
+/** Runs a script with a client on swarm-1, and returns the output lines that begin with `=`. */
 async function said(script: string, ...options: string[]): Promise<string[]> {
   const { out } = await run(
     `docker network create -d overlay --attachable net

@@ -1,4 +1,5 @@
-// Causes that a resolver or a router can't see by itself: they lie in the managers' store, or on other nodes.
+// Finds causes of network problems that a resolver or router can't see, because they lie in the managers' store or on
+// other nodes.
 
 import type { Trouble } from '../../api';
 import { overlaps } from '../../network/ipam';
@@ -9,10 +10,10 @@ import type { NodeEngine } from '../node-engine';
 import type { Swarm } from '../swarm';
 import type { FoundContainer } from './find-container';
 
-/** A swarm of a thousand nodes may have the same trouble with each of them. */
+/** Limits the problems of one kind, since a swarm of a thousand nodes may have the same problem on each. */
 const mostOfKind = 3;
 
-/** The field `troubles` of an answer. */
+/** Builds a response's `troubles` field, without duplicates. */
 export function troublesField(all: readonly Trouble[]): { readonly troubles?: readonly Trouble[] } {
   const counts = new Map<string, number>();
   const different = new Map(all.map((one) => [JSON.stringify(one), one]));
@@ -22,7 +23,7 @@ export function troublesField(all: readonly Trouble[]): { readonly troubles?: re
   return troubles.length > 0 ? { troubles } : {};
 }
 
-/** The services that have a name on the first of a container's networks where any has it. */
+/** Finds the services with this name or alias, on the first of the container's networks that has any. */
 function servicesNamed({ engine, container }: FoundContainer, asked: string) {
   const services = [...(engine.membership?.swarm.store.all('service') ?? [])];
   const name = asked.toLowerCase().replace(/^tasks\.|\.$/g, '');
@@ -38,7 +39,10 @@ function servicesNamed({ engine, container }: FoundContainer, asked: string) {
   return undefined;
 }
 
-/** Explains a name that a container asks for. `isRequest`: a request follows, which finds the troubles of its own way. */
+/**
+ * Finds the problems with a name that a container resolves. With `isRequest`, omits those that the following request
+ * finds itself.
+ */
 export function nameTroubles(asker: FoundContainer, name: string, isResolved: boolean, isRequest = false): Trouble[] {
   const { engine, container } = asker;
   const named = servicesNamed(asker, name);
@@ -59,7 +63,7 @@ export function nameTroubles(asker: FoundContainer, name: string, isResolved: bo
   return troubles;
 }
 
-/** Explains a container's name that other nodes know. */
+/** Explains why a container's name resolves on other nodes but not on this node. */
 function unheardContainers({ engine, container }: FoundContainer, name: string): Trouble[] {
   const { fabric } = engine.cluster;
   return (container.sandbox?.networks ?? []).flatMap(({ id }) =>
@@ -67,7 +71,7 @@ function unheardContainers({ engine, container }: FoundContainer, name: string):
   );
 }
 
-/** Explains a port of the routing mesh that a node refuses. */
+/** Explains why a node refuses a port of the routing mesh. */
 export function portTroubles(engine: NodeEngine, port: number): Trouble[] {
   const ingress = engine.daemon.networks.list().findLast((network) => network.ingress);
   const service = [...(engine.membership?.swarm.store.all('service') ?? [])].find(({ Endpoint, Spec }) =>
@@ -78,7 +82,7 @@ export function portTroubles(engine: NodeEngine, port: number): Trouble[] {
   return service && ingress ? serviceTroubles(engine, service, ingress.id, true) : [];
 }
 
-/** Finds the tasks of a service that don't start, and those that a node doesn't know or reach. */
+/** Finds a service's tasks that don't start, and the tasks that a node doesn't know or can't reach. */
 function serviceTroubles(engine: NodeEngine, service: StoredService, networkID: string, isRequest: boolean): Trouble[] {
   const { fabric, engines } = engine.cluster;
   const { swarm } = engine.membership!;

@@ -9,7 +9,7 @@ import type { NodeEngine } from '../node-engine';
 import type { NodeRoute } from '../routes/answers';
 import { ok, reads, writes } from '../routes/answers';
 
-/** The DNS servers outside of the cluster: which names exist there, and how they answer (DISC-21). */
+/** The routes for the DNS servers outside the cluster: their records and their behaviour (DISC-21). */
 export const upstreamRoutes: readonly NodeRoute[] = [
   reads('GET', '/lab/upstream', ({ engine }) => ok(show(engine.cluster.fabric.upstream))),
   writes('PUT', '/lab/upstream', put),
@@ -19,7 +19,7 @@ const defaultTtl = 300;
 const longestLatency = 3_600_000;
 const codes = ['SERVFAIL', 'REFUSED', 'silence'] as const;
 
-/** Changes what is given and leaves the rest; `records` and `failures` each take the place of all there were. */
+/** Updates only the given fields. `records` and `failures` each replace all previous entries. */
 function put({ engine, json }: RouteContext<NodeEngine>) {
   const wanted = json<Readonly<Record<keyof LabUpstream, unknown>>>();
   const { upstream } = engine.cluster.fabric;
@@ -87,7 +87,7 @@ function readRecord({
   } catch (error) {
     throw bad((error as Error).message);
   }
-  // Aliases are followed by their name with its final dot.
+  // A CNAME's target needs its trailing dot to be followed.
   return { type: upper, ttl, data: upper === 'CNAME' && !data.endsWith('.') ? `${data}.` : data };
 }
 

@@ -29,7 +29,7 @@ function externalCA({ Protocol = '', URL = '', Options, CACert = '' }: ExternalC
   return { Protocol: Protocol.toLowerCase(), URL, ...compact({ Options: mapOrNothing(Options) }), CACert };
 }
 
-/** The cluster as `GET /info` shows it: without join tokens (API-80). */
+/** Projects the cluster for `GET /info`, without join tokens (API-80). */
 export function projectClusterInfo(cluster: StoredCluster): ClusterInfo {
   return {
     ID: cluster.ID,
@@ -45,7 +45,7 @@ export function projectClusterInfo(cluster: StoredCluster): ClusterInfo {
   };
 }
 
-/** What `GET /info` shows of a cluster that its managers cannot ask for (CTRL-7): everything as Go begins it. */
+/** The cluster in `GET /info` when the managers can't be queried (CTRL-7): all fields have Go's zero values. */
 export const unknownCluster = {
   ID: '',
   Version: {},
@@ -67,7 +67,7 @@ export const unknownCluster = {
   DataPathPort: 0,
 } as unknown as ClusterInfo;
 
-/** `GET /swarm` (ORCH-9). */
+/** Projects the cluster for `GET /swarm` (ORCH-9). */
 export function projectSwarm(cluster: StoredCluster): Swarm {
   return { ...projectClusterInfo(cluster), JoinTokens: cluster.JoinTokens };
 }

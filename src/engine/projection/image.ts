@@ -10,7 +10,7 @@ type ApiVersion = readonly [number, number];
 
 const layersFolder = '/var/lib/docker/overlay2';
 
-/** Unix seconds. */
+/** Returns an image's creation time in Unix seconds. */
 export function createdOf(image: LocalImage): number {
   return Math.floor(parseTimestamp(image.definition.created) / second);
 }
@@ -20,7 +20,7 @@ function commentOf(image: LocalImage): string {
   return image.definition.imported ? (image.definition.message ?? 'Imported from -') : '';
 }
 
-/** Settings of containers that an image's configuration had before API 1.50. */
+/** The container settings that an image's configuration included before API 1.50. */
 const ofContainers = {
   Hostname: '',
   Domainname: '',
@@ -33,7 +33,9 @@ const ofContainers = {
   Image: '',
 };
 
-/** What `ContainerConfig` of an image is that no container was committed to; clients before 1.45 see it (API-63). */
+/**
+ * The `ContainerConfig` of an image that wasn't committed from a container. Clients before API 1.45 see it (API-63).
+ */
 const emptyConfig = {
   ...ofContainers,
   User: '',
@@ -46,25 +48,30 @@ const emptyConfig = {
   Labels: null,
 };
 
-/** The container that an image was made of (`docker commit`). Containerd's store doesn't know it. */
+/**
+ * Returns the fields about the container that an image was committed from. The containerd image store doesn't record
+ * it.
+ */
 function containerOf({ commit }: LocalImage, { emptyFields, containerdStore }: Daemon['profile']): object {
   if (containerdStore) return { Container: '', ContainerConfig: null };
   const { id, config } = commit?.container ?? { id: '', config: {} };
   return { ...((emptyFields || id !== '') && { Container: id }), ContainerConfig: { ...emptyConfig, ...config } };
 }
 
-/** What an image is called: `name:tag` and `name@digest`. */
+/** An image's references: `name:tag` and `name@digest`. */
 export interface Names {
   readonly tags: readonly string[];
   readonly digests: readonly string[];
 }
 
-/** The containers of an image, the newest first. */
+/** Lists the containers of an image, newest first. */
 function usersOf({ containers }: Daemon, image: LocalImage): readonly Container[] {
   return containers.list().filter((container) => container.image.id === image.id);
 }
 
-/** What a node has of an image for each platform: its own, and of a registry's image the names of the others. */
+/**
+ * Lists an image's manifests: that of the node's platform, and for a registry's image the unavailable other platforms.
+ */
 function manifests(daemon: Daemon, image: LocalImage) {
   const { definition, commit } = image;
   const { content, unpacked } = keptSizes(image);
@@ -89,7 +96,7 @@ function manifests(daemon: Daemon, image: LocalImage) {
   return [daemon.architecture, ...others.filter((one) => one !== daemon.architecture)].map(view);
 }
 
-/** Fields that only images in containerd's store have. */
+/** Returns the fields that only images in the containerd store have. */
 function ofContainerd(daemon: Daemon, image: LocalImage, version: ApiVersion, withManifests: boolean): object {
   if (!daemon.profile.containerdStore) return {};
   return {
@@ -98,7 +105,7 @@ function ofContainerd(daemon: Daemon, image: LocalImage, version: ApiVersion, wi
   };
 }
 
-/** A row of `GET /images/json` (API-63). `sharedSize` is -1 unless somebody asked for it. */
+/** Projects an entry of `GET /images/json` (API-63). `sharedSize` is -1 unless it was requested. */
 export function imageSummary(
   daemon: Daemon,
   image: LocalImage,
@@ -109,7 +116,7 @@ export function imageSummary(
   const { containerdStore } = daemon.profile;
   const { content, unpacked } = keptSizes(image);
   const size = containerdStore ? content + unpacked : image.definition.size;
-  // Clients before 1.43 have words for what has no name, and nothing where there is no name of a kind.
+  // Clients before API 1.43 get `<none>` for an unnamed image, and null for an empty list of names.
   const plain = containerdStore || atLeast(version, 43);
   const nameless = !plain && tags.length === 0 && digests.length === 0;
   const shown = (names: readonly string[]) => (plain || names.length > 0 ? names : null);
@@ -128,7 +135,7 @@ export function imageSummary(
   };
 }
 
-/** Where an image's files are; clients since 1.52 don't see it of containerd's store. */
+/** Returns the `GraphDriver` field with an image's folders. Since API 1.52 it is omitted for the containerd store. */
 function graphDriver(image: LocalImage, { containerdStore }: Daemon['profile'], version: ApiVersion): object {
   if (containerdStore) return atLeast(version, 52) ? {} : { GraphDriver: { Data: null, Name: 'overlayfs' } };
   const [layer, ...below] = layersOf(image)
@@ -147,7 +154,7 @@ function graphDriver(image: LocalImage, { containerdStore }: Daemon['profile'], 
   };
 }
 
-/** `GET /images/{name}/json` (API-63). Since 1.52 nothing is shown that is empty. */
+/** Projects an image for `GET /images/{name}/json` (API-63). Since API 1.52, empty fields are omitted. */
 export function imageInspect(daemon: Daemon, image: LocalImage, version: ApiVersion, withManifests: boolean): object {
   const { profile } = daemon;
   const { definition, commit } = image;
@@ -192,7 +199,7 @@ export function imageInspect(daemon: Daemon, image: LocalImage, version: ApiVers
   };
 }
 
-/** An image of the catalogue has a line for each of its settings, and one for all its files. */
+/** Expands a catalogue image's history into one entry per setting, and one for all its files. */
 function inLines(whole: { readonly Size: number }, instructions: readonly string[] | undefined): readonly object[] {
   if (!instructions) return [whole];
   return [...instructions, 'ADD rootfs.tar.gz / # buildkit'].map((CreatedBy, index) => ({
@@ -204,11 +211,11 @@ function inLines(whole: { readonly Size: number }, instructions: readonly string
   }));
 }
 
-/** An image's layers, newest first: a committed image has those of what it was made of. */
+/** Lists an image's layers, newest first. A committed image includes its parent's layers. */
 export function historyOf(image: LocalImage, containerdStore: boolean): readonly object[] {
   const { definition, commit, tags } = image;
   if (definition.steps && !commit) {
-    // BuildKit keeps no image for a step.
+    // BuildKit keeps no intermediate images, so its steps have no IDs.
     const hasOwnIds = !definition.steps[0]?.comment?.startsWith('buildkit');
     return definition.steps.flatMap(
       ({ id, createdBy, comment = '', created: time, size: own, instructions }, index) => {

@@ -4,7 +4,7 @@ import { once } from '../../sim/once';
 import type { StoredNetwork } from '../../swarm/objects';
 import { compact, mapOrNothing } from './omit';
 
-/** A swarm network as it is shown inside tasks (ORCH-8). */
+/** Projects a swarm network as it appears inside tasks (ORCH-8). */
 export function projectSwarmNetwork(network: SwarmNetwork): SwarmNetwork {
   const { Spec } = network;
   return {
@@ -46,7 +46,7 @@ function ipv4(profile: Profile, EnableIPv4 = true): Pick<NetworkResource, 'Enabl
 
 const managerNetworks = once((profile: Profile) => once((network: StoredNetwork) => managerNetwork(network, profile)));
 
-/** A swarm network as `GET /networks` shows it on a manager where no task needs it (API-36). */
+/** Projects a swarm network for `GET /networks` on a manager where no task uses it (API-36). */
 export function projectManagerNetwork(network: StoredNetwork, profile: Profile): NetworkResource {
   return managerNetworks(profile)(network);
 }
@@ -59,7 +59,7 @@ function managerNetwork(network: StoredNetwork, profile: Profile): NetworkResour
     Id: network.ID,
     Created: network.CreatedAt,
     Scope: 'swarm',
-    // Empty until the allocator got what the network needs.
+    // The driver is empty until the network is allocated.
     Driver: DriverState?.Name ?? '',
     ...ipv4(profile),
     EnableIPv6: Spec.IPv6Enabled ?? false,
@@ -85,15 +85,15 @@ function managerNetwork(network: StoredNetwork, profile: Profile): NetworkResour
   };
 }
 
-/** A network of this node as `GET /networks` shows it (API-36); `containers` in inspect only. */
+/** Projects a node's local network for `GET /networks` (API-36). Only inspect passes `containers`. */
 export function projectLocalNetwork(
   network: LocalNetwork,
   profile: Profile,
   containers: Readonly<Record<string, EndpointResource>> = {},
 ): NetworkResource {
-  // The older engine does not tell the gateway of its default bridge, nor one that was not asked for.
+  // The older engine omits the gateway of its default bridge, and gateways that it chose itself.
   const noGateway = profile.hidesGateways && !profile.checksNetworks && network.name === 'bridge';
-  // Subnets that the user asked for come before those that the engine chose.
+  // Subnets that the user requested come before subnets that the engine chose.
   const subnets = [...network.subnets].sort((a, b) => Number(a.subnetChosen ?? 0) - Number(b.subnetChosen ?? 0));
   const config = subnets.map(({ subnet, gateway, range, gatewayChosen, auxiliary }) =>
     compact({

@@ -12,12 +12,12 @@ const specOf = once(({ Name, Labels, Role, Availability }: StoredNode['Spec']) =
 
 const statusOf = once(({ State, Message, Addr }: StoredNode['Status']) => ({ State, ...compact({ Message, Addr }) }));
 
-/** For a root: what a node says of itself has the one that it trusts, the swarm's. */
+/** Adds the swarm's root certificate, which the node trusts, to a node's description. Cached per certificate. */
 const describedWith = once((TLSInfo: TLSInfo) =>
   once((description: StoredNode['Description']) => ({ ...description, TLSInfo })),
 );
 
-/** A node as `GET /nodes` shows it (ORCH-2); `manager` is what raft knows of it (CTRL-31). */
+/** Projects a node for `GET /nodes` (ORCH-2). `manager` is its raft status (CTRL-31). */
 export function projectNode(node: StoredNode, manager: ManagerStatus | undefined, tls?: TLSInfo): Node {
   return {
     ID: node.ID,

@@ -1,4 +1,7 @@
-/** Leaves out what Go's `omitempty` leaves out: undefined, null, '', 0, false and empty lists and maps. Order stays. */
+/**
+ * Omits empty fields like Go's `omitempty`: undefined, null, '', 0, false and empty lists. The order of the fields is
+ * kept.
+ */
 export function compact<T extends object>(object: T): T {
   const result: Record<string, unknown> = {};
   for (const key in object) if (!isEmpty(object[key])) result[key] = object[key];
@@ -27,7 +30,7 @@ function isEmpty(value: unknown): boolean {
   return false;
 }
 
-/** A map that is left out when it holds nothing. */
+/** Returns the map, or undefined if it is empty. */
 export function mapOrNothing<T>(
   map: Readonly<Record<string, T>> | null | undefined,
 ): Readonly<Record<string, T>> | undefined {

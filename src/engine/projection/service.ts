@@ -16,7 +16,7 @@ import { taskSpec } from './task-spec';
 const specOf = once(projectServiceSpec);
 const endpointOf = once(endpoint);
 
-/** A service as `GET /services` shows it (ORCH-3), without what the managers keep for themselves. */
+/** Projects a service for `GET /services` (ORCH-3), without the managers' internal fields. */
 export function projectService(service: StoredService, status?: ServiceStatus): Service {
   return {
     ID: service.ID,
@@ -50,7 +50,7 @@ function projectServiceSpec(spec: ServiceSpec): ServiceSpec {
   );
 }
 
-/** No mode is replicated; what is left to the engine is one replica. */
+/** The default mode is replicated, with one replica. */
 function mode(given: ServiceMode | undefined): ServiceMode {
   if (given?.Global) return { Global: {} };
   if (given?.GlobalJob) return { GlobalJob: {} };
@@ -94,7 +94,7 @@ export function projectPort(port: PortConfig): PortConfig {
   });
 }
 
-/** Its spec is empty while the allocator had nothing to do for the service: nobody copied it then. */
+/** An endpoint's spec stays empty until the allocator has had work to do for the service, and has copied it. */
 function endpoint(given: Endpoint | undefined): Endpoint {
   return {
     Spec: given?.Spec?.Mode ? endpointSpec(given.Spec) : {},

@@ -5,8 +5,8 @@ import type { Store } from '../../swarm/store';
 import { projectTask } from './task';
 
 /**
- * The tasks of a store as they were shown before: a change of a task is a new object. They are kept by the task's place in
- * the store. A weak map of a hundred thousand tasks keeps the garbage collector busy for most of a second, in one piece.
+ * Caches the API form of a store's immutable tasks, indexed by their place number. A WeakMap of 100,000 tasks would
+ * pause the garbage collector for most of a second.
  */
 class ShownTasks {
   readonly #store: Store;
@@ -17,7 +17,7 @@ class ShownTasks {
     this.#store = store;
   }
 
-  /** The tasks, which must be the store's present ones, as clients see them. */
+  /** Projects tasks for clients. The tasks must be the store's current versions. */
   show(tasks: readonly StoredTask[], volumes: boolean): readonly Task[] {
     this.#forget();
     return tasks.map((task) => {
@@ -30,7 +30,7 @@ class ShownTasks {
     });
   }
 
-  /** Lets go of what is no more, once that is more than what is there. */
+  /** Drops the entries of removed tasks once they outnumber the live ones. */
   #forget(): void {
     if (this.#tasks.length <= 2 * this.#store.count('task') + 1_000) return;
     for (let place = 0; place < this.#tasks.length; place++) {
@@ -45,5 +45,5 @@ class ShownTasks {
   }
 }
 
-/** Those of a store. */
+/** Returns a store's cache of projected tasks. */
 export const shownTasks = once((store: Store) => new ShownTasks(store));

@@ -9,7 +9,7 @@ import { taskSpec } from './task-spec';
 const specOf = once(taskSpec);
 const networkOf = once(projectSwarmNetwork);
 
-/** A task as `GET /tasks` shows it (ORCH-6); with `volumes`, also that it has none. */
+/** Projects a task for `GET /tasks` (ORCH-6). With `volumes`, the `Volumes` field is included even when it is null. */
 export function projectTask(task: StoredTask, volumes: boolean): Task {
   const { Status } = task;
   const ports = Status.PortStatus?.Ports?.map(projectPort);

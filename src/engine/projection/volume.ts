@@ -2,7 +2,7 @@ import type { ClusterVolumeSpec, SwarmVolume } from '../../api';
 import type { StoredVolume } from '../../swarm/objects';
 import { compact } from './omit';
 
-/** A cluster volume as `GET /volumes` shows it (API 1.42 and later). */
+/** Projects a cluster volume for `GET /volumes` (API 1.42 and later). */
 export function projectVolume(volume: StoredVolume): SwarmVolume {
   const { Spec } = volume;
   const info = volume.Info && compact(volume.Info);
@@ -45,7 +45,7 @@ function clusterVolumeSpec(spec: StoredVolume['Spec']): ClusterVolumeSpec {
   });
 }
 
-/** A time as Go prints it when nobody asks for a form: `2026-01-01 00:00:00.5 +0000 UTC`. */
+/** Formats a time in Go's default form: `2026-01-01 00:00:00.5 +0000 UTC`. */
 function goTime(time: string): string {
   return `${time
     .replace('T', ' ')

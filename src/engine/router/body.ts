@@ -11,7 +11,7 @@ import { anyContentType, bodyType, ownFault } from './request-types';
 const decoder = new TextDecoder();
 const encoder = new TextEncoder();
 
-/** The body as text; undefined for in-process values that never were text. */
+/** Returns the body as text, or undefined if it is an in-process value that was never serialized. */
 export function bodyText(body: unknown): string | undefined {
   if (body === undefined || body === null) return '';
   if (typeof body === 'string') return body;
@@ -19,21 +19,21 @@ export function bodyText(body: unknown): string | undefined {
   return undefined;
 }
 
-/** An archive that somebody sent, unpacked where it was packed. */
+/** Returns the archive in a request's body, decompressed if necessary. */
 export function archiveIn(body: unknown): Uint8Array | FarBytes {
   const given = body instanceof Uint8Array || body instanceof FarBytes ? body : encoder.encode(bodyText(body) ?? '');
   if (!isCompressed(given instanceof FarBytes ? given.read(0, 2) : given)) return given;
   const packed = allOf(given);
-  // The file ends in the length of what is in it.
+  // A gzip file ends with the uncompressed length.
   const length = new DataView(packed.buffer, packed.byteOffset + packed.length - 4).getUint32(0, true);
   if (length > longestArchive) throw new EngineError(413, 'http: request body too large');
   return decompressed(packed);
 }
 
 /**
- * The request's body as JSON, refused as API-10 says. An engine of 20.10 has barer texts: it does not say
- * `invalid JSON`, takes an empty body for an error, and reads no further than the first value; all engines read accounts so. With a kind the value is
- * read as that type of Go's.
+ * Parses a request's body as JSON, with the errors of API-10. `kind` selects the Go type to decode into. Engine 20.10
+ * omits the prefix `invalid JSON`, rejects an empty body, and stops after the first value; all engines parse logins
+ * that way.
  */
 export function readJson<T>(request: EngineRequest, profile: Profile, kind?: BodyKind): T {
   const text = bodyText(request.body);
@@ -60,7 +60,7 @@ export function readJson<T>(request: EngineRequest, profile: Profile, kind?: Bod
     const { namesWholePaths } = profile.build;
     const value = parseJson(text, strict, namesWholePaths);
     if (kind === undefined) return value as T;
-    // These go through a variable whose type has no name.
+    // Docker decodes these bodies into an unnamed type, so errors have no type name.
     const root = kind === 'container' || isAccount ? '' : undefined;
     return (decodeGo(value, bodyType(kind, profile), namesWholePaths, root) ?? {}) as T;
   } catch (error) {
@@ -78,8 +78,8 @@ function wrongType(type: string, strict: boolean): string {
 }
 
 /**
- * JSON with the words of Go's decoder for what is wrong. `strict` also refuses a second value after the first, and says that
- * it is about JSON. `showsEscapes`: a wrong escape is told as Go does since 1.27, as a whole.
+ * Parses JSON with the error messages of Go's decoder. `strict` rejects trailing values, and prefixes errors with
+ * `invalid JSON`. `showsEscapes` quotes a whole invalid escape, as Go does since 1.27.
  */
 export function parseJson(text: string, strict = true, showsEscapes = false): unknown {
   if (nestsTooDeep(text)) {
@@ -97,7 +97,7 @@ export function parseJson(text: string, strict = true, showsEscapes = false): un
   }
 }
 
-/** Go's decoder goes this deep. */
+/** The nesting limit of Go's JSON decoder. */
 const deepest = 10_000;
 
 function nestsTooDeep(text: string): boolean {

@@ -1,6 +1,6 @@
 /**
- * Where a client is sent whose path holds empty parts or dots, as `//` and `/../`; undefined for a path that is clean.
- * The query stays as it is.
+ * Returns the redirect target for a path with empty or dot segments, such as `//` and `/../`, or undefined for a clean
+ * path. The query is preserved.
  */
 export function cleanPath(path: string): string | undefined {
   const mark = path.indexOf('?');

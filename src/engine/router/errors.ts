@@ -33,7 +33,7 @@ const statusOfNetwork: Readonly<Record<NetworkError['reason'], number>> = {
   system: 500,
 };
 
-/** Status and text of any error that a handler throws (API-8, API-9). Errors of unknown kinds are 500. */
+/** Maps any error that a handler throws to an HTTP status and a message (API-8, API-9). Unknown errors become 500. */
 export function refusal(error: unknown, profile?: ProfileName): { readonly status: number; readonly message: string } {
   if (error instanceof EngineError) return { status: error.status, message: error.message };
   if (error instanceof StatusError) return { status: statusOfCode[error.code], message: error.message };
@@ -44,7 +44,7 @@ export function refusal(error: unknown, profile?: ProfileName): { readonly statu
       message: (profile && profiles[profile].oldWords && error.oldMessage) || error.message,
     };
   }
-  // A token of another cluster, or none: the text alone (CTRL-41).
+  // An invalid or foreign join token is reported without an `rpc error` prefix (CTRL-41).
   if (error instanceof JoinTokenError) return { status: 500, message: error.message };
   if (error instanceof StoreError) {
     return { status: 500, message: `rpc error: code = Unknown desc = ${error.message}` };

@@ -6,7 +6,7 @@ import { parseJson } from './body';
 import { decodeGo } from './go-json';
 import { GoTypes } from './go-types';
 
-/** The filters of a list request: key -> its values (API-11). */
+/** The filters of a list request: the values by key (API-11). */
 export type FilterArgs = ReadonlyMap<string, readonly string[]>;
 
 const types = new GoTypes({});
@@ -14,8 +14,8 @@ const sets = types.read('map[string]map[string]bool');
 const lists = types.read('map[string][]string');
 
 /**
- * Reads `filters`, in its form `{"k":{"v":true}}` and the older `{"k":["v"]}`. What is neither is refused with 400; an
- * engine of 20.10 says why in the words of Go's decoder, and most of its routes take it for an error of their own (500).
+ * Parses `filters` in the form `{"k":{"v":true}}` or the older `{"k":["v"]}`, and throws 400 for anything else. Engine
+ * 20.10 returns Go's decoding error instead, with status 500 on most routes.
  */
 export function parseFilters(query: URLSearchParams, { oldWords }: Profile, status = 500): FilterArgs {
   const text = query.get('filters');
@@ -23,13 +23,13 @@ export function parseFilters(query: URLSearchParams, { oldWords }: Profile, stat
   const refuse = (reason: string) =>
     oldWords ? new EngineError(status, reason) : new EngineError(400, 'invalid filter');
   const parsed = parseWith(text, refuse);
-  // Lists are never sets, and to learn that by an error is slow.
+  // Detects the older form first, since falling back after a decoding error is slow.
   const isOlder = Object.values(parsed ?? {}).some(Array.isArray);
   const older = isOlder && attempt(() => decodeGo(parsed, lists) as Record<string, readonly string[] | null>);
   if (older) return new Map(Object.entries(older).map(([key, values]) => [key, values ?? []]));
   try {
     const found = decodeGo(parsed, sets) as Record<string, Record<string, boolean> | null> | null;
-    // A value counts by being there, whatever is said of it.
+    // A value counts whether it maps to true or false.
     return new Map(Object.entries(found ?? {}).map(([key, values]) => [key, Object.keys(values ?? {})]));
   } catch (error) {
     throw refuse((error as Error).message);
@@ -45,7 +45,7 @@ function parseWith(text: string, refuse: (reason: string) => Error): unknown {
   }
 }
 
-/** Refuses keys that the route does not know (API-11). */
+/** Rejects filter keys that the route doesn't support (API-11). */
 export function acceptOnly(filters: FilterArgs, keys: readonly string[], capital: boolean): void {
   for (const key of filters.keys()) {
     if (keys.includes(key)) continue;
@@ -53,25 +53,25 @@ export function acceptOnly(filters: FilterArgs, keys: readonly string[], capital
   }
 }
 
-/** Whether no value was given, or one of them fits. */
+/** Returns true if the filter has no values, or if one of them matches. */
 export function anyOf(filters: FilterArgs, key: string, fits: (value: string) => boolean): boolean {
   const values = filters.get(key);
   return !values || values.length === 0 || values.some(fits);
 }
 
-/** Prefix match, as the swarm's lists do for `name` and `id` (API-22). */
+/** Matches by prefix, as the swarm's lists do for `name` and `id` (API-22). */
 export function anyPrefix(filters: FilterArgs, key: string, text: string): boolean {
   return anyOf(filters, key, (value) => text.startsWith(value));
 }
 
-/** As the engine matches names and IDs of its own node: a value is the text itself, or a regular expression for it. */
+/** Matches as the engine does for local names and IDs: each value is the exact text or a regular expression. */
 export function anyPattern(filters: FilterArgs, key: string, text: string): boolean {
   return anyOf(filters, key, (value) => value === text || (patternOf(value)?.test(text) ?? text.includes(value)));
 }
 
 /**
- * A client's regular expression; undefined for what is none. Go takes time in proportion to the text for any of them,
- * JavaScript does not: those that could hold us up (repeated groups, many repetitions) count as plain text.
+ * Compiles a client's regular expression, or returns undefined if it is invalid or risky. Go matches in linear time but
+ * JavaScript backtracks, so repeated groups and many repetitions are treated as plain text.
  */
 function patternOf(value: string): RegExp | undefined {
   const plain = value.replace(/\\.|\[[^\]]*\]/g, '');
@@ -83,7 +83,7 @@ function patternOf(value: string): RegExp | undefined {
   }
 }
 
-/** All labels asked for must be there: `k` or `k=v` (API-22). */
+/** Returns true if all requested labels are present, each given as `k` or `k=v` (API-22). */
 export function matchLabels(
   filters: FilterArgs,
   key: string,
@@ -97,12 +97,12 @@ export function matchLabels(
   });
 }
 
-/** The engine's reading of a yes or no in a query: anything but these is yes. */
+/** Parses a boolean query parameter as the engine does: anything except a few false words is true. */
 export function isTrue(value: string | null): boolean {
   return !['', '0', 'no', 'false', 'none'].includes((value ?? '').toLowerCase().trim());
 }
 
-/** The value of a filter that is yes or no; undefined when it is not asked for. Throws 400 for other values. */
+/** Returns a boolean filter's value, or undefined if it is absent. Throws 400 for other values. */
 export function flagOf(filters: FilterArgs, key: string, capital: boolean): boolean | undefined {
   const values = filters.get(key);
   if (!values || values.length === 0) return undefined;
@@ -112,7 +112,7 @@ export function flagOf(filters: FilterArgs, key: string, capital: boolean): bool
   throw new EngineError(400, `${capital ? 'I' : 'i'}nvalid filter '${key}=[${values.join(' ')}]'`);
 }
 
-/** A yes or no as Go reads one. Throws 400 with `what` for anything else. */
+/** Parses a boolean as Go does. Throws 400 with the prefix `what` for anything else. */
 function parseFlag(text: string, what: string): boolean {
   try {
     return parseGoBool(text);
@@ -121,13 +121,13 @@ function parseFlag(text: string, what: string): boolean {
   }
 }
 
-/** A yes or no of a query; no without a value. Throws 400 for what is neither. */
+/** Parses a boolean query parameter, which is false if empty. Throws 400 for an invalid value. */
 export function readFlag(query: URLSearchParams, name: string): boolean {
   const text = query.get(name) ?? '';
   return text !== '' && parseFlag(text, `invalid value for ${name}: ${text}`);
 }
 
-/** The filter `all`: one yes or no. Throws 400 for anything else. */
+/** Parses the filter `all`, which takes a single boolean. Throws 400 for anything else. */
 export function isAllWanted(filters: FilterArgs): boolean {
   const [value, ...more] = filters.get('all') ?? [];
   if (value === undefined) return false;

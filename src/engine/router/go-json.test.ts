@@ -17,7 +17,7 @@ const faultOf = (value: unknown, type = service): string | undefined => {
 };
 
 describe("values as Go's decoder takes them", () => {
-  // Each was answered by a real engine of 20.10.
+  // Each message was recorded from a real 20.10 engine.
   it.each([
     [[], 'json: cannot unmarshal array into Go value of type swarm.ServiceSpec'],
     ['x', 'json: cannot unmarshal string into Go value of type swarm.ServiceSpec'],

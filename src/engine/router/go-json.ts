@@ -1,23 +1,22 @@
 import { inKeyOrder } from '../../api';
 import type { GoType } from './go-types';
 
-/** What Go's decoder refuses: the first thing that does not fit, in its words. */
+/** The first type mismatch in a JSON value, with the message of Go's decoder. */
 export class GoTypeError extends Error {}
 
 type GoMap = Extract<GoType, { readonly kind: 'map' }>;
 
 interface Place {
-  /** The struct whose field is read, without its package. */
+  /** The name of the struct that is being decoded, without its package. */
   readonly struct: string;
-  /** The fields from the outermost value on. Go 1.27 also names the members of lists and maps. */
+  /** The field names from the outermost value. Go 1.27 also includes list indexes and map keys. */
   readonly path: readonly string[];
 }
 
 /**
- * A parsed JSON value as a Go program gets it (API-10): fields by their names in any case, what is not known left out,
- * and what does not fit refused. Where Go reads on after a mistake and tells the first one, so does this.
- * `wholePaths`: a mistake is told as Go does since 1.27, with the way from the outermost value, which is called `root`
- * there, or by its type. Throws GoTypeError.
+ * Decodes parsed JSON as Go does (API-10): field names match in any case, and unknown fields are dropped. Like Go, it
+ * continues after a mismatch, and then throws a GoTypeError for the first. With `wholePaths`, errors have the full path
+ * as in Go 1.27, starting at `root` or the type's name.
  */
 export function decodeGo(value: unknown, type: GoType, wholePaths = false, root?: string): unknown {
   const decoder = new Decoder(wholePaths, root);
@@ -34,7 +33,7 @@ class Decoder {
     private readonly root: string | undefined,
   ) {}
 
-  /** Undefined where the value leaves the Go variable as it was. */
+  /** Decodes one value. Returns undefined if Go would leave the variable unchanged. */
   value(value: unknown, type: GoType, place: Place | undefined): unknown {
     if (value === null)
       return type.kind === 'pointer' || type.kind === 'list' || type.kind === 'map' ? null : undefined;
@@ -72,7 +71,7 @@ class Decoder {
     if (typeof value !== 'number') return this.#mismatch(value, type, place);
     if (Number.isInteger(value)) {
       const whole = BigInt(value);
-      // 2^63 - 1 is read as 2^63 here: what rounds to a bound is taken for the bound.
+      // JavaScript rounds 2^63 - 1 to 2^63, so one above the upper bound is accepted.
       if (whole >= type.low && (whole <= type.high || whole === type.high + 1n)) return value;
     }
     return this.#mismatch(value, type, place, `number ${value}`);
@@ -88,13 +87,13 @@ class Decoder {
     return undefined;
   }
 
-  /** A list of texts, or one text that stands for a list of one. */
+  /** Decodes a list of strings; a single string counts as a list of one. */
   #words(value: unknown, place: Place | undefined): unknown {
     if (typeof value === 'string') return [value];
     if (Array.isArray(value) && value.every((member) => member === null || typeof member === 'string')) {
       return value.map((member) => member ?? '');
     }
-    // It reads itself: Go 1.27 leaves its words as they are.
+    // This type has its own unmarshaller, to whose errors Go 1.27 adds no path.
     return this.#mismatch(value, { kind: 'string', name: 'string' }, this.wholePaths ? undefined : place);
   }
 
@@ -125,13 +124,13 @@ class Decoder {
     return result;
   }
 
-  /** The place of a member of a list or map. */
+  /** Returns the location of an item in a list or map. */
   #in(place: Place | undefined, member: string): Place | undefined {
     return place && this.wholePaths ? { ...place, path: [...place.path, member] } : place;
   }
 
   #mismatch(value: unknown, type: GoType, place: Place | undefined, what = kindOf(value), why = ''): undefined {
-    // A number at the end is taken for the place in a list.
+    // Go treats a number at the end of the path as a list index.
     const field = /^\d+$/.test(place?.path.at(-1) ?? '') ? '' : 'Go struct field ';
     const where = place ? `${field}${place.struct}.${place.path.join('.')}` : 'Go value';
     this.fault ??= `json: cannot unmarshal ${what} into ${where} of type ${type.name}${why}`;
@@ -139,7 +138,10 @@ class Decoder {
   }
 }
 
-/** Nothing stands for no address. What can't be read ends everything: Go doesn't read on there. */
+/**
+ * Validates a text-encoded value such as an address, which may be empty. An invalid value stops decoding at once, as in
+ * Go.
+ */
 function readText(text: string, { fault }: Extract<GoType, { readonly kind: 'text' }>): string {
   const wrong = text === '' ? undefined : fault(text);
   if (wrong !== undefined) throw new GoTypeError(wrong);
@@ -151,7 +153,7 @@ function kindOf(value: unknown): string {
   return typeof value === 'boolean' ? 'bool' : typeof value;
 }
 
-/** What Go leaves where a member is null. */
+/** Returns Go's zero value of a type, which replaces a null item. */
 function zero(type: GoType): unknown {
   switch (type.kind) {
     case 'string':
@@ -169,17 +171,20 @@ function zero(type: GoType): unknown {
   }
 }
 
-/** Where a text stops being base64, as Go counts; undefined when it does not. Line ends are passed over. */
+/**
+ * Returns the offset of the first invalid base64 byte as Go reports it, or undefined if the text is valid. Newlines are
+ * skipped.
+ */
 function base64Fault(text: string): number | undefined {
   const next = (at: number) => at + /^[\r\n]*/.exec(text.slice(at))![0].length;
-  /** Digits in the present group of four. */
+  /** The number of digits in the current group of four. */
   let digits = 0;
   for (let at = next(0); at < text.length; at = next(at + 1)) {
     if (/[A-Za-z0-9+/]/.test(text[at]!)) {
       digits = (digits + 1) % 4;
       continue;
     }
-    // Padding is the end: two signs after two digits, one after three, and nothing behind them.
+    // Padding must end the text: two `=` after two digits, or one after three.
     if (text[at] !== '=' || digits < 2) return at;
     let end = next(at + 1);
     if (digits === 2) {

@@ -1,7 +1,7 @@
 import { goFields } from '../../api/go-types';
 import { addressFault, hardwareAddressFault, portFault, prefixFault } from '../../formats/go-addresses';
 
-/** A type of Go's, as far as its JSON decoder looks at it. */
+/** A Go type, with the details that matter to the JSON decoder. */
 export type GoType =
   | { readonly kind: 'string' | 'bool' | 'float' | 'any' | 'bytes' | 'words'; readonly name: string }
   | { readonly kind: 'integer'; readonly name: string; readonly low: bigint; readonly high: bigint }
@@ -10,15 +10,15 @@ export type GoType =
   | { readonly kind: 'text'; readonly name: string; readonly fault: (text: string) => string | undefined }
   | { readonly kind: 'struct'; readonly name: string; readonly fields: GoFields };
 
-/** The fields of a struct: as they are spelt, and by their lower-case form. */
+/** The fields of a struct, by exact name and by lower-case name. */
 interface GoFields {
   readonly exact: ReadonlyMap<string, GoType>;
   readonly folded: ReadonlyMap<string, string>;
-  /** The embedded structs that a field comes through, where errors name them. */
+  /** The embedded structs that lead to each field, if errors name them. */
   readonly through: ReadonlyMap<string, readonly string[]>;
 }
 
-/** Texts that Go reads at once into something else: what is wrong with one. */
+/** Validators for the strings that Go parses while decoding. Each returns an error message for invalid text. */
 const texts: Readonly<Record<string, (text: string) => string | undefined>> = {
   address: addressFault,
   prefix: prefixFault,
@@ -35,17 +35,20 @@ const integers: Readonly<Record<string, readonly [bigint, bigint]>> = {
   uint64: [0n, 2n ** 64n - 1n],
 };
 
-/** The types of `src/api/go-types.ts` as the decoder needs them. `words` is one text or a list of them. */
+/**
+ * Parses the type definitions of `src/api/go-types.ts` for the decoder. The type `words` is a string or a list of
+ * strings.
+ */
 export class GoTypes {
   readonly #structs = new Map<string, GoType>();
 
-  /** `namesEmbedded`: errors name the embedded structs on the way to a field, as Go does since 1.24. */
+  /** With `namesEmbedded`, errors name the embedded structs on the way to a field, as Go does since 1.24. */
   constructor(
     private readonly texts: Readonly<Record<string, string>>,
     private readonly namesEmbedded = false,
   ) {}
 
-  /** The type that a text stands for. Throws for a type that is not known. */
+  /** Parses a type expression. Throws for an unknown type. */
   read(name: string, of = name): GoType {
     if (of.startsWith('*')) return { kind: 'pointer', name, of: this.read(of.slice(1)) };
     if (of === '[]byte') return { kind: 'bytes', name: '[]uint8' };
@@ -71,7 +74,7 @@ export class GoTypes {
     if (known) return known;
     const exact = new Map<string, GoType>();
     const folded = new Map<string, string>();
-    // Types may have fields of their own kind.
+    // The struct is cached before its fields are read, because types may be recursive.
     const through = new Map<string, readonly string[]>();
     const made: GoType = { kind: 'struct', name, fields: { exact, folded, through } };
     this.#structs.set(name, made);

@@ -3,7 +3,7 @@ import { sharedTypes } from '../../api/go-types';
 import type { GoType } from './go-types';
 import { GoTypes } from './go-types';
 
-/** The types of request bodies, as the engine's own packages have them. */
+/** The Go types of request bodies, as the engine's packages define them. */
 const requestTypes = {
   ...sharedTypes,
   'swarm.InitRequest':
@@ -41,10 +41,13 @@ const requestTypes = {
   'strslice.StrSlice': '= words',
 };
 
-/** Types that moved, or lost a reader of their own: one text no longer stands for a command of one word. */
+/** Renames the types that newer engines moved or replaced. There, a single string is no longer a valid command. */
 const moved = (type: string) => type.replaceAll('strslice.StrSlice', '[]string').replaceAll('nat.Port', 'network.Port');
 
-/** What newer engines read in another way: addresses and ports at once, and a service's own networks apart. */
+/**
+ * The types of newer engines, which parse addresses and ports while decoding, and decode a service's legacy networks
+ * separately.
+ */
 const newerTypes = {
   ...requestTypes,
   'swarm.serviceWithLegacy': '...swarm.ServiceSpec, Networks []swarm.NetworkAttachmentConfig',
@@ -73,7 +76,7 @@ const newerTypes = {
   'network.HardwareAddr': '= hardware',
 };
 
-/** Bodies by what they are for: the name of their type in an engine of 20.10, and in those of 28 and 29 where they have another. */
+/** The Go type name of each kind of body in engine 20.10, then in engines 28 and 29 if it differs. */
 const bodies = {
   service: ['swarm.ServiceSpec', 'swarm.ServiceSpec', 'swarm.serviceWithLegacy'],
   node: ['swarm.NodeSpec'],
@@ -96,7 +99,7 @@ const bodies = {
 
 export type BodyKind = keyof typeof bodies;
 
-/** Bodies that an engine of 20.10 reads whatever their content type says: those of the swarm's routes. */
+/** The bodies that engine 20.10 parses regardless of their content type: those of the swarm routes and of logins. */
 export const anyContentType: ReadonlySet<BodyKind> = new Set<BodyKind>([
   'service',
   'node',
@@ -109,13 +112,13 @@ export const anyContentType: ReadonlySet<BodyKind> = new Set<BodyKind>([
   'auth',
 ]);
 
-/** Bodies whose faults an engine of 20.10 takes for its own: 500 instead of 400. */
+/** The bodies whose decoding errors engine 20.10 reports as 500 instead of 400. */
 export const ownFault: ReadonlySet<BodyKind> = new Set<BodyKind>(['container', 'update']);
 
 const types = new GoTypes(requestTypes);
 const withAddresses = new GoTypes(newerTypes, true);
 
-/** The type of a request's body. */
+/** Returns the Go type of a request's body for an engine profile. */
 export function bodyType(kind: BodyKind, { readsAddresses, newTypeNames }: Profile): GoType {
   const [older, newer, newest = newer] = bodies[kind] as readonly [string, string?, string?];
   if (readsAddresses) return withAddresses.read(newest ?? older);

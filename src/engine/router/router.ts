@@ -1,6 +1,6 @@
 import type { Route } from '../http';
 
-/** A route that fits a method and path, with what its `{...}` parts hold. */
+/** A matched route, with the values of its `{...}` parameters. */
 export interface RouteMatch<E> {
   readonly route: Route<E>;
   readonly params: Readonly<Record<string, string>>;
@@ -13,8 +13,8 @@ interface CompiledRoute<E> {
 }
 
 /**
- * Finds the route of a request. Routes are grouped by method and first path segment, and tried in the order in which
- * they were given, so `/services/create` goes before `/services/{id}`.
+ * Finds the route of a request. Routes are grouped by method and first path segment, and tried in the given order, so
+ * `/services/create` matches before `/services/{id}`.
  */
 export class Router<E> {
   readonly #groups = new Map<string, CompiledRoute<E>[]>();
@@ -29,7 +29,7 @@ export class Router<E> {
     }
   }
 
-  /** `path` without version prefix and query; undefined when nothing fits (API-1). HEAD has routes of its own. */
+  /** Matches a path without version prefix and query, or returns undefined (API-1). HEAD doesn't fall back to GET. */
   match(method: string, path: string): RouteMatch<E> | undefined {
     for (const { route, pattern, names } of this.#groups.get(groupKey(method, path)) ?? []) {
       const found = pattern.exec(path);
@@ -61,7 +61,7 @@ function compile<E>(route: Route<E>): CompiledRoute<E> {
   return { route, pattern: new RegExp(`^${source}$`), names };
 }
 
-/** Undefined for an escape that is none, as `%zz`. */
+/** Percent-decodes a text, or returns undefined for an invalid escape such as `%zz`. */
 function decode(text: string): string | undefined {
   try {
     return decodeURIComponent(text);

@@ -6,7 +6,10 @@ import { unreadable } from '../../template/literals';
 import { EngineError } from '../http';
 import type { FilterArgs } from './filters';
 
-/** `since` or `until` of a query: Unix seconds with a fraction, and nothing else. Throws 500, as the engine does. */
+/**
+ * Parses `since` or `until` as Unix seconds with an optional fraction. Throws 500 for anything else, as the engine
+ * does.
+ */
 export function unixTime(text: string | null): Micros | undefined {
   if (text === null || text === '') return undefined;
   const unix = /^([+-]?\d+)(?:\.(\d+))?$/.exec(text);
@@ -16,7 +19,7 @@ export function unixTime(text: string | null): Micros | undefined {
   throw new EngineError(500, unreadable('ParseInt', wrong));
 }
 
-/** The same in the words of newer engines, which take a text that is no time for the client's fault. */
+/** Like `unixTime`, but newer engines reject an invalid time with 400 and their own messages. */
 export function timeOf(text: string | null, key: string, { namesQueryFaults }: Profile): Micros | undefined {
   if (!namesQueryFaults || !text) return unixTime(text);
   const [seconds = '', fraction = ''] = text.split(/\.(.*)/s);
@@ -30,8 +33,8 @@ export function timeOf(text: string | null, key: string, { namesQueryFaults }: P
 }
 
 /**
- * The filter `until` of what is cleaned up: one moment, or how long ago, as `1h30m`. Throws 400 for what is none, and 500 where the
- * engine takes that for a fault of its own.
+ * Parses a prune request's `until` filter: a time, or an age such as `1h30m`. An invalid value throws 500 with
+ * `asServerError`, and 400 without.
  */
 export function untilFilter(filters: FilterArgs, now: Micros, ownFault = true): Micros | undefined {
   const values = filters.get('until') ?? [];
@@ -45,7 +48,7 @@ export function untilFilter(filters: FilterArgs, now: Micros, ownFault = true): 
   }
 }
 
-/** A moment in any of Docker's forms, or how long ago. */
+/** Parses a time in any of Docker's forms, or a duration before now. */
 export function momentOf(text: string, now: Micros): Micros {
   const ago = durationOf(text);
   if (ago !== undefined) return now - fromNanoseconds(ago);

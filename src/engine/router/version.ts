@@ -8,17 +8,17 @@ export function parseVersion(text: string): ApiVersion {
   return [major, minor];
 }
 
-/** Negative, zero or positive as `a` is older than, the same as or newer than `b`. */
+/** Returns a negative number, zero or a positive number if `a` is older than, equal to or newer than `b`. */
 function compareVersions(a: ApiVersion, b: ApiVersion): number {
   return a[0] - b[0] || a[1] - b[1];
 }
 
-/** Whether `version` is `major.minor` or newer. */
+/** Returns true if `version` is the given `major.minor` or newer. */
 export function atLeast(version: ApiVersion, text: string): boolean {
   return compareVersions(version, parseVersion(text)) >= 0;
 }
 
-/** A request's path, split: version prefix (API-1), the route's path, and the query without its question mark. */
+/** A request's path, split into version prefix (API-1), route path, and query without its `?`. */
 export interface SplitPath {
   readonly version?: string;
   readonly path: string;
@@ -33,7 +33,7 @@ export function splitPath(path: string): SplitPath {
   return prefix ? { version: prefix[1]!, path: prefix[2]!, query } : { path: whole, query };
 }
 
-/** Why a version asked for is refused, or nothing (API-3). */
+/** Returns the error message for an unsupported API version, or undefined (API-3). */
 export function versionRefusal(asked: string, profile: Profile): string | undefined {
   const version = parseVersion(asked);
   if (compareVersions(version, parseVersion(profile.minApiVersion)) < 0) {

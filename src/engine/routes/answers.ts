@@ -6,12 +6,12 @@ import type { NodeEngine } from '../node-engine';
 export type NodeRoute = Route<NodeEngine>;
 type Handle = NodeRoute['handle'];
 
-/** A route that only looks. */
+/** Defines a read-only route. */
 export function reads(method: 'GET' | 'HEAD' | 'POST' | 'DELETE', path: string, handle: Handle): NodeRoute {
   return { method, path, writes: false, handle };
 }
 
-/** A route that may change something: its requests go into the journal. */
+/** Defines a route that may change state; its requests are journaled. */
 export function writes(method: 'POST' | 'DELETE' | 'PUT' | 'PATCH', path: string, handle: Handle): NodeRoute {
   return { method, path, writes: true, handle };
 }
@@ -24,13 +24,12 @@ export function created(json: unknown): EngineResponse {
   return { status: 201, headers: {}, json };
 }
 
-/** 200 without a body. */
+/** A 200 response without a body. */
 export const done: EngineResponse = { status: 200, headers: {} };
 
-/** 204. */
 export const noContent: EngineResponse = { status: 204, headers: {} };
 
-/** The `version` of an update (API-21). Throws 400 for what is no whole number. */
+/** Parses the `version` parameter of an update (API-21). Throws 400 unless it is a whole number. */
 export function readVersion(query: URLSearchParams, what: string): number {
   const text = query.get('version') ?? '';
   if (/^\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);

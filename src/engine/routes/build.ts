@@ -21,7 +21,7 @@ import { Progress } from './progress';
 
 type Context = RouteContext<NodeEngine>;
 
-/** The filter of an age has two names, and one value. Throws for another. */
+/** Validates the age filter: either `until` or `unused-for`, with a single valid value. */
 function checkAge(filters: FilterArgs, { sim }: Context['engine']['cluster'], { ownFaults }: Profile): void {
   const keys = ['until', 'unused-for'].filter((key) => filters.get(key)?.length);
   const [key = '', other] = keys;
@@ -42,7 +42,10 @@ function checkAge(filters: FilterArgs, { sim }: Context['engine']['cluster'], { 
   }
 }
 
-/** Nothing is ever built, so there is nothing to clean up: `docker system prune` asks, too. */
+/**
+ * Validates the request and clears the build cache, always reporting no reclaimed space. `docker system prune` calls
+ * this route too.
+ */
 function prune({ engine, query, apiVersion }: Context) {
   const { profile } = engine;
   let filters: FilterArgs;
@@ -71,15 +74,15 @@ function prune({ engine, query, apiVersion }: Context) {
   return ok({ CachesDeleted: null, SpaceReclaimed: 0 });
 }
 
-/** A build ends before a client can cancel it. */
+/** Accepts a cancel request without effect, since a build ends before a client can cancel it. */
 function cancel({ engine, query }: Context): EngineResponse {
   if (query.get('id')) return { status: 200, headers: {} };
   throw new EngineError(engine.profile.ownFaults ? 500 : 400, 'build ID not provided');
 }
 
 /**
- * `POST /grpc` and `POST /session`: a client of BuildKit asks for HTTP/2 on its connection. The listener speaks it
- * (`listeners/buildkit`), and turns each build into a `POST /build`.
+ * `POST /grpc` and `POST /session`: upgrades a BuildKit client's connection to HTTP/2. `listeners/buildkit` serves that
+ * protocol, and turns each build into a `POST /build`.
  */
 const upgrade =
   (refusal: number) =>
@@ -91,7 +94,7 @@ const upgrade =
     return { status: 101, headers, hijack: true, bare: true, stream: () => {} };
   };
 
-/** Values of a query that are texts by name, in JSON. Throws 400. */
+/** Parses a query parameter that is a JSON object of strings. Throws 400 if it is invalid. */
 function textsOf(query: URLSearchParams, name: string): Readonly<Record<string, string | null>> {
   const text = query.get(name) ?? '';
   if (text === '') return {};
@@ -102,7 +105,7 @@ function textsOf(query: URLSearchParams, name: string): Readonly<Record<string, 
         Object.entries(value).map(([key, one]) => [key, one === null || one === undefined ? null : String(one)]),
       );
   } catch {
-    // Said below.
+    // Invalid JSON gets the error below.
   }
   throw new EngineError(400, `error reading ${name}: ${JSON.stringify(text)} isn't a JSON object`);
 }
@@ -115,7 +118,7 @@ function contextOf(body: unknown, profile: Profile): ReturnType<typeof readTar> 
   }
 }
 
-/** `POST /build`: the classic builder. Its steps take virtual time, and the answer tells them as they come. */
+/** `POST /build`: the classic builder. Its steps take virtual time, and the response streams their progress. */
 function build({ engine: { daemon }, query, request }: Context): EngineResponse {
   if (['client-session', 'upload-request'].includes(query.get('remote') ?? '')) {
     const advice = 'install the buildx plugin, or set DOCKER_BUILDKIT=0';
@@ -164,7 +167,7 @@ function build({ engine: { daemon }, query, request }: Context): EngineResponse 
   };
 }
 
-/** Images are built by the classic builder alone. */
+/** The build routes. Every build runs through the classic builder's `POST /build`. */
 export const buildRoutes: readonly NodeRoute[] = [
   { method: 'POST', path: '/build', writes: true, handle: build },
   reads('POST', '/build/prune', prune),

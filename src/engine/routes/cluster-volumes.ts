@@ -22,8 +22,8 @@ interface CreateBody {
 }
 
 /**
- * Where a path is the swarm's and the node's: volumes of the swarm (CSI) beside the engine's own, from API 1.42 on and on
- * managers (ORCH-130). What is not theirs goes on to the node's routes.
+ * The routes that serve cluster volumes (CSI) along with local volumes, on managers since API 1.42 (ORCH-130). Other
+ * requests are delegated to the local volume routes.
  */
 export const clusterVolumeRoutes: readonly NodeRoute[] = [
   reads('GET', '/volumes', (context) => context.engine.afterWaiting(() => list(context))),
@@ -33,7 +33,7 @@ export const clusterVolumeRoutes: readonly NodeRoute[] = [
   writes('DELETE', '/volumes/{name}', remove),
 ];
 
-/** The node's own route. */
+/** Delegates to the route for local volumes. */
 function local(method: string, path: string, context: Context): EngineResponse {
   const route = volumeRoutes.find((one) => one.method === method && one.path === path)!;
   return route.handle(context) as EngineResponse;
@@ -49,13 +49,13 @@ function list(context: Context): EngineResponse {
   if (!isKnown(context) || !engine.membership || !engine.isManager) return own;
   const { swarm, nodeID } = engine.membership;
   const { Volumes } = own.json as { readonly Volumes: readonly unknown[] };
-  // The engine's own volumes are told in any case.
+  // Without a leader, the local volumes are still listed, with a warning.
   const why = swarm.leaderless(nodeID);
   if (why) return ok({ Volumes, Warnings: [why.message] });
   return ok({ Volumes: [...Volumes, ...[...swarm.store.all('volume')].map(projectVolume)], Warnings: null });
 }
 
-/** A volume of this node, or one of the swarm where there is none. */
+/** Inspects a local volume, or else a cluster volume of that name. */
 function inspect(context: Context): EngineResponse {
   const { engine, params } = context;
   const name = params.name ?? '';
@@ -77,7 +77,7 @@ function create(context: Context): EngineResponse {
   return created(projectVolume(volume));
 }
 
-/** Only a cluster volume can be changed, and of it only the availability. */
+/** Updates a cluster volume's availability, the only field that can change. */
 function update({ engine, params, query, json }: Context): EngineResponse {
   if (!engine.isManager) {
     throw new EngineError(503, 'volume update only valid for cluster volumes, but swarm is unavailable');
@@ -92,7 +92,7 @@ function update({ engine, params, query, json }: Context): EngineResponse {
   return done;
 }
 
-/** The node's volume of that name, else the swarm's; by force both. */
+/** Removes the local volume of that name, or else the cluster volume; with `force`, both. */
 function remove(context: Context): EngineResponse {
   const { engine, params, query } = context;
   const name = params.name ?? '';
@@ -102,7 +102,7 @@ function remove(context: Context): EngineResponse {
   if (own || !shared) local('DELETE', '/volumes/{name}', context);
   if (!shared) return noContent;
   const { store, control } = engine.manager();
-  // By force it is no matter whether there is one.
+  // With `force`, a missing volume isn't an error.
   if (!force || store.named('volume', name) || store.get('volume', name))
     control.removeVolume(lookup(store, 'volume', name).ID, { force });
   return noContent;

@@ -6,7 +6,7 @@ import { Lab } from '../testing/lab';
 let lab: Lab;
 afterEach(() => lab.live.close());
 
-/** A container with a link to a file, to a folder, to nothing and to the folder that all is in. */
+/** Creates a container with links to a file, to a folder, to nothing, and to the root. */
 async function withLinks(profile: '20.10' | '28') {
   lab = await Lab.create({ profile, registry: 'offline' });
   const script =
@@ -103,7 +103,7 @@ describe('archives of containers, as docker cp gets and sends them', () => {
     const body = writeTar([{ ...entry, name: 'new', kind: 'link', target }]);
     expect((await ask('PUT', '/bar/dir', body)).status).toBe(200);
     expect(await names('/bar/quux')).toEqual(['quux', 'quux/baz', `quux/new -> ${target}`]);
-    // What is put in the place of a link does not go where it leads.
+    // A file copied over a link replaces the link, not its target.
     const data = new TextEncoder().encode('mine');
     expect((await ask('PUT', '/bar', writeTar([{ ...entry, name: 'file', kind: 'file', data }]))).status).toBe(200);
     const { bytes } = await ask('GET', '/bar');
@@ -111,7 +111,7 @@ describe('archives of containers, as docker cp gets and sends them', () => {
       ({ name, data: text }) => `${name}: ${new TextDecoder().decode(allOf(text))}`,
     );
     expect(texts).toEqual(expect.arrayContaining(['bar/file: mine', 'bar/quux/baz: world\n']));
-    // Owners come along, and go with it.
+    // Owners are preserved in both directions.
     await ask('PUT', '/bar', writeTar([{ ...entry, name: 'file', kind: 'file', data, uid: 1_000, gid: 70 }]));
     expect(readTar((await ask('GET', '/bar/file')).bytes!)).toMatchObject([{ uid: 1_000, gid: 70, mode: 0o777 }]);
   });

@@ -20,7 +20,7 @@ import { containerNamed, jsonAnswer } from './containers-context';
 
 const encoder = new TextEncoder();
 
-/** Whoever looks into a container's files mounts its volumes for that. */
+/** Emits the events of reading a container's files, for which the engine mounts and unmounts its volumes. */
 function tellOfAsking({ engine: { daemon } }: ContainerContext, container: Container, action?: string): void {
   const { events } = daemon;
   tellVolumes(container, 'mount', events, 'emitQuestion');
@@ -28,7 +28,7 @@ function tellOfAsking({ engine: { daemon } }: ContainerContext, container: Conta
   tellVolumes(container, 'unmount', events, 'emitQuestion');
 }
 
-/** The container and the path that is asked about. The refusal lacks its blank in the engine, too. */
+/** Returns the requested container and path. The missing space in the error message is Docker's own. */
 function placeOf({ engine, params, query }: ContainerContext) {
   const { daemon } = engine;
   const reference = params.id ?? '';
@@ -75,7 +75,7 @@ function put(context: ContainerContext): EngineResponse {
   return { status: 200, headers: {} };
 }
 
-/** Files in and out of a container: `docker cp`, `docker export`, `docker diff`. */
+/** The routes for a container's files: `docker cp`, `docker export` and `docker diff`. */
 export const archiveRoutes: readonly Route<ContainerEngine>[] = [
   { method: 'HEAD', path: '/containers/{id}/archive', writes: false, handle: head },
   { method: 'GET', path: '/containers/{id}/archive', writes: false, handle: get },
@@ -103,7 +103,7 @@ export const archiveRoutes: readonly Route<ContainerEngine>[] = [
       const { daemon } = engine;
       const container = containerNamed(engine, params.id);
       const changes = changesOf(ownLayerOf(container, daemon.containers.filesOf(container)), container.definition);
-      // What the init was mounted at when the container first started.
+      // The mount point of the init binary appears once the container has started.
       if (container.hostConfig.Init && container.startedAt > 0)
         changes.push({ Path: '/sbin', Kind: 0 }, { Path: '/sbin/docker-init', Kind: 1 });
       return jsonAnswer(changes.length > 0 ? changes : null);

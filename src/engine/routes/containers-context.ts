@@ -7,7 +7,7 @@ import type { EngineRequest, EngineResponse, RouteContext } from '../http';
 import { WaitingError } from '../http';
 import type { DetachKeys } from './detach-keys';
 
-/** What the routes of this folder's container side need of a node's engine. */
+/** The parts of a node's engine that the container routes need. */
 export interface ContainerEngine {
   readonly daemon: Daemon;
   readonly era: Era;
@@ -16,8 +16,8 @@ export interface ContainerEngine {
 export type ContainerContext = RouteContext<ContainerEngine>;
 
 /**
- * The container that a request names. An engine does one thing at a time with a container: while it starts, the request
- * waits. Throws 404.
+ * Returns the container that a request names, or throws 404. While the container is starting, the request waits, since
+ * an engine serializes operations on a container.
  */
 export function containerNamed({ daemon: { containers } }: Pick<ContainerEngine, 'daemon'>, reference = ''): Container {
   const container = containers.get(reference);
@@ -31,7 +31,10 @@ export function jsonAnswer(json: unknown, status = 200): EngineResponse {
   return { status, headers: { 'content-type': 'application/json' }, json };
 }
 
-/** Waits for an action of the daemon in virtual time. 304 has no text. */
+/**
+ * Waits in virtual time for an action of the daemon, then returns `answer`. A 304 error becomes a response without a
+ * body.
+ */
 export function settled(
   begin: (done: (error?: DaemonError) => void) => void,
   answer: EngineResponse,
@@ -50,19 +53,19 @@ function notModified(error: unknown): EngineResponse {
   throw error;
 }
 
-/** Whether the version asked for is at least this one. */
+/** Returns true if the API version is at least `1.<wanted>`. */
 export function atLeast([major, minor]: readonly [number, number], wanted: number): boolean {
   return major > 1 || minor >= wanted;
 }
 
-/** The platform of the manifests that containers are shown with: only containerd's store has them (API-41). */
+/** Returns the platform of the manifest shown with containers. Only the containerd store has manifests (API-41). */
 export function manifestFor({ engine: { daemon }, apiVersion }: ContainerContext): Architecture | undefined {
   return daemon.profile.containerdStore && atLeast(apiVersion, 48) ? daemon.architecture : undefined;
 }
 
 const encoder = new TextEncoder();
 
-/** A frame of the multiplexed stream: stream number, length, payload (API-61). */
+/** Builds a frame of the multiplexed stream: stream number, length and payload (API-61). */
 export function frame(stream: 1 | 2 | 3, content: string | Uint8Array): Uint8Array {
   const payload = typeof content === 'string' ? encoder.encode(content) : content;
   const bytes = new Uint8Array(8 + payload.length);
@@ -72,26 +75,26 @@ export function frame(stream: 1 | 2 | 3, content: string | Uint8Array): Uint8Arr
   return bytes;
 }
 
-/** Content type of output streams (API-60): named since 1.42. */
+/** Returns the content type of an output stream. Multiplexed streams have their own type since API 1.42 (API-60). */
 function streamType(tty: boolean, version: readonly [number, number]): string {
   return !tty && atLeast(version, 42)
     ? 'application/vnd.docker.multiplexed-stream'
     : 'application/vnd.docker.raw-stream';
 }
 
-/** Header of logs (API-61): before 1.42 engines sent the frames without saying what they are. */
+/** Returns the headers of a logs response (API-61). Engines before API 1.42 sent no content type. */
 export function logHeaders(profile: Profile, tty: boolean, version: readonly [number, number]): Record<string, string> {
   return profile.namesLogStreams ? { 'content-type': streamType(tty, version) } : {};
 }
 
-/** Where a terminal's client may leave by keys. */
+/** The key sequence with which a client detaches from a terminal, and its callback. */
 export interface Leaving {
   readonly keys: DetachKeys;
-  /** Called once, when they were typed. */
+  /** Called once, when the detach keys have been typed. */
   readonly left: () => void;
 }
 
-/** What the client of a hijacked connection types. */
+/** Returns the client's input on a hijacked connection. */
 export function inputOf(request: EngineRequest, wanted: boolean, leaving?: Leaving): TypedInput {
   const input = new TypedInput();
   if (!wanted || !request.input) {
@@ -117,7 +120,7 @@ export function inputOf(request: EngineRequest, wanted: boolean, leaving?: Leavi
   return input;
 }
 
-/** Headers of a connection that turns raw, as the client asked for it. */
+/** Returns the status and headers of a hijacked connection: 101 if the client requested an upgrade, or else 200. */
 export function rawAnswer(
   context: ContainerContext,
   tty: boolean,

@@ -13,7 +13,7 @@ import { atLeast, jsonAnswer, manifestFor } from './containers-context';
 const states = ['created', 'running', 'paused', 'restarting', 'removing', 'exited', 'dead'];
 const healths = ['none', 'starting', 'healthy', 'unhealthy'];
 
-/** The texts of 20.10 are those that its parts have; later engines have one for all. */
+/** Validates the state filters. Engine 20.10 has a different message for each filter; later engines use one format. */
 function check(filters: FilterArgs, { oldWords }: Profile): void {
   const refuse = (filter: string, why: string, status: number, text: string) => {
     if (!oldWords) throw new EngineError(400, `invalid filter '${filter}': ${why}`);
@@ -40,7 +40,10 @@ function check(filters: FilterArgs, { oldWords }: Profile): void {
   }
 }
 
-/** Ports of the filters `publish` and `expose`: `80`, `80-90`, `53/udp`. A fault in them counts as the engine's own. */
+/**
+ * Validates a port of the filters `publish` and `expose`: `80`, `80-90` or `53/udp`. Errors have status 500, as in
+ * Docker.
+ */
 function checkPort(key: string, text: string, { oldWords, namesQueryFaults }: Profile): void {
   if (text.includes(':')) throw new EngineError(500, `filter for '${key}' should not contain ':': ${text}`);
   const [range = ''] = text.split('/');
@@ -101,7 +104,7 @@ function fits(container: Container, filters: FilterArgs, daemon: Daemon): boolea
   );
 }
 
-/** The containers asked for, newest first (API-40). */
+/** Lists the containers that match the query, newest first (API-40). */
 function listContainers(daemon: Daemon, query: URLSearchParams): Container[] {
   const filters = parseFilters(query, daemon.profile);
   acceptOnly(filters, listFilters.containers, daemon.profile.oldWords);

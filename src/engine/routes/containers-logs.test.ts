@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Lab } from '../testing/lab';
 
-/** The text of an answer that goes on, as it has come so far. */
+/** Opens a streaming response, and collects its text as it arrives. */
 async function follow(lab: Lab, path: string) {
   const answer = await lab.live.request('swarm-1', { method: 'GET', path });
   const heard = { text: '', ended: false };

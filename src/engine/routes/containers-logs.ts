@@ -13,19 +13,19 @@ import { atLeast, containerNamed, frame, inputOf, logHeaders, rawAnswer } from '
 import { DetachKeys, parseDetachKeys } from './detach-keys';
 import { askedStreamType, streamed } from './json-stream';
 
-/** The refusal of a question for logs that names neither of their streams. */
+/** Returns the error message for a logs request that selects neither stdout nor stderr. */
 export function noStream({ namesQueryFaults }: Profile): string {
   return namesQueryFaults
     ? "must specify at least one of 'stdout' or 'stderr'"
     : 'Bad parameters: you must choose at least one stream';
 }
 
-/** The end of what is wanted: a moment, or none, which a zero says as well. */
+/** Parses the `until` parameter of logs. Zero means no limit. */
 function logsUntil(query: URLSearchParams, profile: Profile): Micros | undefined {
   return timeOf(query.get('until'), '"until"', profile) || undefined;
 }
 
-/** A line as the client gets it: a frame, or raw text for a terminal (API-61). */
+/** Writes a log line as a frame, or as raw text for a TTY (API-61). */
 function write(sink: StreamSink, line: LogLine, tty: boolean, timestamps: boolean, details: string): void {
   send(sink, line, `${timestamps ? `${timestamp(line.time)} ` : ''}${details}${textOf(line)}`, tty);
 }
@@ -87,7 +87,7 @@ const logs: Route<ContainerEngine> = {
   },
 };
 
-/** The form of logs as JSON, where a client since 1.54 asks for them so. */
+/** Returns the content type for JSON logs, if a client of API 1.54 or later requests them. */
 function jsonType(request: EngineRequest, query: URLSearchParams, version: readonly [number, number]) {
   if (!atLeast(version, 54)) return undefined;
   const format = query.get('format') ?? '';
@@ -99,7 +99,10 @@ function lineAsJson(line: LogLine): object {
   return { Line: textOf(line), Source: line.stream, Timestamp: timestamp(line.time) };
 }
 
-/** A refusal comes on the raw line, too: the engine has taken the connection over before it knows (API-62). */
+/**
+ * Attaches, and sends any error over the raw connection, because the engine hijacks it before validating the request
+ * (API-62).
+ */
 function attachOrRefuse(context: ContainerContext): EngineResponse {
   try {
     return attach(context);
@@ -118,11 +121,14 @@ function attachOrRefuse(context: ContainerContext): EngineResponse {
   }
 }
 
-/** The same as a WebSocket, on which output is never framed. Before 1.42 clients got all streams, whatever they asked for. */
+/**
+ * Attaches over a WebSocket, on which output is never framed. Before API 1.42, clients get all streams regardless of
+ * their parameters.
+ */
 function attachWebSocket(context: ContainerContext): EngineResponse {
   const query = new URLSearchParams(context.query);
   if (!context.request.headers?.upgrade) {
-    // Mistakes of the request itself come first.
+    // Errors in the request itself take priority over the missing upgrade.
     attach(context);
     return { status: 400, headers: {}, text: 'not websocket protocol' };
   }
@@ -130,7 +136,10 @@ function attachWebSocket(context: ContainerContext): EngineResponse {
   return attach({ ...context, query }, true);
 }
 
-/** Output from now on, with `logs=1` also what was before, and input to a container that takes it (API-62). */
+/**
+ * Attaches to a container: streams new output, with `logs=1` also earlier output, and forwards input if stdin is open
+ * (API-62).
+ */
 function attach(context: ContainerContext, unframed = false): EngineResponse {
   const { engine, params, query, request } = context;
   const { daemon } = engine;
@@ -178,7 +187,7 @@ function attach(context: ContainerContext, unframed = false): EngineResponse {
         return;
       }
       leave = () => sink.end();
-      // Here a write comes as it was made, with all its lines and bytes. A log keeps text alone.
+      // Attached clients get each write whole, with its original bytes; the log stores only text.
       const stopLines = container.logs.followAll((lines) => {
         const first = lines[0]!;
         if (first.stream === 'stdout' ? stdout : stderr) send(sink, first, bytesOf(lines.map(textOf).join('')), plain);

@@ -6,7 +6,10 @@ import { isTrue } from '../router/filters';
 import type { ContainerContext, ContainerEngine } from './containers-context';
 import { containerNamed } from './containers-context';
 
-/** A sample each virtual second, or one (API-41): the same question at the same moment has the same answer. */
+/**
+ * Streams a sample every virtual second, or returns one sample (API-41). The same request at the same time gets the
+ * same sample.
+ */
 function stats({ engine, params, query }: ContainerContext): EngineResponse {
   const { daemon } = engine;
   const container = containerNamed(engine, params.id);

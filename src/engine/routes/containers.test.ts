@@ -11,7 +11,7 @@ import { volumeRoutes } from './volumes';
 
 const decoder = new TextDecoder();
 
-/** A client that calls routes of one node and lets its time pass until they answer. */
+/** Creates a client that calls one node's routes, and advances time until they respond. */
 function client(options: Parameters<typeof testNode>[0] = {}, version: [number, number] = [1, 50]) {
   const { daemon, sim, networks } = testNode(options);
   const router = new Router([...containerRoutes, ...execRoutes, ...imageRoutes, ...volumeRoutes]);

@@ -33,7 +33,7 @@ type CreateBody = ContainerConfig & {
   } | null;
 };
 
-/** The signal that a client since 1.42 wants a container to be stopped with. */
+/** Returns the stop signal that a client requests, which is possible since API 1.42. */
 function signalOf({ query, apiVersion }: ContainerContext): number | undefined {
   return atLeast(apiVersion, 42) ? signalNumber(query.get('signal') ?? '') : undefined;
 }
@@ -71,13 +71,13 @@ function create({ engine, query, json, apiVersion, request }: ContainerContext):
       'invalid',
       `Container cannot be ${old ? 'connected to' : 'created with multiple'} network endpoints: ${Object.keys(networks).join(', ')}`,
     );
-  // The older engine only reads addresses here, and refuses at start what a network cannot have.
+  // The older engine only parses addresses here, and rejects invalid network settings at the container's start.
   const faults = checksNetworks
     ? networkingFaults(networking?.EndpointsConfig ?? {}, (one) => daemon.networks.find(one), daemon.profile)
     : unreadableAddress(networks);
   if (faults !== undefined) throw new DaemonError('invalid', faults);
   const mode = hostConfig?.NetworkMode || 'default';
-  // There is no resolver to know a link's alias on networks that users make (TALK-3).
+  // Docker 1.9 has no resolver for link aliases on user-defined networks (TALK-3).
   if (engine.era === '1.9' && hostConfig?.Links?.length && !['default', 'bridge', 'host', 'none'].includes(mode))
     throw new DaemonError(
       'invalid',
@@ -107,7 +107,7 @@ function create({ engine, query, json, apiVersion, request }: ContainerContext):
   );
 }
 
-/** `t` in seconds; below zero: no limit. */
+/** Parses the timeout `t`, given in seconds. A negative value means no limit. */
 function timeoutOf(query: URLSearchParams, fault: 'invalid' | 'system' = 'system'): number | undefined {
   const text = query.get('t');
   if (text === null || text === '') return undefined;
@@ -115,13 +115,13 @@ function timeoutOf(query: URLSearchParams, fault: 'invalid' | 'system' = 'system
   return Number(text) < 0 ? 365 * 86_400 * second : Number(text) * second;
 }
 
-/** How a container ended; why it could not begin, if it could not. */
+/** Returns a container's exit code, and the error if it couldn't start. */
 function outcome(profile: Profile, { exitCode, error, status }: Container) {
   const none = profile.emptyFields ? { Error: null } : {};
   return { ...(error === '' || status === 'removing' ? none : { Error: { Message: error } }), StatusCode: exitCode };
 }
 
-/** How long after a container's end its last output is read. */
+/** The time after a container's exit by which its last output has been read. */
 const lastOutput = 20 * millisecond;
 
 function wait(context: ContainerContext): EngineResponse {
@@ -129,7 +129,7 @@ function wait(context: ContainerContext): EngineResponse {
   const container = containerOf(context);
   const condition = context.query.get('condition') || 'not-running';
   const known = ['not-running', 'next-exit', 'removed'].includes(condition);
-  // The older engine takes any other word for the first one.
+  // The older engine treats an unknown condition as `not-running`.
   if (!known && engine.daemon.profile.checksQueries)
     throw new DaemonError('invalid', `invalid condition: ${goQuote(condition)}`);
   return {
@@ -147,7 +147,7 @@ function wait(context: ContainerContext): EngineResponse {
         if (said) return;
         said = true;
         const text = answer();
-        // Who is attached has the last output by then: clients read both at once.
+        // The response is delayed until attached clients have the last output, since clients read both at once.
         const due = container.finishedAt + lastOutput;
         if (due <= sim.now) say(text);
         else sim.after(due - sim.now, () => say(text));
@@ -161,12 +161,14 @@ function wait(context: ContainerContext): EngineResponse {
   };
 }
 
-/** Why a container that has ended cannot be asked. */
+/** Returns the error message for a container that isn't running. */
 export function notRunning({ engine }: ContainerContext, { id }: Container): string {
   return `${engine.daemon.profile.oldWords ? 'Container' : 'container'} ${id} is not running`;
 }
 
-/** Rows and columns of a terminal. Throws 400 for what are no numbers, or none of 32 bits. */
+/**
+ * Parses a terminal's rows and columns. Throws 400 for non-numbers, and on newer engines for values outside 32 bits.
+ */
 export function terminalSize({ query, engine }: ContainerContext): readonly [number, number] {
   const size = (key: 'h' | 'w') => {
     const text = query.get(key) ?? '';
@@ -221,7 +223,7 @@ export const containerRoutes: Route<ContainerEngine>[] = [
     jsonAnswer(
       containerInspect(containerOf(context), {
         size: isTrue(context.query.get('size')),
-        // Until 1.45 the short ID counted as an alias.
+        // Before API 1.45, the short ID is listed as an alias.
         shortIdAlias: !atLeast(context.apiVersion, 45),
         manifest: manifestFor(context),
         isPlain: atLeast(context.apiVersion, 52),
@@ -242,7 +244,7 @@ export const containerRoutes: Route<ContainerEngine>[] = [
   route('POST', '/containers/{id}/update', true, (context) => {
     const given = context.json<HostConfig>('update');
     const { daemon } = context.engine;
-    // Limits for single devices can be changed since then; before, they were read and forgotten.
+    // Per-device limits can be changed since API 1.55; earlier versions ignore them.
     const ofDevices = (key: string) => /^Blkio.*Device/.test(key);
     const change = atLeast(context.apiVersion, 55)
       ? given
@@ -251,7 +253,7 @@ export const containerRoutes: Route<ContainerEngine>[] = [
     return jsonAnswer({ Warnings: null });
   }),
   route('POST', '/containers/{id}/start', true, (context) => {
-    // Some clients send `{}` or `null`; a configuration here is of another time.
+    // Some clients send `{}` or `null`, which is allowed. A configuration in this body was removed in API 1.24.
     if ((bodyText(context.request.body)?.length ?? 0) > 7 && atLeast(context.apiVersion, 24))
       throw new DaemonError(
         'invalid',
@@ -296,7 +298,7 @@ export const containerRoutes: Route<ContainerEngine>[] = [
       containers.kill(container, signal, id);
       return noContent;
     }
-    // A client that kills hears of it when the container is over.
+    // For SIGKILL, the response waits until the container has exited.
     return settled((done) => {
       containers.kill(container, signal, id);
       if (container.isUp) container.onceExited(() => done());
@@ -326,7 +328,7 @@ export const containerRoutes: Route<ContainerEngine>[] = [
     context.engine.daemon.events.emit('container', 'resize', container.id, container.attributes, { height, width });
     return { status: 200, headers: {} };
   }),
-  // The answer is a stream, so that a client that waits does not hold the desk up; it changes nothing.
+  // The response is a stream, so that a waiting client doesn't block the `RequestRunner`. The route changes nothing.
   route('POST', '/containers/{id}/wait', true, wait),
   route('DELETE', '/containers/{id}', true, (context) => {
     const container = containerOf(context);
@@ -344,7 +346,7 @@ export const containerRoutes: Route<ContainerEngine>[] = [
       noContent,
     );
   }),
-  // `web/db`: the link, not the container.
+  // A name such as `web/db` removes the link, not the container.
   route('DELETE', '/containers/{id}/{alias}', true, (context) => {
     const container = containerOf(context);
     const { alias = '' } = context.params;

@@ -1,8 +1,10 @@
-/** Ctrl-P, Ctrl-Q. */
+/** The default detach sequence: Ctrl-P, Ctrl-Q. */
 export const usualDetachKeys: readonly number[] = [16, 17];
 const controls = '@abcdefghijklmnopqrstuvwxyz[\\]^_';
 
-/** `ctrl-p,q` as bytes; those of every client when nothing is said. Undefined for what names no keys. */
+/**
+ * Parses keys such as `ctrl-p,q` into bytes. Returns the default for an empty text, and undefined for an invalid one.
+ */
 export function parseDetachKeys(text: string | undefined): readonly number[] | undefined {
   if (!text) return usualDetachKeys;
   const bytes = text.split(',').map((key) => {
@@ -13,14 +15,14 @@ export function parseDetachKeys(text: string | undefined): readonly number[] | u
   return bytes.some((byte) => byte < 0 || byte > 127) ? undefined : bytes;
 }
 
-/** Looks for the keys by which a person leaves a terminal and lets its program run on. */
+/** Detects the key sequence that detaches a client from a terminal and leaves the program running. */
 export class DetachKeys {
   #found = 0;
   constructor(private readonly keys: readonly number[]) {}
 
   /**
-   * What goes on to the program, and whether the keys were typed to their end. What may be their beginning is held back. A key
-   * that breaks them off begins no others: after Ctrl-P, Ctrl-P and Ctrl-Q a real engine's client is still there.
+   * Returns the bytes for the program, and whether the sequence is complete. A partial match is held back. A
+   * mismatching key doesn't start a new match: on a real engine, Ctrl-P, Ctrl-P, Ctrl-Q doesn't detach.
    */
   pass(typed: Uint8Array): { readonly passed: Uint8Array; readonly left: boolean } {
     const passed: number[] = [];

@@ -11,12 +11,12 @@ import { listRoute } from './containers-list';
 import { imageRoutes } from './images';
 import { volumeRoutes } from './volumes';
 
-/** What takes room on a node's disk, put together from the lists of its parts. */
+/** The route for a node's disk usage, which is built from the lists of images, containers and volumes. */
 export const diskUsageRoutes: readonly NodeRoute[] = [reads('GET', '/system/df', diskUsage)];
 
 const kinds = ['container', 'image', 'volume', 'build-cache'] as const;
 
-/** What is asked for: everything where no kind is named. */
+/** Returns the requested kinds of objects; by default all. */
 function kindsOf({ query, apiVersion }: RouteContext<NodeEngine>): ReadonlySet<string> {
   const wanted = atLeast(apiVersion, 42) ? query.getAll('type') : [];
   const unknown = wanted.find((one) => !kinds.some((kind) => kind === one));
@@ -24,7 +24,7 @@ function kindsOf({ query, apiVersion }: RouteContext<NodeEngine>): ReadonlySet<s
   return new Set(wanted.length > 0 ? wanted : kinds);
 }
 
-/** The part of the answer that has been there since 1.52: a sum of each kind, without the fields that are zero. */
+/** Builds the summary of one kind, which exists since API 1.52. Zero fields are omitted. */
 function usage<T>(
   items: readonly T[],
   isActive: (item: T) => boolean,
@@ -50,7 +50,7 @@ async function diskUsage(context: RouteContext<NodeEngine>) {
   const containers = wanted.has('container') ? await containersOf(context) : [];
   const volumes = wanted.has('volume') ? await volumesOf(context) : [];
   const { emptyFields } = profile;
-  // Newer engines leave out what isn't asked for.
+  // Newer engines omit the kinds that weren't requested.
   const unasked = profile.leanAnswers
     ? {}
     : { LayersSize: 0, Images: null, Containers: null, Volumes: null, BuildCache: null };
@@ -89,7 +89,7 @@ async function diskUsage(context: RouteContext<NodeEngine>) {
   });
 }
 
-/** Images count their containers here, whatever the version. */
+/** Lists the images for disk usage, with container counts in every API version. */
 async function imagesOf(
   context: RouteContext<NodeEngine>,
   layers: ReturnType<typeof sharedSizes>,
@@ -106,7 +106,9 @@ async function imagesOf(
   }));
 }
 
-/** Containers say how they are, whatever the version, but not from which manifest they were made. */
+/**
+ * Lists the containers for disk usage, without their manifests. Newer engines add their health in every API version.
+ */
 async function containersOf(context: RouteContext<NodeEngine>): Promise<ContainerSummary[]> {
   const { daemon } = context.engine;
   const query = new URLSearchParams({ all: '1', size: '1' });

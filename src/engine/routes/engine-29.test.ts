@@ -181,7 +181,7 @@ describe('an engine of 29', () => {
     const { json } = await ask('GET /networks/br');
     const [subnet = ''] = Object.keys(json.Status.IPAM.Subnets);
     expect(json.IPAM.Config[0].Subnet).toBe(subnet);
-    // The first and the last address, the gateway and a container.
+    // The used addresses are the first, the last, the gateway's and one container's.
     expect(json.Status.IPAM.Subnets[subnet]).toEqual({ IPsInUse: 4, DynamicIPsAvailable: 65_532 });
     expect(await ask('GET /v1.51/networks/br')).not.toHaveProperty('json.Status');
     const filters = encodeURIComponent('{"name":["ngres"]}');
@@ -228,7 +228,8 @@ describe('an engine of 29', () => {
       const { json } = await ask(`GET /networks/${term}`);
       return (Object.values(json.Status.IPAM.Subnets) as { IPsInUse: number }[]).map(({ IPsInUse }) => IPsInUse);
     };
-    // Both have the first and the last address, the gateway, a task and the load balancer, and the managers the virtual IP.
+    // Both count the first and last address, the gateway, a task and the load balancer; the managers also count the
+    // virtual IP.
     expect([await used('shared'), await used(id)]).toEqual([[6], [5]]);
     const { Subnet } = (await ask('GET /networks/shared')).json.IPAM.Config[0];
     await ask('POST /networks/create', { Name: 'lap', Driver: 'overlay', IPAM: { Config: [{ Subnet }] } });

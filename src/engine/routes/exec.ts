@@ -37,7 +37,7 @@ function start(context: ContainerContext): EngineResponse | Promise<EngineRespon
     end();
   };
   const leaving = keys && { keys: new DetachKeys(keys), left };
-  // The program may write before the client's line is there.
+  // Output is buffered, because the program may write before the client's stream is open.
   const held: (string | Uint8Array)[] = [];
   let write = (chunk: string | Uint8Array): void => {
     held.push(chunk);
@@ -49,7 +49,7 @@ function start(context: ContainerContext): EngineResponse | Promise<EngineRespon
   const input = inputOf(request, exec.config.AttachStdin ?? false, leaving);
   const streams = {
     input,
-    // The client says how it reads, whatever the exec was made with.
+    // The start request's `Tty` decides the framing, whatever the exec was created with.
     stdout: (text: string) => write(unframed ? bytesOf(text) : frame(1, bytesOf(text))),
     stderr: (text: string) => write(frame(2, bytesOf(text))),
     ended: () => end(),
@@ -57,7 +57,7 @@ function start(context: ContainerContext): EngineResponse | Promise<EngineRespon
   try {
     daemon.execs.start(exec, streams);
   } catch (error) {
-    // The line is the client's already: it hears there what is wrong.
+    // The connection is already hijacked, so the error is sent as output.
     streams.stdout(`${messageOf(error)}\r\n`);
     ended = true;
   }
@@ -105,7 +105,7 @@ function inspect({ engine: { daemon }, params }: ContainerContext): EngineRespon
   });
 }
 
-/** Nothing has a size any more: the runtime knows no such process, or never had it. */
+/** Returns the error for resizing an exec whose process has ended or never started. */
 function resizeRefusal({ id, pid }: Exec, oldWords: boolean): DaemonError {
   if (oldWords) return new DaemonError('not found', 'no such exec');
   return pid === 0
@@ -113,7 +113,7 @@ function resizeRefusal({ id, pid }: Exec, oldWords: boolean): DaemonError {
     : new DaemonError('not found', `NotFound: process does not exist ${id}: not found`);
 }
 
-/** Commands inside running containers (API-60). */
+/** The routes that run commands inside containers (API-60). */
 export const execRoutes: Route<ContainerEngine>[] = [
   { method: 'POST', path: '/containers/{id}/exec', writes: true, handle: create },
   { method: 'POST', path: '/exec/{id}/start', writes: true, handle: start },

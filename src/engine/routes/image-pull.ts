@@ -9,14 +9,14 @@ import { importImage } from './images-make';
 import { readPlatform, variantFor } from './platform';
 import { Progress } from './progress';
 
-/** How often a client hears how far a pull is. */
+/** The interval between a pull's progress messages. */
 const interval = second / 4;
 
-/** Said to buildx, whose driver docker-container runs BuildKit in a container. */
+/** The error for buildx's docker-container driver, which runs BuildKit in a container. */
 const builderAdvice =
   "a builder in a container isn't simulated. Use the engine's own builder: docker buildx use default";
 
-/** `POST /images/create?fromImage=…`: pulls, and tells its progress as lines of JSON while virtual time goes on. */
+/** `POST /images/create?fromImage=…`: pulls an image, and streams the progress as JSON lines in virtual time. */
 export function pull(context: ContainerContext): EngineResponse | Promise<EngineResponse> {
   const { engine, query } = context;
   const { daemon } = engine;
@@ -24,7 +24,7 @@ export function pull(context: ContainerContext): EngineResponse | Promise<Engine
   if (source === '') return importImage(context);
   const given = withTag(source, query.get('tag') ?? '');
   if (/^moby\/buildkit:buildx-/.test(given)) throw new DaemonError('system', builderAdvice);
-  // A name without a tag means all its tags.
+  // A name without a tag pulls all its tags.
   const tags = /[:@][^/]*$/.test(given) ? [] : daemon.images.pushedTags(parseReference(given));
   const names = tags.length > 0 ? tags.map((tag) => withTag(given, tag)) : [given];
   const variants = names.map((name) => wantedVariant(context, parseReference(name)));
@@ -55,7 +55,7 @@ export function pull(context: ContainerContext): EngineResponse | Promise<Engine
         (result) => {
           if ('error' in result) {
             reject(result.error);
-            // After the first tag the answer has begun.
+            // After the first tag the response has already begun, so the error goes into the stream too.
             progress.say({ errorDetail: { message: result.error.message }, error: result.error.message });
             progress.end();
             return;
@@ -104,25 +104,25 @@ export function pull(context: ContainerContext): EngineResponse | Promise<Engine
   });
 }
 
-/** The image's one layer, as progress names it. */
+/** Returns the short ID of the image's only layer, for progress messages. */
 function shortLayer(imageID: string): string {
   return imageID.slice(7, 19);
 }
 
-/** The processor that is asked for, where it isn't the machine's. Throws where there is no variant of the image (API-63). */
+/** Returns the requested architecture if it isn't the machine's. Throws if the image has no such variant (API-63). */
 function wantedVariant(
   { engine: { daemon }, query }: ContainerContext,
   reference: ReturnType<typeof parseReference>,
 ): Architecture | undefined {
   const other = readPlatform(query.get('platform') ?? '', daemon.architecture, daemon.profile.oldWords);
-  // Without a registry nobody knows what there is.
+  // While the registry is down, the available variants are unknown.
   if (other === undefined || daemon.images.registry.down !== undefined) return undefined;
   const variant = variantFor(other, daemon, daemon.images.resolve(reference));
   if (variant) return variant;
   throw new DaemonError('not found', `no matching manifest for ${other} in the manifest list entries`);
 }
 
-/** The bar that the engine draws for its client: fifty places, with the bytes after it. */
+/** Draws the engine's progress bar: 50 characters, followed by the byte counts. */
 function bar(current: number, total: number): string {
   const full = Math.floor((current / total) * 50);
   const line = full < 50 ? `${'='.repeat(full)}>${' '.repeat(49 - full)}` : '='.repeat(50);

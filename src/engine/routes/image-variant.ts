@@ -3,7 +3,7 @@ import { DaemonError } from '../../api/errors';
 import type { Daemon } from '../../daemon';
 import { parseJson } from '../router/body';
 
-/** Refuses a platform that is asked for as JSON (`{"os":"linux","architecture":"arm64"}`) where it isn't the machine's. */
+/** Rejects a platform given as JSON (`{"os":"linux","architecture":"arm64"}`) unless it is the machine's platform. */
 export function checkVariant({ architecture, profile }: Daemon, name: string, text: string): void {
   const refuse = (why: string) => new DaemonError('invalid', why);
   let given: { readonly os?: unknown; readonly architecture?: unknown; readonly variant?: unknown };

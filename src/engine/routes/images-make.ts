@@ -35,7 +35,7 @@ import { Progress } from './progress';
 const type = { 'content-type': 'application/json' };
 
 function lines(...said: readonly object[]): EngineResponse {
-  // Clients tell by the form of the answer whether it is one object or a line of them: this one has no length.
+  // The response is streamed without a length, which is how clients recognize a sequence of JSON objects.
   const stream = (sink: StreamSink) => {
     for (const line of said) sink.write(`${JSON.stringify(line)}\r\n`);
     sink.end();
@@ -43,13 +43,13 @@ function lines(...said: readonly object[]): EngineResponse {
   return { status: 200, headers: type, stream };
 }
 
-/** `repo` and `tag` of a query as one name; empty: none. Throws 400. */
+/** Joins the query's `repo` and `tag` into one name, which is empty without `repo`. Throws 400 if it is invalid. */
 function nameOf(query: URLSearchParams): string {
   const repository = query.get('repo') ?? '';
   return repository === '' ? '' : withTag(repository, query.get('tag') ?? '');
 }
 
-/** The older engine takes a name that is none for an error of its own. */
+/** Runs `read`, and turns its error into a 500 on the older engine, which reports invalid names that way. */
 export function ownFault<T>({ profile }: Daemon, read: () => T): T {
   try {
     return read();
@@ -59,11 +59,11 @@ export function ownFault<T>({ profile }: Daemon, read: () => T): T {
   }
 }
 
-/** An image of a container: its files, its installed programs, its configuration (`docker commit`). */
+/** `docker commit`: creates an image from a container's files, installed programs and configuration. */
 function commit(context: ContainerContext): EngineResponse {
   const { engine, query } = context;
   const { daemon } = engine;
-  // Nobody has to send a configuration; one that cannot be read is refused before anything is looked up.
+  // The configuration is optional. An invalid one is rejected before the container is looked up.
   const given = bodyText(context.request.body) === '' ? {} : context.json<ContainerConfig>('container');
   const name = ownFault(daemon, () => nameOf(query));
   const reference = query.get('container') ?? '';
@@ -109,7 +109,7 @@ function commit(context: ContainerContext): EngineResponse {
   return jsonAnswer({ Id: image.id }, 201);
 }
 
-/** An image of an archive of files (`docker import`): what its programs do follows from their names. */
+/** `docker import`: creates an image from an archive. The behaviour of its programs is inferred from their names. */
 export function importImage(context: ContainerContext): EngineResponse {
   const { engine, query } = context;
   const { daemon } = engine;
@@ -142,7 +142,10 @@ export function importImage(context: ContainerContext): EngineResponse {
   return lines({ status: image.id });
 }
 
-/** The images that a name stands for, with the names that go with them: all of a repository where no tag is said. */
+/**
+ * Returns the images that a name refers to, with their matching tags. A name without a tag selects the whole
+ * repository.
+ */
 function namedImages(
   daemon: Daemon,
   name: string,
@@ -172,7 +175,7 @@ function save({ engine: { daemon }, params, query, apiVersion }: ContainerContex
     );
   }
   const names = params.name === undefined ? query.getAll('names') : [params.name];
-  // An image stands there once, whatever it was called.
+  // Each image is saved once, even if it was requested under several names.
   const wanted = new Map<LocalImage, Set<string>>();
   for (const { image, tags } of names.flatMap((name) => namedImages(daemon, name))) {
     wanted.set(image, new Set([...(wanted.get(image) ?? []), ...tags]));
@@ -205,12 +208,15 @@ function load(context: ContainerContext): EngineResponse {
     daemon.images.add(definition, tags, id);
     return said.map((stream) => ({ stream }));
   });
-  // IDs are told when the last image has no name, and then all of them.
+  // If the last image has no name, the IDs of all images are printed.
   const ids = loaded.map(({ id }) => `Loaded image ID: ${id}\n`).join('');
   return lines(...named, ...(loaded.at(-1)?.tags.length === 0 ? [{ stream: ids }] : []));
 }
 
-/** Gives the header that the engine sends to a registry for a client that logged in. The client sends its account, or a token, in JSON and Base64. */
+/**
+ * Returns the Authorization header that the engine sends to a registry, built from the account or token in the client's
+ * `X-Registry-Auth`.
+ */
 export function authorizationOf(headers: Readonly<Record<string, string>> = {}): string | undefined {
   try {
     const text = headers['x-registry-auth'] ?? '';
@@ -225,7 +231,7 @@ export function authorizationOf(headers: Readonly<Record<string, string>> = {}):
   }
 }
 
-/** The words of a push for the layers that the registry of a repository has already, as far as this node knows. */
+/** Returns the push status of each layer that the registry already has, as far as this node knows. */
 function layerFates(images: Daemon['images'], repository: string): ReadonlyMap<string, string> {
   const hostOf = (name: string) => fullName(name).split('/', 1)[0];
   const fates = new Map<string, string>();
@@ -239,7 +245,7 @@ function layerFates(images: Daemon['images'], repository: string): ReadonlyMap<s
   return fates;
 }
 
-/** Without an account nobody may push to a registry; that is said after what every push begins with. */
+/** Pushes an image. Without an account the push is denied, but only after its usual first line. */
 function push({ engine: { daemon }, params, query, request }: ContainerContext): EngineResponse {
   if (daemon.profile.pushNeedsAccount && !request.headers?.['x-registry-auth'] && bodyText(request.body) === '')
     throw new DaemonError('invalid', 'Bad parameters and missing X-Registry-Auth: EOF');
@@ -256,7 +262,7 @@ function push({ engine: { daemon }, params, query, request }: ContainerContext):
     .flatMap((image) => image.tags.map((one) => ({ ...parseReference(one), image })))
     .filter((one) => one.repository === repository);
   if (tags.length === 0) return fail(`An image does not exist locally with the tag: ${repository}`);
-  // Without a tag, all tags go.
+  // Without a tag, all tags are pushed.
   const wanted = tags.filter((one) => tag === undefined || one.tag === tag).sort((a, b) => (a.tag! < b.tag! ? -1 : 1));
   if (wanted.length === 0) return fail(`tag does not exist: ${repository}:${tag}`);
   const progress = new Progress();
@@ -283,7 +289,7 @@ function push({ engine: { daemon }, params, query, request }: ContainerContext):
       for (const layer of layers) progress.say({ status: statusOf(layer), progressDetail: {}, id: layer.slice(7, 19) });
     };
     tell(() => 'Preparing');
-    // A manifest has some lines for each layer.
+    // A manifest's size grows by a fixed amount per layer.
     const manifestSize = 320 + 208 * layers.length;
     daemon.events.emit('image', 'push', `${repository}:${name}`, { name: repository });
     ends.push(() => {
@@ -299,7 +305,7 @@ function push({ engine: { daemon }, params, query, request }: ContainerContext):
   return { status: 200, headers: type, stream: (sink) => progress.attach(sink) };
 }
 
-/** Images that come from somewhere else than a registry, and go there. */
+/** The routes that commit, save, load and push images. */
 export const imageMakingRoutes: readonly Route<ContainerEngine>[] = [
   { method: 'POST', path: '/commit', writes: true, handle: commit },
   { method: 'GET', path: '/images/get', writes: false, handle: save },

@@ -17,19 +17,19 @@ import { pull } from './image-pull';
 import { checkVariant } from './image-variant';
 import { imageMakingRoutes, ownFault } from './images-make';
 
-/** The names that one of the patterns fits, all of them where there is none. */
+/** Returns an image's names that match a pattern, or all its names if there are no patterns. */
 function namesOf({ tags, digests }: LocalImage, patterns: readonly string[]): Names {
   if (patterns.length === 0) return { tags, digests };
   const fits = (name: string) => patterns.some((pattern) => nameFits(name, pattern));
   return { tags: tags.filter(fits), digests: digests.filter(fits) };
 }
 
-/** Whether Go's path.Match can read it: each bracket ends and holds something. */
+/** Returns true if Go's path.Match accepts a pattern: each bracket is closed and not empty. */
 function isPattern(text: string): boolean {
   return /^(?:[^[\\]|\\.|\[\^?(?:[^\]\\]|\\.)+\])*$/s.test(text);
 }
 
-/** `alp*`, `alpine`, `alpine:3` of the `reference` filter. */
+/** Matches a name against a `reference` filter such as `alp*`, `alpine` or `alpine:3`. */
 function nameFits(name: string, wanted: string): boolean {
   const pattern = new RegExp(
     `^${wanted
@@ -49,7 +49,7 @@ function list({ engine: { daemon }, query, apiVersion }: ContainerContext): Engi
     old,
   );
   const dangling = flagOf(filters, 'dangling', old);
-  // Clients before 1.41 have a parameter for it.
+  // Clients before API 1.41 pass the pattern in the `filter` parameter.
   const older = atLeast(apiVersion, 41) ? null : query.get('filter');
   const patterns = [...(filters.get('reference') ?? []), ...(older ? [older] : [])];
   for (const pattern of patterns) {
@@ -63,7 +63,7 @@ function list({ engine: { daemon }, query, apiVersion }: ContainerContext): Engi
   const isListed = (image: LocalImage, { tags, digests }: Names): boolean => {
     if (dangling && tags.length > 0) return false;
     if (tags.length > 0 || digests.length > 0) return true;
-    // What has no name is shown when it was not asked for by one, and nothing was made of it.
+    // An unnamed image is listed only without a name filter, and only if it has no child image or `all` is set.
     if (dangling === false || patterns.length > 0) return false;
     return isTrue(query.get('all')) || !order.some(({ commit }) => commit?.parent === image);
   };
@@ -88,7 +88,7 @@ function list({ engine: { daemon }, query, apiVersion }: ContainerContext): Engi
   );
 }
 
-/** An engine of 20.10 says it twice when there is no such image. */
+/** Looks up an image for inspect. Engine 20.10 repeats "no such image" in its error. */
 function imageToShow(daemon: Daemon, name: string): LocalImage {
   try {
     return daemon.images.get(name);
@@ -143,7 +143,7 @@ function prune({ engine: { daemon }, query }: ContainerContext): EngineResponse 
     const labels = image.definition.labels ?? {};
     if (!matchLabels(filters, 'label', labels)) continue;
     if (filters.has('label!') && matchLabels(filters, 'label!', labels)) continue;
-    // A parent loses its names here, and goes with its last child.
+    // A parent image only loses its tags here, and is deleted with its last child.
     for (const name of daemon.images.isParent(image) ? image.tags : [image.id])
       if (daemon.images.find(name)) deleted.push(...daemon.images.remove(name, true, users(daemon)));
   }
@@ -155,7 +155,8 @@ function prune({ engine: { daemon }, query }: ContainerContext): EngineResponse 
 function tag({ engine: { daemon }, params, query }: ContainerContext): EngineResponse {
   const find = () => daemon.images.get(params.name ?? '');
   const repository = query.get('repo') ?? '';
-  // The older engine looks for the image first. The others do nothing without a name, and call it a success (recorded).
+  // The older engine looks up the image first. Newer engines report success for an empty name, and do nothing
+  // (recorded).
   if (daemon.profile.oldWords) find();
   else if (repository === '') return { status: 200, headers: {} };
   const name = ownFault(daemon, () => withTag(repository, query.get('tag') ?? ''));
@@ -175,14 +176,14 @@ function distribution({ engine: { daemon }, params }: ContainerContext): EngineR
   });
 }
 
-/** Another server than the one that has the images is asked, and fails as that one does. */
+/** Rewrites the registry's connection error for a search, which goes to another host and fails in the same way. */
 function searchDown(why: string, term: string): string {
   return why
     .replace('https://registry-1.docker.io/v2/', `https://index.docker.io/v1/search?q=${encodeURIComponent(term)}&n=25`)
     .replaceAll('registry-1.docker.io', 'index.docker.io');
 }
 
-/** What the simulated registry knows by a word, best-known first. */
+/** Searches the simulated registry by name. Exact matches and official images come first. */
 function search({ engine: { daemon }, query }: ContainerContext): EngineResponse {
   const { ownFaults, oldWords, zeroIsNoLimit } = daemon.profile;
   const limitText = query.get('limit') || '25';
@@ -215,7 +216,7 @@ function search({ engine: { daemon }, query }: ContainerContext): EngineResponse
   );
 }
 
-/** The image routes of a node. `{name*}` takes the slashes of repository names. */
+/** The image routes of a node. `{name*}` also matches the slashes in repository names. */
 export const imageRoutes: Route<ContainerEngine>[] = [
   { method: 'GET', path: '/images/json', writes: false, handle: list },
   { method: 'POST', path: '/images/create', writes: true, handle: pull },

@@ -18,7 +18,7 @@ import { systemRoutes } from './system';
 import { taskRoutes } from './tasks';
 import { volumeRoutes } from './volumes';
 
-/** Every route of an engine. Where paths overlap, the earlier one is taken. */
+/** Returns all routes of an engine. If paths overlap, the earlier route wins. */
 export function allRoutes(): readonly NodeRoute[] {
   return [
     ...systemRoutes,

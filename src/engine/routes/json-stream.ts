@@ -1,9 +1,9 @@
 import type { EngineRequest } from '../http';
 
-/** Ways to send one JSON value after the other. */
+/** The content types for a stream of JSON values. */
 const streamTypes = ['application/jsonl', 'application/x-ndjson', 'application/json-seq'];
 
-/** The one of them that a client asks for by name, by its weight; undefined when it names none. */
+/** Returns the JSON stream type with the highest weight in the Accept header, or undefined if none is named. */
 export function askedStreamType({ headers }: EngineRequest): string | undefined {
   const asked = (headers?.accept ?? '').split(',').map((range) => {
     const [type = '', ...parameters] = range.split(';').map((part) => part.trim());
@@ -15,7 +15,7 @@ export function askedStreamType({ headers }: EngineRequest): string | undefined 
   return best > 0 ? streamTypes.find((type) => weightOf(type) === best) : undefined;
 }
 
-/** A value of such a stream. */
+/** Encodes one value of a JSON stream. */
 export function streamed(value: unknown, type: string): string {
   return `${type === 'application/json-seq' ? '\x1e' : ''}${JSON.stringify(value)}\n`;
 }

@@ -6,8 +6,8 @@ import { EngineError } from '../http';
 type Named = 'service' | 'secret' | 'config' | 'network' | 'volume';
 
 /**
- * Finds the object that a client means: by full ID, then exact name, then the beginning of the ID (API-24).
- * Throws 404 when there is none and 400 when there are several.
+ * Finds an object by full ID, then by exact name, then by ID prefix (API-24). Throws 404 if there is none, and 400 if
+ * there are several.
  */
 export function lookup<K extends Named | 'task' | 'node'>(store: Store, kind: K, wanted: string): StoredObjects[K] {
   const found = lookupAll(store, kind, wanted);
@@ -36,7 +36,7 @@ function byName<K extends ObjectKind>(store: Store, kind: K, name: string): Stor
     case 'network':
     case 'volume': {
       const object = store.named(kind, name);
-      // The store ignores case. The managers compare the name of a service once more, letter by letter.
+      // The store ignores case, but the managers then compare a service's name exactly.
       const fits = kind !== 'service' || object?.Spec.Name === name;
       return object && fits ? [object as StoredObjects[K]] : [];
     }

@@ -7,7 +7,7 @@ const mtu = 'com.docker.network.driver.mtu';
 
 type Find = (network: string) => { readonly configOnly?: boolean } | undefined;
 
-/** What networks of configuration, and those made with one, cannot have. Throws EngineError. */
+/** Validates config-only networks, and networks that take their configuration from one. Throws EngineError. */
 export function checkConfiguration(request: NetworkCreateRequest, find: Find): void {
   const from = request.ConfigFrom?.Network ?? '';
   if (request.ConfigOnly) {
@@ -41,18 +41,18 @@ export function checkConfiguration(request: NetworkCreateRequest, find: Find): v
 
 const isBridge = ({ Driver }: NetworkCreateRequest) => (Driver || 'bridge') === 'bridge';
 
-/** The interface of a bridge has a name of at most 15 letters. */
+/** Rejects a bridge name above the kernel's limit of 15 characters. */
 function checkBridgeName({ Options }: NetworkCreateRequest, profile: Profile): void {
   if (!profile.checksBridgeNames || (Options?.['com.docker.network.bridge.name'] ?? '').length < 16) return;
   throw new EngineError(500, 'failed to check bridge interface existence: numerical result out of range');
 }
 
-/** The refusal of a network without a name. */
+/** Returns the error for a network without a name. */
 export function namelessNetwork({ ownFaults, checksNetworks }: Profile): EngineError {
   return new EngineError(ownFaults ? 500 : 400, `invalid name: ${checksNetworks ? 'name is empty' : ''}`);
 }
 
-/** What a node's own network cannot be made with, in the words of an engine of 20.10 and with its status (API-37). */
+/** Validates a request for a local network, with the messages and statuses of engine 20.10 (API-37). */
 export function checkLocal(request: NetworkCreateRequest, profile: Profile, find: Find): void {
   if ((request.Name ?? '').trim() === '') throw namelessNetwork(profile);
   const driver = request.IPAM?.Driver || 'default';
@@ -72,7 +72,7 @@ export function checkLocal(request: NetworkCreateRequest, profile: Profile, find
       throw new EngineError(500, `invalid gateway address ${Gateway} in Ipam configuration`);
     }
   }
-  // There are no IPv6 pools to choose from before version 27.
+  // Before version 27, engines have no default IPv6 pools.
   if (request.EnableIPv6 && !configs.some(({ Subnet }) => Subnet?.includes(':'))) {
     throw new EngineError(
       404,

@@ -3,7 +3,7 @@ import { Lab } from '../testing/lab';
 
 const subnetOf = async (lab: Lab, name: string) => (await lab.get(`/networks/${name}`)).IPAM.Config[0].Subnet;
 
-// What engines say to connections themselves is in test/conformance/recordings/connections.json.
+// Real engines' responses to connect requests are recorded in test/conformance/recordings/connections.json.
 describe('networks that do not go together', () => {
   it('a task on the host’s network and another is rejected, with the words for the one that comes second (recorded)', async () => {
     const lab = await Lab.create({ profile: '20.10', registry: 'any' });

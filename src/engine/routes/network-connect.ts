@@ -16,7 +16,7 @@ interface ConnectRequest {
   readonly Force?: boolean;
 }
 
-/** Puts a plain container on a network of this node, or takes it off. */
+/** The routes that connect a container to a network, and disconnect it. */
 export const networkConnectRoutes: readonly NodeRoute[] = [
   writes('POST', '/networks/{id}/connect', connect),
   writes('POST', '/networks/{id}/disconnect', disconnect),
@@ -27,7 +27,7 @@ function connect({ engine, params, json, apiVersion }: RouteContext<NodeEngine>)
   const { daemon } = engine;
   const container = containerOf(engine, name);
   const { MacAddress, ...others } = EndpointConfig ?? {};
-  // Clients before 1.54 can't choose it here.
+  // Clients before API 1.54 can't set the MAC address here.
   const settings = { ...others, ...(MacAddress && atLeast(apiVersion, '1.54') && { MacAddress }) };
   if (container.status === 'dead' || container.status === 'removing') {
     throw new EngineError(
@@ -36,12 +36,12 @@ function connect({ engine, params, json, apiVersion }: RouteContext<NodeEngine>)
     );
   }
   if (!container.isUp || !container.sandbox) {
-    // Until the container starts, it shows what was asked for.
+    // Until the container starts, inspect shows the requested MAC address.
     const shown = MacAddress ? { ...others, MacAddress, DesiredMacAddress: settings.MacAddress ?? '' } : others;
     return plan(engine, container, params.id!, shown);
   }
   if (container.hostConfig.NetworkMode?.startsWith('container:')) throw new EngineError(400, sharesNetwork);
-  // The engine fetches no network from the managers for a task's container.
+  // For a task's container, the engine doesn't fetch unknown networks from the managers.
   if (container.task && !engine.network.find(params.id!)) throw new EngineError(404, `network ${params.id} not found`);
   const network = networkToJoin(engine, params.id!);
   if (!network) return joinUnknown(engine, container, params.id!, settings);
@@ -67,8 +67,8 @@ function connect({ engine, params, json, apiVersion }: RouteContext<NodeEngine>)
 }
 
 /**
- * Notes a network for the next start of a container that does not run. What this node does not know is taken as it is:
- * whether there is such a network, and whether it may be joined, is found out then.
+ * Records a network for a stopped container's next start. A network that this node doesn't know is accepted now, and
+ * checked at the start.
  */
 function plan(engine: NodeEngine, container: Container, term: string, settings: Container['networks'][string]) {
   const network = engine.network.find(term);
@@ -93,7 +93,7 @@ function plan(engine: NodeEngine, container: Container, term: string, settings: 
   return done;
 }
 
-/** Puts a container on a network that is on this node; `address` is what the managers gave it there. */
+/** Connects a container to a network that exists on this node. `address` is the address that the managers allocated. */
 function join(
   { daemon }: NodeEngine,
   container: Container,
@@ -115,10 +115,10 @@ function disconnect({ engine, params, json }: RouteContext<NodeEngine>) {
   const { Container: name = '', Force } = json<ConnectRequest>('disconnect');
   const { daemon } = engine;
   if (Force && (name === '' || !daemon.containers.find(name))) {
-    // What an unclean end left behind has no container any more.
+    // Removes a stale endpoint that an unclean shutdown left without a container.
     const { Id } = findNetwork(engine, params.id!);
     if (engine.network.cleanStale(Id, name)) return done;
-    // A manager knows networks that its own engine doesn't have.
+    // A manager also knows networks that its own engine doesn't have.
     const missing = engine.network.list().some(({ id }) => id === Id) ? `endpoint ${name}` : `network ${params.id}`;
     if (name !== '') throw new EngineError(404, `${missing} not found`);
   }
@@ -151,7 +151,7 @@ function disconnect({ engine, params, json }: RouteContext<NodeEngine>) {
   return done;
 }
 
-/** A network, if there is one. */
+/** Finds a network, or returns undefined instead of throwing 404. */
 function knownNetwork(engine: NodeEngine, term: string): NetworkResource | undefined {
   try {
     return findNetwork(engine, term);
@@ -166,7 +166,9 @@ function containerOf(engine: NodeEngine, name: string): Container {
   return containerNamed(engine, name);
 }
 
-/** Undefined for what a node of a swarm does not know, but its managers may. */
+/**
+ * Finds the network to join. In a swarm, returns undefined for an unknown network, which the managers may still have.
+ */
 function networkToJoin(engine: NodeEngine, term: string): NetworkResource | undefined {
   return engine.membership ? knownNetwork(engine, term) : findNetwork(engine, term);
 }
@@ -178,7 +180,10 @@ function unknownToAll(term: string): EngineError {
   );
 }
 
-/** A worker learns of an overlay with its first container there (ALLOC-45): the managers are asked. */
+/**
+ * Requests an unknown network from the managers: a worker learns of an overlay only with its first container on it
+ * (ALLOC-45).
+ */
 async function joinUnknown(engine: NodeEngine, container: Container, term: string, settings: EndpointSettings) {
   let address: string | undefined;
   try {
@@ -191,7 +196,7 @@ async function joinUnknown(engine: NodeEngine, container: Container, term: strin
   return done;
 }
 
-/** The host's network and none are chosen when a container is made, and share a container with no other. */
+/** Rejects combining `host` or `none` with another network, and joining `host` after the container was created. */
 function checkModes(engine: NodeEngine, container: Container, network: string): void {
   if (network === 'host' && container.hostConfig.NetworkMode !== 'host')
     throw new EngineError(400, hostNetwork(engine.profile));

@@ -28,10 +28,10 @@ import { created, noContent, ok, reads, writes } from './answers';
 import { checkConfiguration, checkLocal, namelessNetwork } from './network-checks';
 
 const builtIn = new Set(['bridge', 'host', 'none']);
-/** Drivers that an engine has without plugins. */
+/** The network drivers that an engine has without plugins. */
 const drivers = new Set(['bridge', 'host', 'null', 'overlay', 'macvlan', 'ipvlan']);
 
-/** Networks of the swarm and of this node, as one list (API-35…37). */
+/** The routes for the swarm's networks and this node's local networks (API-35…37). */
 export const networkRoutes: readonly NodeRoute[] = [
   reads('GET', '/networks', (context) => context.engine.afterWaiting(() => list(context))),
   reads('GET', '/networks/', (context) => context.engine.afterWaiting(() => list(context))),
@@ -41,7 +41,7 @@ export const networkRoutes: readonly NodeRoute[] = [
   writes('DELETE', '/networks/{id}', remove),
 ];
 
-/** What the swarm has, on a manager; the predefined copies of `bridge` and `host` are not shown. */
+/** Yields the swarm's networks on a manager, except the predefined copies of `bridge` and `host`. */
 function* swarmNetworks(engine: NodeEngine): Iterable<NetworkResource> {
   const swarm = engine.managedSwarm;
   if (!swarm || swarm.leaderless(engine.membership?.nodeID ?? '') !== undefined) return;
@@ -55,7 +55,7 @@ function showLocal(engine: NodeEngine, network: LocalNetwork, detail?: { readonl
   const base = projectLocalNetwork(network, engine.profile, containers);
   if (network.scope !== 'swarm') return base;
   const { Peers, ...others } = engine.network.overlayDetails(network.id, detail?.verbose ?? false);
-  // Peers know each other by the addresses that they advertise.
+  // Peers are listed with their advertised addresses.
   const advertised = new Map(
     engine.cluster.engines.flatMap((one) => (one.advertised ? [[one.address, one.swarmAddress]] : [])),
   );
@@ -82,8 +82,8 @@ function list({ engine, query }: RouteContext<NodeEngine>) {
   const found: NetworkResource[] = [];
   const seen = new Set<string>();
   for (const network of swarmNetworks(engine)) {
-    // The managers look names up exactly and IDs by their beginning; the engine's own list takes parts of both, and
-    // shows what the managers did not give.
+    // The managers match exact names and ID prefixes. The engine's own list matches substrings of both, and adds the
+    // networks that the managers didn't return.
     const given =
       summarizesNetworks ||
       (anyOf(filters, 'name', (name) => network.Name.toLowerCase() === name.toLowerCase()) &&
@@ -100,7 +100,7 @@ function list({ engine, query }: RouteContext<NodeEngine>) {
   return ok(summarizesNetworks ? found.map(summary) : found);
 }
 
-/** A network without what is on it. */
+/** Returns a network without its containers and services. */
 function summary({ Containers: _, Services: __, ...network }: NetworkResource): object {
   return network;
 }
@@ -117,7 +117,10 @@ function fits(engine: NodeEngine, filters: FilterArgs, network: NetworkResource)
   );
 }
 
-/** No container of this node uses it; the built-in ones never count. Older engines filter before they look at containers. */
+/**
+ * Returns true if no local container uses a network that isn't built in. Older engines filter before they look at
+ * containers, so all such networks count.
+ */
 function isDangling(engine: NodeEngine, network: NetworkResource): boolean {
   if (builtIn.has(network.Name)) return false;
   if (!engine.profile.summarizesNetworks) return true;
@@ -140,9 +143,9 @@ function inspect({ engine, params, query, apiVersion }: RouteContext<NodeEngine>
 }
 
 /**
- * How full a network's subnets are. The managers know it of the whole swarm. This node counts what it uses itself, which is
- * the answer for a full ID, on a worker, and where the managers give none. Undefined hides the network: to find one by its
- * name, the engine asks for the state of all at once, and drops the error that one without an allocation gives.
+ * Returns the address usage of a network's subnets: the managers' count for the whole swarm, or this node's own count
+ * for a full ID, on a worker, or as a fallback. Undefined hides the network: a lookup by name requests the state of all
+ * networks, and fails silently if one is unallocated.
  */
 function subnetsOf(engine: NodeEngine, { Id, Scope }: NetworkResource, term: string, scope: string) {
   const own = engine.network.findNetwork(Id) ? engine.network.usage(Id) : undefined;
@@ -154,7 +157,10 @@ function subnetsOf(engine: NodeEngine, { Id, Scope }: NetworkResource, term: str
   return answers && usage ? usage : own;
 }
 
-/** By full ID, then exact name, then the beginning of the ID; this node's view before the managers' (API-35). */
+/**
+ * Finds a network by full ID, then by exact name, then by ID prefix. This node's view takes priority over the managers'
+ * (API-35).
+ */
 export function findNetwork(engine: NodeEngine, term: string, scope = '', verbose = false): NetworkResource {
   const candidates = new Map<string, () => NetworkResource>();
   const names = new Map<string, string>();
@@ -184,14 +190,14 @@ export function findNetwork(engine: NodeEngine, term: string, scope = '', verbos
   throw new EngineError(400, `${others.length + 1} matches found based on ${how}: network ${term} is ambiguous`);
 }
 
-/** A swarm's hidden copy of `bridge` or `host` (ALLOC-12): found by its ID, and by name where the swarm's is meant. */
+/** Finds the swarm's hidden copy of `bridge` or `host` (ALLOC-12): by ID, or by name if the scope is `swarm`. */
 function predefinedTwin(engine: NodeEngine, term: string, scope: string): NetworkResource | undefined {
   const store = scope === '' || scope === 'swarm' ? engine.managedSwarm?.store : undefined;
   const network = store?.get('network', term) ?? (scope === 'swarm' ? store?.named('network', term) : undefined);
   return network?.Predefined ? projectManagerNetwork(network, engine.profile) : undefined;
 }
 
-/** Removes what nobody uses, the swarm's networks first; ingress and the built-in ones stay (API-37). */
+/** Removes unused networks, the swarm's first. Ingress and the built-in networks stay (API-37). */
 function prune({ engine, query }: RouteContext<NodeEngine>) {
   const filters = parseFilters(query, engine.profile);
   acceptOnly(filters, listFilters['unused networks'], engine.profile.oldWords);
@@ -227,7 +233,7 @@ function allowsTwins(request: NetworkCreateRequest, { profile }: NodeEngine): bo
 
 function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
   const { EnableIPv4, ...given } = withoutEmptySubnets(json<NetworkCreateRequest>('network'), engine.profile);
-  // Clients before 1.48 can't choose.
+  // Clients before API 1.48 can't disable IPv4.
   const request = { ...given, ...(EnableIPv4 === false && atLeast(apiVersion, '1.48') ? { EnableIPv4 } : {}) };
   const name = request.Name ?? '';
   const driver = request.Driver || 'bridge';
@@ -237,7 +243,7 @@ function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
   const spans = driver === 'overlay' || isPlugin;
   const local = request.ConfigOnly || old !== undefined || (!spans && !request.Ingress && request.Scope !== 'swarm');
   const same = name === '' ? undefined : swarm?.store.named('network', name);
-  // Nothing is the beginning of every name, for an engine that looks for another network of this one.
+  // The engine looks for duplicates by prefix, so an empty name conflicts with every network.
   const { checksNetworks } = engine.profile;
   const taken =
     name === '' ? !local && swarm && !allowsTwins(request, engine) && !checksNetworks : same?.Spec.Name === name;
@@ -253,7 +259,7 @@ function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
   if (local) checkLocal(request, engine.profile, find);
   else checkConfiguration(request, find);
   if (!checksNetworks) checkIpam(request, engine.profile);
-  // The older engine lets a node have two networks of one name, and says so.
+  // The older engine allows two local networks with the same name, with a warning.
   const other =
     local && allowsTwins(request, engine) ? engine.network.list().find((one) => one.name === name) : undefined;
   const twin = other ? { sameName: true } : {};
@@ -264,7 +270,7 @@ function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
   if (request.Ingress && driver !== 'overlay') {
     throw new EngineError(403, 'Ingress network can only be global scope network');
   }
-  // A word that is no scope counts as none.
+  // An unknown scope is treated as unset.
   const asked = request.Scope === 'local' || request.Scope === 'swarm' ? request.Scope : undefined;
   const scope = asked ?? (spans ? 'swarm' : 'local');
   if (driver === 'overlay' && scope !== 'swarm') {
@@ -274,13 +280,13 @@ function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
     if (!swarm) throw new EngineError(403, engine.noOverlayHere());
     if (request.EnableIPv4 === false && checksNetworks)
       throw new EngineError(400, 'IPv4 cannot be disabled in a Swarm scoped network');
-    // Names differ by more than case; the managers' store says it, in its own words.
+    // The managers' store rejects names that differ only in case, with its own message.
     if (same) throw new StatusError('Unknown', 'name conflicts with an existing object');
     const network = engine.manager().control.createNetwork(convertNetwork(request), isPlugin);
     return created({ Id: network.ID, Warning: '' });
   }
   if (request.Scope && asked === undefined && engine.profile.unknownScopeNeedsStore) {
-    // It would keep the network in a store that swarm mode does not have.
+    // The engine would store the network in a key-value store, which swarm mode doesn't have.
     throw new EngineError(500, initOrJoin);
   }
   const from = engine.network.find(request.ConfigFrom?.Network ?? '');
@@ -288,7 +294,7 @@ function create({ engine, json, apiVersion }: RouteContext<NodeEngine>) {
   return made(engine.createLocalNetwork(withConfiguration(request, from), driver, { configFrom: from.name, ...twin }));
 }
 
-/** The request with the subnets, options and labels of a network that is there for nothing else. */
+/** Fills a request with the subnets, options and labels of a config-only network. */
 function withConfiguration(request: NetworkCreateRequest, from: LocalNetwork): NetworkCreateRequest {
   return {
     ...request,
@@ -307,7 +313,7 @@ function withConfiguration(request: NetworkCreateRequest, from: LocalNetwork): N
   };
 }
 
-/** As `findNetwork`; the older engine has other words for several of one name here. */
+/** Like `findNetwork`, but with the older engine's message for an ambiguous name on removal. */
 function findOnly(engine: NodeEngine, term: string): NetworkResource {
   try {
     return findNetwork(engine, term);
@@ -322,7 +328,7 @@ function remove({ engine, params }: RouteContext<NodeEngine>) {
   const network = findOnly(engine, params.id!);
   if (network.Scope === 'swarm') {
     const { store, control } = engine.manager();
-    // This node may still have what the swarm has no more.
+    // This node may still have a network that the swarm has already removed.
     if (!store.get('network', network.Id)) throw new EngineError(500, `network ${network.Id} not found`);
     control.removeNetwork(network.Id);
   } else if (builtIn.has(network.Name)) {

@@ -4,19 +4,19 @@ import { atLeast } from './containers-context';
 
 type Networks = Readonly<Record<string, EndpointSettings>>;
 
-/** What a client wants a container to be. */
+/** The configuration in a request to create a container. */
 export interface Wanted {
   readonly config: ContainerConfig;
   readonly hostConfig: HostConfig | undefined;
   readonly networks: Networks;
 }
 
-/** The same with fields where the engine has them now, and what it says of those that moved. */
+/** A create request with its fields in their current places, and warnings about deprecated fields. */
 export interface Adjusted extends Wanted {
   readonly warnings: readonly string[];
 }
 
-/** Reads fields that moved or went with a version of the API as a client of that version means them (API-41). */
+/** Interprets fields that were moved or removed, according to the client's API version (API-41). */
 export function adjustForVersion(wanted: Wanted, version: readonly [number, number], profile: Profile): Adjusted {
   if (profile.oldWords) return { ...wanted, hostConfig: withoutSubpaths(wanted.hostConfig), warnings: [] };
   if (wanted.hostConfig?.Capabilities && profile.readsAddresses) {
@@ -43,7 +43,7 @@ export function adjustForVersion(wanted: Wanted, version: readonly [number, numb
   return { ...mac, warnings: [...mac.warnings, text] };
 }
 
-/** A part of a volume can't be mounted by an engine that doesn't know the field: it mounts the whole. */
+/** Drops `Subpath`: an engine that doesn't know the field mounts the whole volume. */
 function withoutSubpaths(hostConfig: HostConfig | undefined): HostConfig | undefined {
   if (!hostConfig?.Mounts?.some(({ VolumeOptions }) => VolumeOptions?.Subpath)) return hostConfig;
   const Mounts = hostConfig.Mounts.map(({ VolumeOptions, ...mount }) => {
@@ -56,7 +56,7 @@ function withoutSubpaths(hostConfig: HostConfig | undefined): HostConfig | undef
 
 const ofTypes = { VolumeOptions: 'volume', BindOptions: 'bind', TmpfsOptions: 'tmpfs' } as const;
 
-/** A mount has the options of its type alone. Images can be mounted since 1.48. Throws 400. */
+/** Throws 400 if a mount has options of another type, or mounts an image before API 1.48. */
 function checkMountOptions(mounts: readonly Mount[], version: readonly [number, number]): void {
   for (const mount of mounts) {
     const wrong = (Object.keys(ofTypes) as (keyof typeof ofTypes)[]).find(
@@ -69,7 +69,10 @@ function checkMountOptions(mounts: readonly Mount[], version: readonly [number, 
     throw new DaemonError('invalid', 'Mount type "Image" needs API v1.48 or newer');
 }
 
-/** A container's hardware address was the container's own before 1.44, and has been its network's alone since 1.52. */
+/**
+ * Normalizes the MAC address, which belongs to the container before API 1.44, and only to its network endpoint since
+ * 1.52.
+ */
 function withHardwareAddress(wanted: Wanted, version: readonly [number, number]): Adjusted {
   const { MacAddress, ...config } = wanted.config;
   if (atLeast(version, 52)) return { ...wanted, config, warnings: [] };

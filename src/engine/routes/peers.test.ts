@@ -29,7 +29,7 @@ describe('what suites of other clients ask of an engine', () => {
       '02:42:ac:11:00:0a',
     ]);
     expect((await start('pool')).status).toBe(400);
-    // Who connects it later can't choose one, and sees it until the start.
+    // A later connect can't set the MAC address, but inspect shows it until the container starts.
     const { Id } = await lab.must('POST', '/containers/create', { Image: 'alpine', Cmd: ['sleep', '9'] });
     const MacAddress = '02:42:ac:11:00:0b';
     await lab.must('POST', '/networks/own/connect', { Container: Id, EndpointConfig: { MacAddress } });
@@ -47,7 +47,7 @@ describe('what suites of other clients ask of an engine', () => {
     await lab.must('POST', '/swarm/leave?force=1', undefined, 'swarm-3');
     const wish = { ListenAddr: '0.0.0.0:2377', AdvertiseAddr: '192.168.99.103' };
     await lab.must('POST', '/swarm/init', wish, 'swarm-3');
-    // Whoever asks at once sees the node with its name (aiodocker).
+    // A request right after init already sees the node's name (aiodocker).
     const [node] = await lab.get('/nodes', 'swarm-3');
     expect([node.Description.Hostname, node.Status.State]).toEqual(['swarm-3', 'ready']);
     expect((await lab.get('/swarm', 'swarm-3')).DefaultAddrPool).toEqual(['10.0.0.0/8']);
@@ -81,7 +81,7 @@ describe('what suites of other clients ask of an engine', () => {
       expect(hostname).toBe(`${Id.slice(0, 12)}\n`);
       expect(conf).toContain(`nameserver ${server}\n`);
       expect(hosts).toContain('127.0.0.1\tlocalhost\n');
-      // Its own line goes with a network that has names (a recorded engine).
+      // The container's own line in /etc/hosts depends on having a network with DNS names (recorded).
       if (line) expect(hosts).toMatch(line);
       else expect(hosts).not.toContain(Id.slice(0, 12));
     }

@@ -15,7 +15,7 @@ export const architectures: ReadonlySet<string> = new Set(
     ' ',
   ),
 );
-/** Other names of architectures, some of which name a variant as well. */
+/** Aliases of architectures, some of which imply a variant. */
 export const aliases: Readonly<Record<string, readonly [architecture: string, variant?: string]>> = {
   x86_64: ['amd64'],
   'x86-64': ['amd64'],
@@ -25,25 +25,30 @@ export const aliases: Readonly<Record<string, readonly [architecture: string, va
   armel: ['arm', 'v6'],
 };
 
-/** The processor of a platform other than the machine's, where an image was built for it: the machine imitates it. */
+/**
+ * Returns the architecture of a foreign platform if the image was built for it. The machine emulates that architecture.
+ */
 export function variantFor(
   platform: string,
   { images }: Daemon,
   { definition }: { readonly definition: ImageDefinition },
 ): Architecture | undefined {
-  // Without a registry there is only what the machine has.
+  // While the registry is down, no other variant is available.
   if (images.registry.down !== undefined) return undefined;
   const [os, wanted] = platform.split('/');
   return os === 'linux' ? (definition.platforms ?? allArchitectures).find((one) => one === wanted) : undefined;
 }
 
-/** The same where the image is here for it: it was pulled so, or comes from no registry. */
+/** Like `variantFor`, but only if the variant is on this node: it was pulled, or the image isn't from a registry. */
 export function variantHere(platform: string, daemon: Daemon, image: LocalImage): Architecture | undefined {
   const variant = variantFor(platform, daemon, image);
   return variant && (image.variants?.includes(variant) || !isFromRegistry(image)) ? variant : undefined;
 }
 
-/** Reads `linux/arm64/v8` and its short forms, as containerd does. Throws 400; undefined for the machine's own platform. */
+/**
+ * Parses `linux/arm64/v8` and its short forms as containerd does. Returns undefined for the machine's own platform, and
+ * throws 400 for an invalid one.
+ */
 export function readPlatform(text: string, own: Architecture, old: boolean): string | undefined {
   if (text === '') return undefined;
   const refuse = (why: string) => new DaemonError('invalid', `${JSON.stringify(text)}${why}: invalid argument`);

@@ -29,14 +29,14 @@ import { Progress } from './progress';
 
 type Context = RouteContext<NodeEngine>;
 
-/** A number of a query, as Go reads it. Throws 500 for what is none. */
+/** Parses an integer query parameter as Go does. Throws 500 if it is invalid. */
 function readNumber(query: URLSearchParams, key: string): number {
   const text = query.get(key) ?? '';
   if (/^[+-]?\d+$/.test(text)) return Number(text);
   throw new EngineError(500, unreadable('Atoi', text));
 }
 
-/** The plugin that is asked for. The older engine takes a name that is none for an error of its own. */
+/** Parses the reference of the requested plugin. The older engine reports an invalid name as 500. */
 function remoteOf(context: Context): Reference {
   const remote = context.query.get('remote') ?? '';
   try {
@@ -47,7 +47,7 @@ function remoteOf(context: Context): Reference {
   }
 }
 
-/** The user's consent comes as the body. */
+/** Reads the privileges that the user granted from the request's body. */
 function readPrivileges({ request, json }: Context): readonly PluginPrivilege[] {
   if (bodyText(request.body) === '') throw new EngineError(500, 'failed to parse privileges: EOF');
   return json<readonly PluginPrivilege[] | null>() ?? [];
@@ -56,7 +56,7 @@ function readPrivileges({ request, json }: Context): readonly PluginPrivilege[] 
 const inOrder = (privileges: readonly PluginPrivilege[]) =>
   privileges.map(({ Name, Value }) => JSON.stringify([Name, [...Value].sort()])).sort();
 
-/** Fetches a plugin from the registry and tells how far it is; then it is `kept`. */
+/** Pulls a plugin from the registry with progress messages, and then calls `onFetched`. */
 function fetchPlugin(context: Context, name: string, kept: (reference: string, config: PluginConfig) => void) {
   const { daemon } = context.engine;
   const granted = readPrivileges(context);
@@ -107,7 +107,7 @@ function upgrade(context: Context): EngineResponse {
   return fetchPlugin(context, plugin.Name, (reference, config) => plugins.upgrade(plugin, reference, config));
 }
 
-/** A folder with `config.json` and `rootfs` becomes a plugin. */
+/** Creates a plugin from an archive with `config.json` and `rootfs`. */
 function create({ engine, query, request }: Context): EngineResponse {
   const { plugins } = engine.daemon;
   const name = familiarName(parseReference(query.get('name') ?? ''));
@@ -139,7 +139,7 @@ function list({ engine, query }: Context): EngineResponse {
   return ok(engine.daemon.plugins.state.filter(fits));
 }
 
-/** Changes the plugin that is named. */
+/** Defines a route that changes the plugin named in its path. */
 function changes(method: 'POST' | 'DELETE', path: string, change: (context: Context, name: string) => void): NodeRoute {
   return writes(method, path, (context) => {
     change(context, context.params.name!);
@@ -154,7 +154,7 @@ export const pluginRoutes: readonly NodeRoute[] = [
     const { images, profile } = context.engine.daemon;
     const { down } = images.registry;
     if (down === undefined) return ok(privilegesOf(usualPluginConfig(remote.repository)));
-    // The older engine doesn't ask before it pulls.
+    // The older engine doesn't contact the registry before the pull.
     if (profile.oldWords) return ok([]);
     throw new EngineError(500, pluginPullError(down, remote));
   }),

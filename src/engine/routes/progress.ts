@@ -2,7 +2,7 @@ import type { StreamSink } from '../http';
 
 type Line = Readonly<Record<string, unknown>>;
 
-/** Lines of JSON to a client that may come later than the first of them, or go away before the last. */
+/** Streams JSON progress lines to a client, which may attach after the first line or disconnect before the last. */
 export class Progress {
   readonly #early: Line[] = [];
   #sink: StreamSink | undefined;

@@ -9,7 +9,7 @@ import { lookup } from './lookup';
 
 type Kind = 'secret' | 'config';
 
-/** Secrets and configs have the same routes; a secret's data never leaves (ORCH-7). */
+/** The routes for secrets and configs. A secret's data is never returned (ORCH-7). */
 export const secretRoutes: readonly NodeRoute[] = [...routesOf('secret'), ...routesOf('config')];
 
 function routesOf(kind: Kind): readonly NodeRoute[] {
@@ -53,7 +53,7 @@ function list({ engine, query }: RouteContext<NodeEngine>, kind: Kind) {
   const [ids, prefixes, names] = ['id', 'name', 'names'].map(valuesOf) as [string[], string[], string[]];
   const isAny = ids.length + prefixes.length + names.length === 0;
   for (const object of store.all(kind)) {
-    // The managers find names without regard to case (CTRL-17), and what fits any of these filters.
+    // The managers ignore the case of names (CTRL-17), and return objects that match any of these filters.
     const name = object.Spec.Name.toLowerCase();
     const fits =
       isAny ||

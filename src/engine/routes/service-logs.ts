@@ -18,7 +18,7 @@ import { frame, logHeaders } from './containers-context';
 import { noStream, textOf } from './containers-logs';
 import { lookup } from './lookup';
 
-/** Logs of a service's or task's containers, put together from the nodes (API-32). */
+/** The routes for the logs of a service or task, collected from the nodes (API-32). */
 export const serviceLogRoutes: readonly NodeRoute[] = [
   reads('GET', '/services/{id}/logs', (context) => {
     chosenStreams(context);
@@ -33,7 +33,7 @@ export const serviceLogRoutes: readonly NodeRoute[] = [
       () => {
         const all = [...swarm.store.tasksOfService(service.ID).values()];
         if (isTrue(context.query.get('follow'))) return all;
-        // A manager asks only the nodes of tasks that have run. Each of them answers for its starting tasks, too.
+        // A manager queries only the nodes of tasks that have run. Each such node also answers for its starting tasks.
         const hasRun = ({ Status }: StoredTask) => compareTaskStates(Status.State, 'running') >= 0;
         const asked = new Set(all.filter(hasRun).map(({ NodeID }) => NodeID));
         return all.filter((task) => hasRun(task) || (task.NodeID && asked.has(task.NodeID)));
@@ -55,7 +55,7 @@ export const serviceLogRoutes: readonly NodeRoute[] = [
   }),
 ];
 
-/** At least one stream must be asked for; that is said before anything is looked up (API-32). */
+/** Requires stdout or stderr to be selected. This is checked before any lookup (API-32). */
 function chosenStreams({ query, engine: { profile } }: RouteContext<NodeEngine>) {
   const stdout = isTrue(query.get('stdout'));
   const stderr = isTrue(query.get('stderr'));
@@ -63,7 +63,7 @@ function chosenStreams({ query, engine: { profile } }: RouteContext<NodeEngine>)
   return { stdout, stderr };
 }
 
-/** Unix seconds with a fraction: the swarm's logs take nothing else. */
+/** Parses `since`. A swarm's logs accept only Unix seconds with an optional fraction. */
 function sinceOf(text: string | null, profile: Profile): Micros | undefined {
   if (profile.namesQueryFaults) return timeOf(text, '"since"', profile);
   if (text && !/^-?\d+(?:\.\d+)?$/.test(text)) {
@@ -73,7 +73,7 @@ function sinceOf(text: string | null, profile: Profile): Micros | undefined {
   return unixTime(text);
 }
 
-/** How many lines; undefined for all. */
+/** Parses `tail` as a number of lines; undefined means all. */
 function tailOf(text: string | null): number | undefined {
   if (text === null || text === '' || text === 'all') return undefined;
   if (!/^[+-]?\d+$/.test(text)) throw new EngineError(500, 'tail value must be a positive integer or "all"');
@@ -109,10 +109,10 @@ function logs(
     const seen = new Set<string>();
     const begin = (task: StoredTask, follow: boolean): void => {
       const source = sourceOf(engine, swarm, task);
-      // A log is followed once its container has started.
+      // A log is followed only once its container has started.
       if (!source || seen.has(source.container.id) || (follow && source.container.status === 'created')) return;
       seen.add(source.container.id);
-      // A line is sent with its end, or with the end of the container.
+      // A partial line is held back until it is complete or the container exits.
       const begun = new Map<LogLine['stream'], LogLine>();
       let origin = options.details ? undefined : '';
       const send = (line: LogLine) => {
@@ -149,7 +149,7 @@ function logs(
       return;
     }
     engine.hold(sink);
-    // Tasks that come later are followed from when their container is there.
+    // New tasks are followed as soon as they have a container.
     const watch = swarm.store.watch(['task'], (changes) => {
       for (const { kind, action, object } of changes) {
         if (kind === 'task' && action !== 'remove' && object.Status.ContainerStatus && belongs(object))
@@ -164,7 +164,7 @@ function logs(
   return { status: 200, headers: logHeaders(engine.profile, tty, apiVersion), stream };
 }
 
-/** The error that a manager ends a log stream with when some of it can't be had; undefined when it is whole. */
+/** Returns the error with which a manager ends an incomplete log stream, or undefined if the logs are complete. */
 function missingLogs(engine: NodeEngine, swarm: Swarm, tasks: readonly StoredTask[]): string | undefined {
   const isOff = (id: string): boolean =>
     !swarm.store.get('node', id) ||
@@ -181,7 +181,7 @@ function missingLogs(engine: NodeEngine, swarm: Swarm, tasks: readonly StoredTas
   return `Error grabbing logs: rpc error: code = Unknown desc = warning: incomplete log stream. ${why}\n`;
 }
 
-/** The container of a task, if its node is on. */
+/** Returns a task's container, if its node is running. */
 function sourceOf(engine: NodeEngine, swarm: Swarm, task: StoredTask): Source | undefined {
   const id = task.Status.ContainerStatus?.ContainerID;
   const node = engine.cluster.engines.find(
@@ -189,12 +189,12 @@ function sourceOf(engine: NodeEngine, swarm: Swarm, task: StoredTask): Source | 
   );
   if (!id || !node || node.power === 'off' || !swarm.store.get('node', task.NodeID!)) return undefined;
   const container = node.daemon.containers.find(id);
-  // Where nothing is kept there is nothing to send; the older engine does not say so.
+  // With the log driver `none` there is nothing to send; the older engine reports no error for that.
   if (!container || logDriverOf(container) === 'none') return undefined;
   return { task, daemon: node.daemon, container };
 }
 
-/** The attributes before each line of a task's log. */
+/** Returns the attributes that precede each line of a task's log. */
 function originOf({ task, daemon, container }: Source): string {
   return attributesText({
     ...logAttributes(container, daemon.hostname),

@@ -81,7 +81,7 @@ function update({ engine, params, query, json, apiVersion, request }: RouteConte
   if (rollback !== '' && rollback !== 'none' && rollback !== 'previous') {
     throw new EngineError(500, `unrecognized rollback option ${rollback}`);
   }
-  // An update without the header keeps the login that the service has.
+  // An update without `X-Registry-Auth` keeps the service's existing login.
   const before = (from === 'previous-spec' ? service.PreviousSpec! : service.Spec).TaskTemplate;
   const isAnonymous = request.headers?.['x-registry-auth']
     ? !authorizationOf(request.headers)

@@ -11,7 +11,7 @@ import { isCard } from '../swarm-addresses';
 import type { NodeRoute } from './answers';
 import { done, ok, reads, readVersion, writes } from './answers';
 
-/** The swarm itself: beginning, joining, leaving, its settings and keys. */
+/** The routes for the swarm itself: init, join, leave, settings and keys. */
 export const swarmRoutes: readonly NodeRoute[] = [
   writes('POST', '/swarm/init', ({ engine, json }) => {
     const request = json<InitRequest>('init');
@@ -42,14 +42,14 @@ export const swarmRoutes: readonly NodeRoute[] = [
   }),
 ];
 
-/** Checks an engine that is about to enter a swarm. */
+/** Validates an engine that is about to create or join a swarm. */
 function checkEntry(engine: NodeEngine, request: InitRequest & JoinRequest): void {
   if (engine.membership) return;
   checkListen(request);
   if (hasLiveRestore(engine.daemon.disk.files)) throw new EngineError(500, liveRestoreRefusal);
 }
 
-/** Clients say where a node is to listen, an address or an interface, and whether it takes tasks (CTRL-41). */
+/** Validates the listen address, which is an IP address or an interface, and the availability (CTRL-41). */
 function checkListen({ ListenAddr = '', Availability = '' }: InitRequest & JoinRequest): void {
   if (ListenAddr === '') throw new EngineError(400, 'invalid ListenAddr "": invalid empty address');
   const [, host = ListenAddr] = /^(.*):\d+$/.exec(ListenAddr) ?? [];

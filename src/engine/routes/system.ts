@@ -17,7 +17,9 @@ import { atLeast } from './containers-context';
 import { askedStreamType, streamed } from './json-stream';
 import { pluginRoutes } from './plugins';
 
-/** `_ping`, `version`, `info`, `events`, and what the simulation leaves out (API-5, 70, 80, 81). */
+/**
+ * The routes `_ping`, `version`, `info` and `events`, and stubs for features that aren't simulated (API-5, 70, 80, 81).
+ */
 export const systemRoutes: readonly NodeRoute[] = [
   reads('GET', '/_ping', ({ engine }) => ping(engine, false)),
   reads('HEAD', '/_ping', ({ engine }) => ping(engine, true)),
@@ -46,7 +48,10 @@ function experimental(): never {
   throw new EngineError(501, `This experimental feature is disabled by default. ${help}`);
 }
 
-/** A registry in the cluster checks the account. Elsewhere every account exists, but on Docker Hub only those that can. */
+/**
+ * Logs in to a registry. A registry in the cluster checks the account. Others accept any account, except that Docker
+ * Hub rejects impossible credentials.
+ */
 function logIn(context: RouteContext<NodeEngine>): EngineResponse {
   const { engine } = context;
   const { username = '', password = '', serveraddress = '', identitytoken = '' } = accountOf(context);
@@ -61,7 +66,7 @@ function logIn(context: RouteContext<NodeEngine>): EngineResponse {
   return ok({ Status: 'Login Succeeded', IdentityToken: '' });
 }
 
-/** An account in a body. Newer engines refuse it as one in a header. */
+/** Reads the credentials in a body. Newer engines report invalid JSON as an error of the `X-Registry-Auth` header. */
 function accountOf({ engine, json }: RouteContext<NodeEngine>): Readonly<Record<string, string>> {
   try {
     return json('auth');
@@ -71,7 +76,7 @@ function accountOf({ engine, json }: RouteContext<NodeEngine>): Readonly<Record<
   }
 }
 
-/** The swarm's state is told by newer engines only. */
+/** Answers a ping. Only newer engines include the swarm's state in a header. */
 function ping(engine: NodeEngine, head: boolean): EngineResponse {
   return {
     status: 200,
@@ -86,18 +91,18 @@ function ping(engine: NodeEngine, head: boolean): EngineResponse {
   };
 }
 
-/** Since 1.52 an event says once what happened to whom. */
+/** Drops an event's legacy fields `status`, `id` and `from`, as API 1.52 does. */
 function withoutOldFields({ status: _, id: __, from: ___, ...event }: EventMessage): object {
   return event;
 }
 
-/** An engine that has left those fields out puts them back for older clients, and everything into the order of the alphabet. */
+/** Adds the legacy event fields for older clients of a newer engine, which also sorts the keys alphabetically. */
 function withOldFields({ Type, Action, Actor, scope, time, timeNano, status, id, from }: EventMessage): object {
   const { ID, Attributes } = Actor;
   return { Action, Actor: { Attributes, ID }, Type, from, id, scope, status, time, timeNano };
 }
 
-/** What is kept and wanted at once, then what happens until `until` or until the client leaves. */
+/** Replays the matching retained events, then streams new events until `until` or until the client disconnects. */
 function events({ engine, query, request, apiVersion }: RouteContext<NodeEngine>): EngineResponse {
   const since = timeOf(query.get('since'), "'since'", engine.profile);
   const until = timeOf(query.get('until'), "'until'", engine.profile);
@@ -143,7 +148,7 @@ function events({ engine, query, request, apiVersion }: RouteContext<NodeEngine>
   };
 }
 
-/** The engine keeps its own events and those of its swarm together. */
+/** Returns the retained events. The engine's own events and its swarm's events share one buffer. */
 function keptOf(engine: NodeEngine): EventMessage[] {
   const all = [...engine.daemon.events.list(), ...(engine.managedSwarm?.events.list() ?? [])];
   return all.sort((a, b) => a.timeNano - b.timeNano).slice(-keptEvents);

@@ -39,7 +39,7 @@ function list({ engine, query }: RouteContext<NodeEngine>) {
   return { ...ok(shownTasks(store).show(tasks, engine.profile.clusterVolumes)), lasting: true };
 }
 
-/** The smallest indexed set that can hold what is asked for: of the services, of the nodes, or all. */
+/** Yields the tasks to filter, from the narrowest index: by service, by node, or all. */
 function* candidates(store: Store, services: readonly string[], nodes: readonly string[]): Iterable<StoredTask> {
   if (services.length > 0) for (const id of new Set(services)) yield* store.tasksOfService(id).values();
   else if (nodes.length > 0) for (const id of new Set(nodes)) yield* store.tasksOnNode(id).values();
@@ -57,14 +57,17 @@ function fits(store: Store, filters: FilterArgs, task: StoredTask): boolean {
   );
 }
 
-/** Network attachments are hidden unless they are asked for (API-23). */
+/** Applies the `runtime` filter. Network attachments are hidden unless they are requested (API-23). */
 function runtimeFits(filters: FilterArgs, task: StoredTask): boolean {
   const runtime = task.Spec.NetworkAttachmentSpec ? 'attachment' : task.Spec.PluginSpec ? 'plugin' : 'container';
   const wanted = filters.get('runtime');
   return wanted && wanted.length > 0 ? wanted.includes(runtime) : runtime === 'container';
 }
 
-/** Tasks that the service's spec would not replace (ORCH-80): after scaling, those of before are among them (API-111). */
+/**
+ * Applies the `_up-to-date` filter: tasks that the current spec wouldn't replace (ORCH-80), including tasks from before
+ * a scaling (API-111).
+ */
 function upToDateFits(store: Store, filters: FilterArgs, task: StoredTask): boolean {
   const wanted = filters.get('_up-to-date');
   if (!wanted?.some((value) => isTrue(value))) return true;

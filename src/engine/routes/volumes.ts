@@ -17,7 +17,7 @@ interface CreateBody {
   readonly Labels?: Readonly<Record<string, string>> | null;
 }
 
-/** The list's own words stand before what is wrong with the filters. */
+/** Parses the filters, and prefixes errors as Docker's volume list does. */
 function volumeFilters(query: URLSearchParams, profile: Profile): FilterArgs {
   try {
     return parseFilters(query, profile);
@@ -47,12 +47,12 @@ function prune({ engine: { daemon }, query, apiVersion }: ContainerContext): Eng
   const { apiVersion: newest, oldWords } = daemon.profile;
   const knowsAll = atLeast(parseVersion(newest), 42);
   acceptOnly(filters, knowsAll ? listFilters['unused volumes'] : ['label', 'label!'], oldWords);
-  // From 1.42 only anonymous ones, unless all are asked for (TALK-20).
+  // Since API 1.42 only anonymous volumes are pruned, unless `all` is set (TALK-20).
   const named = !atLeast(apiVersion, 42) || isAllWanted(filters);
   const deleted: string[] = [];
   let space = 0;
   for (const volume of daemon.volumes.list()) {
-    // What was made with options stays: its data may be elsewhere.
+    // Volumes with driver options are kept, since their data may be elsewhere.
     if (volume.users.size > 0 || Object.keys(volume.options ?? {}).length > 0) continue;
     if (!named && volume.labels[anonymousLabel] === undefined) continue;
     if (!matchLabels(filters, 'label', volume.labels)) continue;

@@ -21,10 +21,10 @@ const twoManagers = [
   '         Swarm for fault-tolerance.',
 ].join('\n');
 
-/** The swarm's part of `GET /info` (API-80, CTRL-7). */
+/** Builds the swarm section of `GET /info` (API-80, CTRL-7). */
 function swarmInfo(engine: NodeEngine): SwarmInfo {
   const { membership } = engine;
-  // A sealed manager does not know who it is, nor does a node whose certificate ended.
+  // A locked manager doesn't know its node ID, and neither does a node whose certificate has expired.
   const sealed = engine.locked || engine.expired;
   const managers = membership && !sealed ? membership.swarm.remoteManagers() : null;
   const common = {
@@ -60,13 +60,13 @@ function containerCounts(daemon: Daemon) {
   return counts;
 }
 
-/** Where an engine of an era before swarm mode keeps what hosts share (TALK-4). */
+/** Returns the key-value store settings of an engine from before swarm mode (TALK-4). */
 function clusterStore({ cluster, address }: NodeEngine): { ClusterStore?: string; ClusterAdvertise?: string } {
   const { old } = cluster.fabric;
   return old ? { ClusterStore: old.store.url, ClusterAdvertise: `${address}:2376` } : {};
 }
 
-/** Where images and containers are kept. */
+/** Returns the storage driver fields of `GET /info`. */
 function storageDriver({ containerdStore, oldInfo: old }: Profile) {
   if (containerdStore) return { Driver: 'overlayfs', DriverStatus: [['driver-type', 'io.containerd.snapshotter.v1']] };
   return {
@@ -81,7 +81,7 @@ function storageDriver({ containerdStore, oldInfo: old }: Profile) {
   };
 }
 
-/** Fields that came or went with versions of the API; the older engine has those of its own time. */
+/** Returns the fields of `GET /info` that depend on the API version. The older engine always has its own fixed set. */
 function byVersion({ profile }: NodeEngine, version: ApiVersion) {
   const { oldInfo: old, leanAnswers: lean, host } = profile;
   const since = (text: string, fields: object) => (!old && atLeast(version, text) ? fields : {});
@@ -109,14 +109,14 @@ function byVersion({ profile }: NodeEngine, version: ApiVersion) {
   };
 }
 
-/** Clients before 1.25 know the names of security options alone. */
+/** Returns the security options. Clients before API 1.25 get only their names. */
 function security({ host: { securityOptions: options }, oldInfo }: Profile, version: ApiVersion) {
   if (atLeast(version, '1.25')) return { SecurityOptions: options };
   const names = options.map((option) => /(?:^|,)name=([^,]*)/.exec(option)?.[1] ?? option);
   return { SecurityOptions: names, ...(oldInfo && { ExecutionDriver: '<not supported>' }) };
 }
 
-/** `GET /info` (API-80). */
+/** Builds the response of `GET /info` (API-80). */
 export function systemInfo(engine: NodeEngine, version: ApiVersion): SystemInfo {
   const { profile, cluster, daemon, machine } = engine;
   const { oldInfo: old, leanAnswers: lean, build, host } = profile;

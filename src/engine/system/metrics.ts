@@ -11,7 +11,7 @@ interface Metric {
   readonly values: readonly Value[];
 }
 
-/** How many things are in each state, also the states that none is in. */
+/** Counts the objects in each state, including states with a count of zero. */
 function byState(label: string, states: readonly string[], all: Iterable<string>): Value[] {
   const counts = new Map(states.map((state) => [state, 0]));
   for (const state of all) counts.set(state, (counts.get(state) ?? 0) + 1);
@@ -62,7 +62,7 @@ function ofEngine(engine: NodeEngine): Metric[] {
   ];
 }
 
-/** Only the leader counts what the swarm has; others show zeros. */
+/** Returns the swarm's metrics. Only the leader counts objects; other nodes report zeros. */
 function ofSwarm({ membership, managedSwarm, isManager }: NodeEngine): Metric[] {
   const isLeader = membership !== undefined && managedSwarm?.raft.leader === membership.nodeID;
   const store = isLeader ? managedSwarm?.store : undefined;
@@ -105,11 +105,11 @@ function ofSwarm({ membership, managedSwarm, isManager }: NodeEngine): Metric[] 
   ];
 }
 
-/** Numbers as Go prints them: with an exponent from a million on. */
+/** Formats a number as Go does: with an exponent from one million up. */
 const numberText = (value: number): string =>
   value < 1e6 ? String(value) : value.toExponential().replace(/e\+(\d)$/, 'e+0$1');
 
-/** A page of the engine's metrics, for Prometheus. */
+/** Renders the engine's metrics in Prometheus's text format. */
 export function engineMetrics(engine: NodeEngine): string {
   return [...ofEngine(engine), ...ofSwarm(engine)]
     .filter(({ values }) => values.length > 0)

@@ -4,7 +4,7 @@ const words = (text: string): readonly string[] => text.split(' ');
 
 const filterFlags = words('TSYNC SPEC_ALLOW LOG').map((name) => `SECCOMP_FILTER_FLAG_${name}`);
 
-/** What runc can do, as it says itself: `/info` has it as a text for each runtime. */
+/** Returns runc's feature list as JSON text, which `/info` shows for each runtime. */
 export function runtimeFeatures({ build, host }: Profile): string {
   const [version, commit] = build.runc;
   return JSON.stringify({

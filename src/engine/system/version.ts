@@ -1,9 +1,9 @@
 import type { Architecture, Profile, SystemVersion } from '../../api';
 
-/** What simulated machines show when the configuration says nothing. */
+/** The kernel version of simulated machines, unless the configuration sets another. */
 export const defaultKernel = '6.1.0-40-amd64';
 
-/** `GET /version` (API-81). */
+/** Builds the response of `GET /version` (API-81). */
 export function systemVersion(
   profile: Profile,
   kernelVersion = defaultKernel,
