@@ -8,7 +8,7 @@ type Given = LabFiles[string];
 
 const folderPrint = 'folder';
 
-/** A short text that differs for each version of a file. That of a plain file begins with its length. */
+/** Returns a fingerprint of a file's version. The fingerprint of a regular file starts with its length. */
 export function printOf(file: Given): string | undefined {
   if (file === null) return undefined;
   if (isLink(file)) return `link ${file.link}`;
@@ -20,7 +20,10 @@ export function printOf(file: Given): string | undefined {
 
 const withoutMode = (print: string | undefined): string | undefined => print?.replace(/ program$/, '');
 
-/** Whether the version at a path has a print, whatever its mode. Without a print, whether nothing is there. */
+/**
+ * Returns true if the file at a path has this fingerprint, ignoring its mode. Without a fingerprint, returns true if
+ * the path is missing.
+ */
 export function hasPrint(files: Files, path: string, print: string | undefined): boolean {
   if (print === undefined) return files.stat(path, true) === undefined;
   if (print === folderPrint) return files.isFolder(path);
@@ -28,7 +31,10 @@ export function hasPrint(files: Files, path: string, print: string | undefined):
   return files.stat(path)?.kind === 'file' && printOf(files.read(path) ?? '') === withoutMode(print);
 }
 
-/** The versions of the user's files that a machine has got for its mounts. Containers may have changed its copies since. */
+/**
+ * Tracks which versions of the user's files a machine has received for its mounts. Containers may have changed those
+ * copies since.
+ */
 export class Copies {
   #prints = new Map<string, string>();
 
@@ -50,17 +56,20 @@ export class Copies {
     return this.#prints.get(path);
   }
 
-  /** Whether the machine has its own version at a path. A folder of the user's never counts: it may have new files by now. */
+  /**
+   * Returns true if the machine has changed its copy of a path. A user's folder never counts, since it may have new
+   * files by now.
+   */
   isChanged(path: string): boolean {
     return this.get(path) !== folderPrint && !hasPrint(this.files, path, this.get(path));
   }
 
-  /** The prints at and below a path. */
+  /** Returns the fingerprints at and below a path. */
   at(path: string): LabPrints {
     return Object.fromEntries([...this.#prints].filter(([one]) => isAtOrBelow(one, path)));
   }
 
-  /** Notes the version that the machine has got; null forgets all at and below the path. */
+  /** Records the version that the machine has received. Null forgets everything at and below the path. */
   note(path: string, file: Given): void {
     const print = printOf(file);
     if (print !== undefined) this.#prints.set(path, print);
@@ -68,11 +77,14 @@ export class Copies {
     else for (const one of Object.keys(this.at(path))) this.#prints.delete(one);
   }
 
-  /** Whether a file can replace what is at a path without a loss: that is the last copy, an empty folder of the user's, or nothing yet. */
+  /**
+   * Returns true if a path can be overwritten without loss: it holds the last copy, an empty folder of the user's, or
+   * nothing yet.
+   */
   isUntouched(path: string): boolean {
     const [link, kind] = [this.files.readLink(path), this.files.stat(path, true)?.kind];
     const folder = path.slice(0, path.lastIndexOf('/'));
-    // A container's file or link may be in the place of the user's folder.
+    // A container may have replaced the user's folder with a file or link.
     const isInCopy = this.#prints.get(folder) === folderPrint && this.files.stat(folder, true)?.kind === 'folder';
     if (!this.has(path) && !isInCopy) return false;
     if (kind === 'folder' && this.files.list(path).length > 0) return false;
@@ -80,7 +92,10 @@ export class Copies {
     return printOf(found ?? null) === withoutMode(this.#prints.get(path));
   }
 
-  /** The same file for this machine. Another client may have brought some of its new lines, or others in their place. */
+  /**
+   * Adapts a file that has grown to this machine's copy. Another client may already have sent some of its new lines, or
+   * different ones.
+   */
   fitted(path: string, file: Given): Given {
     const print = withoutMode(this.#prints.get(path));
     if (!isGrown(file) || print === undefined) return file;

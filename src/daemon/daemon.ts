@@ -36,7 +36,7 @@ import { Wire } from './wire';
 
 /** The managers' side of `docker run --network <attachable overlay>` (ALLOC-45). */
 export interface NetworkAttacher {
-  /** Makes a network attachment task on this node; throws the managers' refusal. */
+  /** Creates a network attachment task on this node. Throws the managers' error. */
   attach(request: { readonly target: string; readonly containerID: string; readonly addresses: readonly string[] }): {
     readonly taskID: string;
     readonly networkID: string;
@@ -50,41 +50,41 @@ export interface DaemonOptions {
   readonly profile: Profile;
   readonly hostname: string;
   readonly address: string;
-  /** See `LabAddNode`. */
+  /** True if the machine has NAT; see `LabAddNode`. */
   readonly hasNat?: boolean;
-  /** `amd64` when absent. */
+  /** The machine's architecture. The default is `amd64`. */
   readonly architecture?: Architecture;
   readonly cpus: number;
-  /** Bytes. */
+  /** The machine's memory in bytes. */
   readonly memory: number;
-  /** Labels of the engine. */
+  /** The engine's labels. */
   readonly labels?: Labels;
   readonly genericResources?: readonly GenericResource[];
-  /** Drivers of cluster volumes. */
+  /** The CSI drivers for cluster volumes. */
   readonly csiPlugins?: readonly string[];
-  /** Volume and log drivers besides the engine's own. */
+  /** Volume and log drivers in addition to the built-in ones. */
   readonly plugins?: readonly EnginePlugin[];
   readonly networks: NetworkController;
-  /** Shared by all nodes; one of its own when absent. */
+  /** The registry that all nodes share. By default the daemon creates its own. */
   readonly registry?: Registry;
-  /** Shared by all nodes; one of its own when absent. */
+  /** The link between all nodes. By default the daemon creates its own. */
   readonly wire?: Wire;
   /** Images that are on the node from the start. */
   readonly preload?: readonly string[];
   /** Folders and files that exist on the machine besides the usual ones. */
   readonly hostPaths?: readonly string[];
-  /** Hears that something on the machine is about to change by itself. */
+  /** Called before anything on the machine changes without a request. */
   readonly changing?: () => void;
-  /** Hears that the machine has another host name, or other further addresses. */
+  /** Called when the machine's host name or additional addresses change. */
   readonly renamed?: (hostname: string, moreAddresses: readonly string[]) => void;
 }
 
-/** An engine as it is stored, without its images, volumes, networks, containers and tasks. */
+/** The stored state of an engine, without its images, volumes, networks, containers and tasks. */
 export interface StoredDaemon extends Counters {
   readonly hostFiles: StoredDisk;
-  /** IDs of containers whose health probes are made to fail. */
+  /** The IDs of containers whose health checks are forced to fail. */
   readonly unhealthy: readonly string[];
-  /** Attachments of plain containers to networks of the swarm, by container ID. */
+  /** The attachments of standalone containers to swarm networks, by container ID. */
   readonly attached: Readonly<Record<string, readonly Attachment[]>>;
   readonly events: readonly Recorded[];
   readonly agent?: StoredAgent;
@@ -114,9 +114,9 @@ export class Daemon implements WireNode {
   readonly wire: Wire;
   readonly disk: HostDisk;
   readonly stdin = new StdinHub();
-  /** Containers whose health probes are made to fail. */
+  /** The IDs of containers whose health checks are forced to fail. */
   readonly unhealthy = new Set<string>();
-  /** Pulling, making, starting and stopping takes this many times as long, and so does the start of commands inside. */
+  /** The factor by which this machine is slower to pull, create, start, stop and exec. */
   slowness = 1;
   /** Set by the cluster while the node is in a swarm. */
   attacher: NetworkAttacher | undefined;
@@ -131,7 +131,7 @@ export class Daemon implements WireNode {
   #description: NodeDescription | undefined;
   #servers: MachinePorts | undefined;
   #powered = true;
-  /** Counts power cuts: timers of before do nothing. */
+  /** Counts power cuts, so that timers from before the last cut do nothing. */
   #epoch = 0;
 
   constructor(options: DaemonOptions) {
@@ -249,18 +249,18 @@ export class Daemon implements WireNode {
     for (const name of options.preload ?? []) this.images.preload(name);
   }
 
-  /** The machine's present name; `hostname` is the name that the simulation knows it by. */
+  /** The machine's current name. `hostname` is its fixed name in the simulation. */
   get machineName(): string {
     return this.disk.hostname ?? this.hostname;
   }
 
-  /** The machine's labels and those that its files name. */
+  /** The engine's labels, including those in its settings files. */
   get #allLabels(): Labels {
     const named = engineSettings(this.disk.files).labels.map((label) => label.split(/=(.*)/s).slice(0, 2));
     return { ...this.labels, ...Object.fromEntries(named) };
   }
 
-  /** What the engine says of itself to the managers (SCHED-61, SCHED-62). */
+  /** Returns the node description that the engine sends to the managers (SCHED-61, SCHED-62). */
   describe(): NodeDescription {
     this.#description ??= describeNode({
       profile: this.profile,
@@ -276,7 +276,7 @@ export class Daemon implements WireNode {
     return this.#description;
   }
 
-  /** Plugins bring drivers of volumes and logs. */
+  /** Rebuilds the sets of volume and log drivers from the plugins. */
   #findDrivers(): void {
     this.#description = undefined;
     const all = [...this.#ownPlugins, ...this.plugins.drivers];
@@ -287,7 +287,7 @@ export class Daemon implements WireNode {
       drivers.clear();
       for (const { Type, Name } of all) {
         if (Type !== kind) continue;
-        // A name without a tag means the one with `latest`.
+        // A plugin name without a tag means `latest`.
         const plain = Name.replace(/:latest$/, '');
         for (const name of [Name, plain, ...(plain.includes(':') ? [] : [`${plain}:latest`])]) drivers.add(name);
       }
@@ -307,7 +307,9 @@ export class Daemon implements WireNode {
     };
   }
 
-  /** Takes over what was stored, before images, volumes, networks, containers and tasks come. */
+  /**
+   * Restores the engine's stored state. Call this before restoring its images, volumes, networks, containers and tasks.
+   */
   restore(stored: StoredDaemon, powered: boolean): void {
     this.#powered = powered;
     this.containers.powered = powered;
@@ -327,12 +329,12 @@ export class Daemon implements WireNode {
     return this.#powered;
   }
 
-  /** As `after`, for what the machine has to do in the meantime: a slow machine takes longer. */
+  /** Schedules work, which takes longer on a slow machine. */
   work(delay: Micros, run: () => void): { cancel(): void } {
     return this.after(Math.round(delay * this.slowness), run);
   }
 
-  /** A timer of this machine: a power cut takes it away. */
+  /** Sets a timer that a power cut cancels. */
   after(delay: Micros, run: () => void): { cancel(): void } {
     const epoch = this.#epoch;
     return this.sim.after(delay, () => {
@@ -342,7 +344,7 @@ export class Daemon implements WireNode {
     });
   }
 
-  /** The plug is pulled: everything stops, nobody is told. With `engineOnly` the containers were asked to stop. */
+  /** Cuts the power: everything stops without notice. With `engineOnly`, the containers first get their stop signal. */
   powerOff(engineOnly = false, isOrderly = false): void {
     if (!this.#powered) return;
     this.#powered = false;
@@ -352,12 +354,15 @@ export class Daemon implements WireNode {
     this.agent.powerCut();
   }
 
-  /** The machine starts again: what ran has died with 255 or as it was asked to, and the agent looks for its managers. */
+  /**
+   * Boots the machine. Containers that were running have exited, with 255 or their stop code, and the agent registers
+   * again.
+   */
   powerOn(): void {
     if (this.#powered) return;
     this.#powered = true;
     this.#description = undefined;
-    // An engine keeps its events in memory.
+    // An engine keeps its events only in memory, so a restart clears them.
     this.events.restore([]);
     this.networks.configure(bridgeSettings(this.disk.files));
     this.containers.powerBack();
@@ -368,7 +373,7 @@ export class Daemon implements WireNode {
     this.agent.join(options);
   }
 
-  /** Plain containers go on running, without the swarm's networks. */
+  /** Leaves the swarm. Standalone containers keep running, without the swarm's networks. */
   leaveSwarm(): void {
     for (const container of this.containers.list()) {
       for (const { networkID } of this.attachments.attached.get(container.id) ?? []) {
@@ -384,9 +389,8 @@ export class Daemon implements WireNode {
   }
 
   /**
-   * Lines of a container's log, oldest first, and with `follow` those to come; for `docker logs` here and for
-   * `docker service logs` of a manager, which puts the nodes' lines together (API-32). The result ends the following.
-   * `ended` comes when the container has stopped and no more lines will come.
+   * Returns a container's log lines, oldest first, for `docker logs` and `docker service logs` (API-32). With `follow`,
+   * it streams new lines until `stop` is called, and calls `ended` once the container has stopped.
    */
   containerLogs(
     reference: string,
@@ -395,7 +399,7 @@ export class Daemon implements WireNode {
   ): { readonly container: Container; readonly lines: readonly LogLine[]; readonly stop: () => void } {
     const container = this.containers.get(reference);
     let lines = readLog(container, query);
-    // A line gets into the log with its end, or with the end of the container. The tail doesn't count it until then.
+    // A partial line isn't logged until it ends or the container exits, and doesn't count for the tail until then.
     if (!follow && container.isUp && lines.at(-1)?.partial) {
       if (query.tail !== undefined) lines = readLog(container, { ...query, tail: query.tail + 1 });
       lines.pop();
@@ -424,7 +428,7 @@ export class Daemon implements WireNode {
     return { container, lines, stop };
   }
 
-  /** Makes a container's health probes fail, or lets them be again. */
+  /** Forces a container's health checks to fail, or stops doing so. */
   setUnhealthy(reference: string, on: boolean): void {
     const container = this.containers.get(reference);
     if (on) this.unhealthy.add(container.id);
@@ -432,7 +436,7 @@ export class Daemon implements WireNode {
     container.health?.wake();
   }
 
-  /** Lets a container's process end as if it had crashed. */
+  /** Ends a container's process as if it had crashed. */
   crash(reference: string, exitCode: number): void {
     this.containers.crash(this.containers.get(reference), exitCode);
   }
@@ -454,7 +458,7 @@ export class Daemon implements WireNode {
     return this.#powered ? this.networks.balancerOn(networkID) : undefined;
   }
 
-  /** What is behind a published port; without `container` when packets get lost on the way (DISC-71). */
+  /** Returns the target of a published port. `container` is undefined if packets are lost on the way (DISC-71). */
   published(protocol: 'tcp' | 'udp', port: number, stays?: Stay) {
     if (!this.#powered) return undefined;
     const own = this.containers.ports.find(protocol, port);
@@ -471,7 +475,7 @@ export class Daemon implements WireNode {
       return near && { container: near, port, hops: [`${this.hostname}:${port}`] };
     }
     const ingress = this.networks.list().findLast((network) => network.ingress);
-    // Other swarms have the same addresses.
+    // The lookup is limited to this ingress network, since other swarms use the same addresses.
     const container =
       route.reached && ingress ? this.wire.find([ingress.id], route.containerAddress, this.hostname) : undefined;
     const balancer = ingress && this.networks.endpoints(ingress.id)[`${ingress.name}-sbox`]?.IPv4Address;

@@ -6,31 +6,31 @@ import type { LogConfig } from './containers/check-log-config';
 
 /** Settings that an engine reads from its machine's files. */
 export interface EngineSettings {
-  /** Registries that it may ask without TLS, besides its own machine's. */
+  /** Registries that the engine may use without TLS, in addition to those on its own machine. */
   readonly insecureRegistries: readonly string[];
   readonly mirrors: readonly string[];
-  /** `NAME=VALUE` each. */
+  /** The engine's labels, as `NAME=VALUE`. */
   readonly labels: readonly string[];
   readonly isExperimental?: true;
-  /** The port where it shows its metrics. */
+  /** The port on which the engine serves its metrics. */
   readonly metricsPort?: number;
-  /** The TCP port where it takes requests without TLS, and whether only its own machine may send them. */
+  /** The TCP port on which the engine serves its API without TLS, and whether it accepts only local clients. */
   readonly api?: { readonly port: number; readonly isLocal: boolean };
 }
 
 export const settingsFile = '/etc/docker/daemon.json';
 const unit = 'systemd/system/docker.service';
 
-/** The engine's service as systemd knows it. Scripts add flags of dockerd to the line that starts it. */
+/** The paths of the engine's systemd unit. Scripts add dockerd flags to its start line. */
 export const serviceFiles: readonly string[] = [`/usr/lib/${unit}`, `/lib/${unit}`];
 
-/** The same with the file in which a user replaces the service. */
+/** The paths of the engine's systemd unit, including a user's replacement in /etc. */
 export const unitFiles: readonly string[] = [...serviceFiles, `/etc/${unit}`];
 
 const dropInFolder = `/etc/${unit}.d`;
 const flagFiles = [...unitFiles, '/etc/default/docker', '/etc/conf.d/docker', '/var/lib/boot2docker/profile'];
 
-/** Files that a user has added to the service. */
+/** Returns the drop-in files that a user has added to the engine's systemd unit. */
 export function dropIns(files: Pick<FileSystem, 'isFolder' | 'list'>): string[] {
   return files.isFolder(dropInFolder) ? files.list(dropInFolder).map((name) => `${dropInFolder}/${name}`) : [];
 }
@@ -70,12 +70,12 @@ function readJson(text: string | undefined): Readonly<Record<string, unknown>> {
 
 type ServiceFiles = Pick<FileSystem, 'read' | 'isWritten' | 'isFolder' | 'list'>;
 
-/** The texts of the files in which a user has given the engine flags. */
+/** Returns the joined text of the files in which a user has set dockerd flags. */
 function flagsOf(files: ServiceFiles): string {
   return (
     flagFiles
       .concat(dropIns(files))
-      // The files that a machine comes with have none of these flags.
+      // A machine's original files have no relevant flags.
       .filter((path) => files.isWritten(path))
       .map((path) => (files.read(path) ?? '').replace(/^\s*#.*$/gm, ''))
       .join('\n')
@@ -85,7 +85,7 @@ function flagsOf(files: ServiceFiles): string {
 const valuesOf = (flags: string, flag: string): string[] =>
   [...flags.matchAll(new RegExp(`--${flag}[= ]\\s*["']?([^\\s"'\\\\]+)`, 'g'))].map(([, one = '']) => one);
 
-/** Settings in `/etc/docker/daemon.json`, and flags of the engine's service. */
+/** Reads an engine's settings from `/etc/docker/daemon.json` and the flags of its service. */
 export function engineSettings(files: FileSystem): EngineSettings {
   const json = readJson(files.read(settingsFile));
   const flags = flagsOf(files);
@@ -110,28 +110,28 @@ export function engineSettings(files: FileSystem): EngineSettings {
   };
 }
 
-/** Whether the settings name a folder or a disk for the engine's data. */
+/** Returns true if the settings name a folder or disk for the engine's data. */
 export const hasDataRoot = (files: ServiceFiles): boolean =>
   /data-root|(?:"|--)graph\b|["\s]-g[ =]/.test(`${files.read(settingsFile)} ${flagsOf(files)}`) ||
   /\s\/var\/lib\/docker\/?\s/.test(files.read('/etc/fstab') ?? '');
 
-/** The file has the settings with which a shell last started the engine. */
+/** The file that holds the settings with which a shell last started the engine. */
 export const startedWith = '/run/docker/daemon.json';
 
-/** Whether the engine has started with `live-restore`, and its settings still have it. */
+/** Returns true if the engine was started with `live-restore` and its settings still enable it. */
 export const hasLiveRestore = (files: Pick<FileSystem, 'read'>): boolean =>
   [startedWith, settingsFile].every((path) => readJson(files.read(path))['live-restore'] === true);
 
 export const liveRestoreRefusal = '--live-restore daemon configuration is incompatible with swarm mode';
 
-/** A list in `/etc/docker/daemon.json`; empty where the file has none under that key. */
+/** Returns a list from `/etc/docker/daemon.json`, or an empty list if the key has none. */
 function listIn(files: Pick<FileSystem, 'read'> | undefined, key: string): readonly unknown[] {
   const text = files?.read(settingsFile);
   const listed = text === undefined ? undefined : readJson(text)[key];
   return Array.isArray(listed) ? listed : [];
 }
 
-/** The resources that the engine offers to tasks: `node-generic-resources` of `/etc/docker/daemon.json`. */
+/** Returns the resources that the engine offers to tasks: `node-generic-resources` in `/etc/docker/daemon.json`. */
 export function genericResourcesOf(files: Pick<FileSystem, 'read'>): readonly GenericResource[] {
   return listIn(files, 'node-generic-resources').flatMap((one): GenericResource[] => {
     const [, Kind, Value] = /^([^=]+)=(.+)$/.exec(String(one)) ?? [];
@@ -144,7 +144,7 @@ export function genericResourcesOf(files: Pick<FileSystem, 'read'>): readonly Ge
   });
 }
 
-/** `bip`, `mtu` and `default-address-pools` of `/etc/docker/daemon.json`, as far as they are valid for IPv4. */
+/** Returns `bip`, `mtu` and `default-address-pools` from `/etc/docker/daemon.json`, if they are valid for IPv4. */
 export function bridgeSettings(files: Pick<FileSystem, 'read'>): BridgeSettings {
   const { bip, mtu } = readJson(files.read(settingsFile));
   const pools = listIn(files, 'default-address-pools').flatMap((one) => {
@@ -160,12 +160,15 @@ export function bridgeSettings(files: Pick<FileSystem, 'read'>): BridgeSettings 
   };
 }
 
-/** The name servers that containers get without their own: `dns` of `/etc/docker/daemon.json`. */
+/** Returns the default name servers of containers: `dns` in `/etc/docker/daemon.json`. */
 export function usualDns(files: Pick<FileSystem, 'read'> | undefined): readonly string[] {
   return listIn(files, 'dns').filter((one): one is string => typeof one === 'string' && /^\d+(?:\.\d+){3}$/.test(one));
 }
 
-/** The log driver that containers get without one of their own, and its options: `log-driver` and `log-opts` of `/etc/docker/daemon.json`, or its flags. */
+/**
+ * Returns the default logging driver and its options: `log-driver` and `log-opts` in `/etc/docker/daemon.json`, or the
+ * same flags.
+ */
 export function usualLogging(files: ServiceFiles): Required<LogConfig> {
   const text = files.read(settingsFile);
   const flags = flagsOf(files);
@@ -180,7 +183,7 @@ export function usualLogging(files: ServiceFiles): Required<LogConfig> {
   };
 }
 
-/** How a container's output is kept, with what the engine's settings add to it. */
+/** Merges a container's logging configuration with the engine's defaults. */
 export function loggingOf(given: LogConfig | undefined, files: ServiceFiles): LogConfig | undefined {
   if (files.read(settingsFile) === undefined && flagsOf(files) === '') return given;
   const usual = usualLogging(files);

@@ -2,7 +2,7 @@ import type { Profile } from '../api';
 import { DaemonError, messageOf } from '../api/errors';
 import { NetworkError } from '../network/libnetwork';
 
-/** Any error as one of the engine. */
+/** Converts any thrown value to a DaemonError. */
 export function asDaemonError(thrown: unknown): DaemonError {
   if (thrown instanceof DaemonError) return thrown;
   if (thrown instanceof NetworkError) {
@@ -12,7 +12,9 @@ export function asDaemonError(thrown: unknown): DaemonError {
   return new DaemonError('system', messageOf(thrown));
 }
 
-/** The error of a broken archive. The older engine unpacks in a program of its own, and tells how that ended. */
+/**
+ * Returns the error for a broken archive. The older engine unpacks in a separate process and reports its exit status.
+ */
 export function unpackError(error: unknown, { oldWords }: Pick<Profile, 'oldWords'>): DaemonError {
   return new DaemonError(
     'system',

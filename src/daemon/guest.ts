@@ -9,26 +9,26 @@ import type { Container, StartedServer } from './containers/container';
 import type { Neighbours } from './containers/neighbours';
 import type { Behaviour, ImageDefinition } from './images/definition';
 
-/** One imitated product. The daemon asks all guests, so each answers only for its own commands and texts. */
+/** One imitated product. The daemon consults all guests, so each must answer only for its own commands and texts. */
 export interface Guest extends GuestPrograms {
-  /** Its servers, by the names that descriptions of images give as `site` or `server`. */
+  /** The product's servers, by the names that image descriptions use as `site` or `server`. */
   readonly servers?: Readonly<Record<string, GuestServer>>;
-  /** Words with which its programs only check their files or show their version, by the programs' names. */
+  /** For each program, the arguments with which it only checks its files or prints its version. */
   readonly shortFlags?: Readonly<Record<string, RegExp>>;
-  /** The program for a command line that ends soon, as one with such a word does. */
+  /** Returns the program for a short-lived command line, such as one that matches `shortFlags`. */
   shortCommand?(command: Command): Program | undefined;
-  /** The program for any other command line. */
+  /** Returns the program for a command line that isn't short-lived. */
   command?(command: Command): Program | undefined;
-  /** Whether a container with this command runs a program, and not its image's server. */
+  /** Returns true if a container with this command runs a program instead of its image's server. */
   isProgram?(argv: readonly string[], image: ImageDefinition): boolean;
-  /** Whether a server with this command line goes into the background by itself. */
+  /** Returns true if a server with this command line goes into the background by itself. */
   daemonizes?(argv: readonly string[], process: Process): boolean;
   titles?(program: string, argv: readonly string[], container: Container): Titles | undefined;
-  /** Completes a text of an image's log or pages; undefined for texts of other products. */
+  /** Fills in the placeholders of an image's log or page. Returns undefined for other products' texts. */
   fill?(text: string, container: Container, process: Process): string | undefined;
-  /** Whether a start leaves out the `writes` of the container's image. */
+  /** Returns true if a starting container skips the files in its image's `writes`. */
   skipsWrites?(container: Container): boolean;
-  /** Makes the servers that packages install on a machine. `http` asks from that machine. */
+  /** Creates the servers that packages install on a machine. `http` sends requests from that machine. */
   onMachine?(
     sim: Simulation,
     disk: Files,
@@ -40,48 +40,51 @@ export interface Guest extends GuestPrograms {
 
 /** A kind of server. A start calls `prepare`, `check`, `begin`, `lock` and `initialize`, in this order. */
 export interface GuestServer {
-  /** Images that run it although their descriptions don't name it. */
+  /** Images that run this server although their descriptions don't name it. */
   readonly images?: readonly string[];
-  /** Makes the server; undefined while its settings can't be read. A `site` is made with the first request. */
+  /**
+   * Creates the server, or returns undefined while its settings can't be read. A `site` is created on the first
+   * request.
+   */
   open(host: GuestHost, state?: unknown): Server | undefined;
-  /** Whether it has work without requests, and so is made at the start. */
+  /** Returns true if the server has background work, and so must be created at the start. */
   works?(process: Process): boolean;
-  /** Runs the image's entry script. A status other than 0 ends the container. */
+  /** Runs the image's entrypoint script. A non-zero status ends the container. */
   prepare?(host: GuestHost): Run;
-  /** Whether an earlier start has left its data. */
+  /** Returns true if an earlier start has left the server's data. */
   hasData?(process: Process): boolean;
   check?(host: GuestHost, start: Start): FailedStart | undefined;
   begin?(host: GuestHost, start: Start): void;
   lock?(process: Process): Lock | undefined;
-  /** Makes its first data, and writes `firstLogs`. A status other than 0 ends the container. */
+  /** Creates the server's initial data and writes `firstLogs`. A non-zero status ends the container. */
   initialize?(host: GuestHost, start: Start): Run;
-  /** Whether it still lacks peers to be ready. */
+  /** Returns true if the server needs more peers before it is ready. */
   awaitsPeers?(host: GuestHost): boolean;
-  /** Adapts a part of its image's log to its settings. */
+  /** Adapts a part of the image's log to the server's settings. */
   log?(usual: string, host: GuestHost, part: LogPart): string;
-  /** The signals on which it reads its files again. `read` does that, and gives their mistake. */
+  /** The signals on which the server reloads its configuration. `read` reloads it and returns any error. */
   readonly reload?: { readonly signals: readonly number[]; read(host: GuestHost): string | undefined };
-  /** Runs before an exec, which may change its files. */
+  /** Called before an exec, which may change the server's files. */
   beforeExec?(host: GuestHost): void;
-  /** It ends, because it `isAsked` to or all of a sudden. */
+  /** Called when the server ends: gracefully if `isAsked`, otherwise abruptly. */
   end?(host: GuestHost, isAsked: boolean): void;
-  /** Whether its command line closes a port to other containers. */
+  /** Returns true if the server's command line closes a port to other containers. */
   isClosed?(argv: readonly string[], port: number): boolean;
-  /** Its last words when another server has its port. */
+  /** Returns the error that the server logs when its port is taken. */
   portTaken?(port: number): string;
-  /** The settings in its files, as `name=value`. */
+  /** Returns the settings in the server's files, as `name=value`. */
   settings?(process: Pick<Process, 'argv' | 'env' | 'fs' | 'machine'>): readonly string[];
-  /** Whether it starts without the variables that its image requires. */
+  /** Returns true if the server can start without the variables that its image requires. */
   needsNoLogin?(process: Process): boolean;
-  /** Optional variables whose `_FILE` form its entry script reads. */
+  /** Optional variables whose `_FILE` form the entrypoint script reads. */
   readonly fileVariables?: RegExp;
-  /** A shell can start several of them in one container. */
+  /** True if a shell can start several of these servers in one container. */
   readonly runsSideBySide?: boolean;
-  /** It writes the files that the real one writes, and none of the simulation's own kind. */
+  /** True if the server writes the same files as the real one, and none specific to the simulation. */
   readonly writesRealFiles?: boolean;
 }
 
-/** The place where a server runs. `started` is given where a shell has started it. */
+/** The container and process in which a guest's server runs. `started` is set if a shell started the server. */
 export class GuestHost {
   constructor(
     readonly container: Container,
@@ -89,7 +92,7 @@ export class GuestHost {
     readonly started?: StartedServer,
   ) {}
 
-  /** The command line that the shell gave it. */
+  /** The command line with which a shell started the server. */
   get argv(): readonly string[] | undefined {
     return this.started?.argv;
   }
@@ -102,7 +105,7 @@ export class GuestHost {
     return this.container.home!.neighbours;
   }
 
-  /** Lets a server that has read its files answer from now on. */
+  /** Installs a configured server, which answers requests from now on. */
   keep(server: Server | undefined): void {
     (this.started ?? this.container).site = server;
   }
@@ -110,92 +113,95 @@ export class GuestHost {
 
 /** A running server. It answers from its container's files and settings. */
 export interface Server {
-  /** It runs a user's program, whose answer to the next health check may be another. */
+  /** True if the server runs a user's program, whose answer to the next health check may differ. */
   readonly mayChange?: boolean;
-  /** Its program waits before it answers, so the client gets no answer if the container ends meanwhile. */
+  /** True if the server delays its answers, so a client gets none if the container exits meanwhile. */
   readonly waits?: boolean;
-  /** An image's description answers in its place if it has this page. */
+  /** A page path. If the image's description has this page, the description answers instead of the server. */
   readonly yieldsTo?: string;
-  /** The stored state of an image's `server`, as plain JSON. `open` gets it back. */
+  /** The state of an image's `server` for storage, as plain JSON. It is passed back to `open`. */
   readonly state?: unknown;
-  /** Data that clients gave it and no file has, for a stored swarm. `recall` takes it back, and any texts may come there. */
+  /**
+   * Returns clients' data that isn't in any file, for a stored swarm. `recall` restores it, and must tolerate arbitrary
+   * texts.
+   */
   memory?(): Memory;
   recall?(memory: Memory): void;
-  /** Whether it listens on a port; undefined where the image's description says it. */
+  /** Returns whether the server listens on a port, or undefined to let the image's description decide. */
   listens?(port: number, client?: string): boolean | undefined;
-  /** Seconds of silence after which it probes a connection, where it doesn't leave that to the kernel. */
+  /** The idle seconds after which the server sends a keepalive probe, unless it leaves that to the kernel. */
   readonly keepAlive?: number | undefined;
-  /** Whether it surely listens for IPv4 alone there. */
+  /** Returns true if the server certainly listens only for IPv4 on a port. */
   lacksIPv6?(port: number): boolean;
   answer(port: number, request: HttpRequest): HttpReply;
-  /** Answers a database's client; undefined for a protocol that it doesn't speak. */
+  /** Answers a database client. Returns undefined for an unsupported protocol. */
   query?(port: number, query: DatabaseQuery): HttpReply | undefined;
-  /** The request as the image's description knows it, where the server's pages are below a path. */
+  /** Strips the server's path prefix from a request, so that it matches the image's description. */
   withoutPrefix?(request: HttpRequest): HttpRequest;
-  /** Whether its settings put TLS on a port; undefined where they don't say it. */
+  /** Returns whether the server's settings enable TLS on a port, or undefined if they don't say. */
   speaksTls?(port: number): boolean | undefined;
-  /** The file with the certificates that it shows to a client who starts TLS. */
+  /** Returns the file with the certificates that the server presents in a TLS handshake. */
   certificateFile?(port: number, request: HttpRequest): string | undefined;
-  /** Those certificates, where they aren't in one file. */
+  /** Returns the certificates for a TLS handshake, if they aren't in a single file. */
   certificates?(port: number, request: HttpRequest): string;
-  /** The server that takes its place because its code has changed; undefined while it goes on. */
+  /** Returns the server that replaces this one after its code has changed, or undefined. */
   reloaded?(): Server | undefined;
-  /** Gives it a signal; false when it does nothing with that. */
+  /** Delivers a signal to the server. Returns false if the server doesn't handle it. */
   hears?(signal: number): boolean;
-  /** Does by itself, as long as the container runs, what its settings say. A program that ends gives its exit code. */
+  /** Runs the server's background work for as long as the container runs. Returns an exit code if the program ends. */
   work?(): Generator<Wait, number | undefined, void>;
 }
 
-/** What a server answers; `hops` tell where it sent the request on to, and what came back. */
+/** A server's response. `hops` record where it forwarded the request, and what came back. */
 export interface HttpReply {
   readonly status: number;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body: string;
-  /** As `HttpAnswer` has them. */
+  /** See `HttpAnswer.spellings`. */
   readonly spellings?: readonly string[] | undefined;
   readonly raw?: string;
   readonly tls?: TlsAnswer | undefined;
   readonly hops?: readonly string[];
-  /** The real server's answer isn't known. */
+  /** True if the real server's answer isn't known. */
   readonly isUnknown?: boolean;
 }
 
-/** Texts by their names. */
+/** A server's in-memory data, as pairs of name and text. */
 export type Memory = readonly (readonly [name: string, text: string])[];
 
-/** Whether a server speaks TLS on a port. Where its settings don't say it, the port's number does. */
+/** Returns true if a server uses TLS on a port. If its settings don't say, ports that end in 443 do. */
 export const hasTls = (site: Server | undefined, port: number): boolean =>
   site?.speaksTls?.(port) ?? port % 1_000 === 443;
 
 export interface MachinePorts {
-  /** Undefined where no server listens. */
+  /** Answers a request on a machine's port. Returns undefined if no server listens there. */
   answer(port: number, request: HttpRequest): HttpOutcome | undefined;
 }
 
-/** A command line that the userland has no program for. */
+/** A command line for which the simulated userland has no program. */
 export interface Command {
   readonly container: Container;
   readonly process: Process;
   readonly argv: readonly string[];
-  /** The name of its program, without a folder. */
+  /** The program's name, without its folder. */
   readonly name: string;
-  /** It runs below the container's first process, and not in an exec or a health check. */
+  /** True if the command runs under the container's main process, not in an exec or health check. */
   readonly first: boolean;
-  /** The notes of the health check that runs it. */
+  /** The notes of the health check that runs the command, if any. */
   readonly probe: { guessed: boolean; failed: boolean } | undefined;
-  /** Gives a signal to the container's first process. */
+  /** Sends a signal to the container's main process. */
   signalFirst(number: number): void;
 }
 
 export interface Start {
   readonly behaviour: Behaviour;
-  /** The server finds no data. */
+  /** True if the server finds no data from an earlier start. */
   readonly isNew: boolean;
-  /** The image's own entry script starts the image's own server. */
+  /** True if the image's own entrypoint script starts the image's own server. */
   readonly byEntryScript: boolean;
 }
 
-/** The last words of a server that can't start. It ends `after` 50 ms with the `code` 1, unless these are given. */
+/** The error output of a server that can't start. By default it exits after 50 ms with code 1. */
 export interface FailedStart {
   readonly said: string;
   readonly code?: number;
@@ -204,56 +210,56 @@ export interface FailedStart {
 
 export type LogPart = 'logs' | 'firstLogs' | 'readyLogs' | 'stopLogs';
 
-/** The lock that a server takes on its data, and what it does while another server has it. */
+/** The lock that a server takes on its data, and its behaviour while another server holds it. */
 export interface Lock {
   readonly folder: string;
-  /** It tries again each second, so many times. */
+  /** The number of attempts to take the lock, one per second. */
   readonly tries: number;
-  /** It writes this line at the first try, or with `repeats` at each. */
+  /** The line logged at the first failed attempt, or at each with `repeats`. */
   readonly waiting?: string;
   readonly repeats?: boolean;
   readonly last: readonly string[];
   readonly exitCode: number;
 }
 
-/** A server as `ps` shows it: its own title, and those of the processes that it starts. */
+/** The titles that `ps` shows for a server and its child processes. */
 export interface Titles {
   readonly own?: readonly string[];
   readonly children?: readonly string[];
-  /** Their user, where the server runs as root. */
+  /** The user of the child processes, if the server runs as root. */
   readonly user?: string;
 }
 
 /** Runs the user's own programs, and the tools that build them. */
 export interface Applications {
-  /** Whether an interpreter gets its code on the command line or as input. */
+  /** Returns true if an interpreter gets its code on the command line or from stdin. */
   endsSoon(argv: readonly string[]): boolean;
-  /** Whether an interpreter runs the command line as it is, also as a first process. */
+  /** Returns true if an interpreter runs the command line as it is, even as a main process. */
   isInterpreted(argv: readonly string[]): boolean;
   isFileServer(argv: readonly string[]): boolean;
-  /** Whether a command installs a project's modules. */
+  /** Returns true if a command installs a project's modules. */
   installs(argv: readonly string[]): boolean;
-  /** The server in a line of code. */
+  /** Returns the behaviour of a server whose code is on the command line. */
   inlineServer(argv: readonly string[]): Behaviour | undefined;
-  /** Whether a command starts a server, wherever a script has it. */
+  /** Returns true if a command starts a server, regardless of its position in a script. */
   startsServer(command: Command): boolean;
-  /** The program for a command outside a health check. `exec`: it takes its shell's place. */
+  /** Returns the program for a command outside a health check. `exec` is true if it replaces its shell. */
   command(command: Command, exec: boolean): Program | undefined;
-  /** A health check that may run a file of the application; `guess` runs otherwise. */
+  /** Returns a health check that may run one of the application's files, and otherwise runs `guess`. */
   healthCheck(container: Container, guess: Program): Program;
-  /** The program for a command of a build or an entry script that does some work and ends. */
+  /** Returns the program for a command in a build or entrypoint script that does some work and exits. */
   job(command: Command): Program;
-  /** Fails a start whose script or library is missing. */
+  /** Returns a failure if the application's script or a library is missing. */
   check(host: GuestHost): FailedStart | undefined;
-  /** Whether the application's code may run. */
+  /** Returns true if the application's code may be run. */
   mayRun(host: GuestHost): boolean;
-  /** Runs the application, and gives its exit code if it ends. Without `isStart`, a stored swarm was opened. */
+  /** Runs the application, and returns its exit code if it ends. `isStart` is false when a stored swarm is opened. */
   run(host: GuestHost, isStart: boolean): Run<number | undefined>;
   open(container: Container, started: StartedServer | undefined): Server | undefined;
-  /** Gives the application a signal; false if it has no handler. */
+  /** Delivers a signal to the application. Returns false if it has no handler. */
   hears(container: Container, signal: number): boolean;
-  /** Whether a built image surely lacks a library, also after the installations of its container. */
+  /** Returns true if a built image certainly lacks a library, even after its container's installations. */
   lacksLibrary(name: string, image: ImageDefinition, installed?: Iterable<string>): boolean;
-  /** Whether the real container also lacks a file that a program includes. */
+  /** Returns true if the real container would also lack a file that a program includes. */
   lacksIncluded(container: Container, path: string): boolean;
 }

@@ -21,7 +21,7 @@ import { programFile, systemFiles } from './images/system-files';
 import { MountChanges } from './mount-changes';
 import { systemSettings } from './system-settings';
 
-/** The engine's own files beside its volumes. */
+/** The engine's own files in its volumes folder. */
 const besideVolumes = ['backingFsBlockDev', 'metadata.db'].map((name) => `/var/lib/docker/volumes/${name}`);
 const emptyFiles = [
   ...besideVolumes,
@@ -56,17 +56,17 @@ const folders = `
 const debian = systemFiles('debian');
 const ofDebian = (...paths: readonly string[]) => paths.map((path) => [path, debian[path] ?? ''] as const);
 
-/** Files that tell which system a machine has. */
+/** Files that identify a machine's operating system. */
 const identity = new Map([
   ...ofDebian('/etc/debian_version', '/etc/issue', '/etc/os-release'),
   ['/etc/machine-id', '4c4c4544005a4d10804bb4c04f4a5931\n'],
 ]);
 
-/** Files that each machine has; all machines share them. */
+/** The files that every machine has, in one map that all machines share. */
 const common: ReadonlyMap<string, string> = new Map([
   ...folders.map((path) => [`${path}/`, ''] as const),
   ...emptyFiles.map((path) => [path, ''] as const),
-  // Containers mount the machine's own commands.
+  // These exist because containers mount the host's `docker` commands.
   ...['/usr/bin', '/usr/local/bin'].flatMap((at) =>
     ['docker', 'docker-compose'].map((name) => [`${at}/${name}`, programFile] as const),
   ),
@@ -79,7 +79,10 @@ const common: ReadonlyMap<string, string> = new Map([
 ]);
 const links: ReadonlyMap<string, string> = new Map([['/lib/systemd', '/usr/lib/systemd']]);
 
-/** Paths that count as written from the start. A shell on the machine has programs and homes of its own, but not these. */
+/**
+ * Paths that count as written from the start, since a shell on the machine has its own programs and homes but not
+ * these.
+ */
 const firstWritten: ReadonlySet<string> = new Set([
   ...['/etc/hosts', '/etc/resolv.conf', '/var/log/auth.log', '/var/log/syslog'],
   ...['/etc/group', '/etc/hostname', '/etc/localtime', '/etc/passwd', '/etc/profile', '/etc/shadow', '/etc/timezone'],
@@ -90,7 +93,7 @@ const firstWritten: ReadonlySet<string> = new Set([
   ...Object.keys(systemSettings),
 ]);
 
-/** The folder in which an engine keeps its knowledge of the swarm. Without it, the machine isn't in the swarm any more. */
+/** The folder with an engine's swarm state. A machine that loses it is no longer in the swarm. */
 const swarmFolder = '/var/lib/docker/swarm';
 const ofNode = [
   'certificates/swarm-node.crt',
@@ -100,43 +103,43 @@ const ofNode = [
 ];
 const wal = raftLogFile.slice(swarmFolder.length + 1);
 const ofManager = ['raft/snap-v3-encrypted/', wal];
-/** The first line of the log that the engine wrote last. */
+/** The file that holds the first line of the raft log that the engine last wrote. */
 const ownLog = '/run/docker/swarm.sum';
 
-/** Where a machine shows a volume. */
+/** Returns the host path of a volume's data. */
 export const volumeFolder = (name: string): string => `/var/lib/docker/volumes/${name}/_data`;
 
 export interface StoredDisk extends StoredFiles {
   readonly copies?: LabPrints;
 }
 
-/** A machine's own disk: bind mounts show it, and it shows the volumes. */
+/** A machine's own disk. It is the source of bind mounts, and volumes are mounted in it. */
 export class HostDisk {
-  /** Folders of other machines, then volumes. */
+  /** The disk's mounts: other machines' shares first, then volumes. */
   readonly #mounts: MountedFiles[] = [];
   #shares: readonly MountedFiles[] = [];
-  /** Paths that were ever seen in a share or under it. Other machines change them unheard. */
+  /** Paths that were ever seen in a share or under its mount point. Other machines change them without notification. */
   readonly #shared = new Set<string>();
-  /** The last look found this version at each path of Vagrant's shares. `at` is the number of the look that found it first. */
+  /** The version last seen at each path of Vagrant's shares. `at` is the sequence number at which it was first seen. */
   readonly #seen = new Map<string, { readonly at: number; readonly facts: string; readonly content: unknown }>();
   readonly files = new FileSystem({ base: common, links, mounts: this.#mounts });
   readonly changes = new MountChanges(this.files);
   readonly copies = new Copies(this.files);
-  /** The disk of the machine at an address. */
+  /** Returns the disk of the machine at an address. */
   diskAt: (address: string) => HostDisk | undefined = () => undefined;
-  /** Paths that containers wrote, the latest last, each with its number. */
+  /** The paths that containers wrote, oldest first, with their sequence numbers. */
   readonly #written = new Map<string, number>();
-  /** Those of them that were taken away, each with the number of that. */
+  /** The paths that containers removed, with the sequence number of the removal. */
   readonly #removed = new Map<string, number>();
-  /** Paths that shells wrote, each with its number and its shell. */
+  /** The paths that shells wrote, each with its sequence number and shell. */
   readonly #ofShells = new Map<string, readonly [number: number, shell: string]>();
-  /** `firstWritten` has the number 1. */
+  /** The last sequence number. The paths in `firstWritten` have number 1. */
   #count = 1;
-  /** The file that a caller is giving: it needn't hear of that again. */
+  /** The path that `give` is writing, which needn't be reported back to its caller. */
   #giving: string | undefined;
-  /** See `LabDiskMark`. */
+  /** The disk's mark; see `LabDiskMark`. */
   mark: string | undefined;
-  /** Runs when a command renames the machine, gives it addresses or reloads its engine. */
+  /** Called when a command renames the machine, adds addresses or reloads its engine. */
   onName: () => void = () => {};
 
   constructor(
@@ -156,27 +159,31 @@ export class HostDisk {
     return this.files.read('/etc/hostname')?.trim() || undefined;
   }
 
-  /** The machine's further addresses, as `10.0.0.2/24`. */
+  /** The machine's additional addresses, such as `10.0.0.2/24`. */
   get moreAddresses(): readonly string[] {
     return this.files.read(addressesFile)?.match(/^(?:\d{1,3}\.){3}\d{1,3}\/\d\d?$/gm) ?? [];
   }
 
-  /** Whether the engine finds the swarm that it was in. */
+  /** True if the disk still has the engine's swarm state. */
   get hasSwarm(): boolean {
     return this.files.exists(`${swarmFolder}/docker-state.json`);
   }
 
-  /** Makes the missing folders below one of the engine's or containerd's, as these do at their start. Gives whether all were missing. */
+  /**
+   * Recreates the subfolders of the engine's or containerd's root, as those do at start. Returns true if all were
+   * missing.
+   */
   renew(root: string): boolean {
     const own = folders.filter((path) => path.startsWith(`${root}/`));
-    // Volumes and the logs of containers show for as long as the engine has them. The swarm's folder counts by itself.
+    // These three don't count: volumes and container logs appear as long as the engine has them, and the swarm folder
+    // is checked separately.
     const isThere = (path: string) => !/\/(?:containers|swarm|volumes)$/.test(path) && this.files.exists(path);
     if (this.files.readLink(root) !== undefined || own.some(isThere)) return false;
     for (const path of own) this.files.makeFolder(path);
     return true;
   }
 
-  /** The engine is in a swarm now, or in none. */
+  /** Writes the swarm folder for a role, or empties it if the engine is in no swarm. */
   keepSwarm(role: 'manager' | 'worker' | undefined): void {
     this.files.remove(swarmFolder);
     this.files.makeFolder(swarmFolder);
@@ -189,12 +196,12 @@ export class HostDisk {
     this.files.change(`${swarmFolder}/certificates/swarm-node.key`, { mode: 0o600 });
   }
 
-  /** A manager's log of raft. It is empty while the manager runs, unless a user has put another one there. */
+  /** A manager's raft log. It is empty while the manager runs, unless a user has replaced the file. */
   get raftLog(): string {
     return this.files.read(`${swarmFolder}/${wal}`) ?? '';
   }
 
-  /** Whether the log is the one that the engine left when it stopped. */
+  /** True if the raft log is the one that the engine wrote when it stopped. */
   get hasOwnRaftLog(): boolean {
     return this.raftLog.split('\n', 1)[0] === this.files.read(ownLog);
   }
@@ -217,11 +224,11 @@ export class HostDisk {
     this.#mountShares();
   }
 
-  /** Shows the folders of other machines that the mount table names. */
+  /** Mounts the other machines' folders that the mount table lists. */
   #mountShares(): void {
     const serverOf = (address: string, source: string): FileSystem => {
       const server = this.diskAt(address);
-      // A server doesn't pass on folders that it mounts itself, so no question goes round in a circle.
+      // A server doesn't re-export folders that it mounts itself, which prevents lookup cycles.
       return server && !server.#shares.some(({ target }) => overlap(target, source)) ? server.files : new FileSystem();
     };
     const shares = readShares(this.files.read(mountTable))
@@ -252,7 +259,7 @@ export class HostDisk {
     this.#note(target);
   }
 
-  /** Shows a folder of the container that the machine is, at the same path. */
+  /** For a machine that is a container, mounts one of that container's folders at the same path. */
   showFolder(target: string, files: FileSystem): void {
     const at = this.#mounts.findIndex((one) => one.source === target && one.target === target);
     this.#mounts.splice(at < 0 ? this.#mounts.length : at, 1, { target, files, source: target, readOnly: false });
@@ -265,14 +272,14 @@ export class HostDisk {
     this.#note(target);
   }
 
-  /** Puts a user's files there: a text, true for a folder, null to take it away. */
+  /** Writes a user's file to the disk: a text, true for a folder, or null to remove the path. */
   give(path: string, file: LabFiles[string], now: Micros = 0, shell?: string): void {
     if (shell !== undefined) this.#ofShells.set(path, [++this.#count, shell]);
     this.#giving = path;
     if (file !== true) this.changes.forget(path, file === null);
     try {
       const isFolder = file === true || (isOwned(file) && file.text === undefined);
-      // A file may take the place of a folder that the engine made for a mount, and a folder that of a file.
+      // A file may replace a folder that the engine created for a mount, and a folder may replace a file.
       if (file !== null && this.files.stat(path, true)?.kind === (isFolder ? 'file' : 'folder') && !isLink(file))
         this.files.remove(path);
       const added = file === null || isLink(file) || isOwned(file) ? [] : this.#missing(path);
@@ -284,7 +291,7 @@ export class HostDisk {
       } else if (isLink(file)) {
         this.files.remove(path);
         this.files.link(path, file.link);
-        // A machine has all time zones, and containers mount /etc/localtime.
+        // Every time zone file is assumed to exist, since containers mount /etc/localtime.
         if (file.link.startsWith('/usr/share/zoneinfo/') && !this.files.exists(path)) this.files.write(path, '');
       } else if (isOwned(file)) {
         const { mode, uid, gid, modified } = file.facts;
@@ -306,19 +313,19 @@ export class HostDisk {
     if (path === `${swarmFolder}/${wal}` && file !== null && this.raftLog === '') this.files.write(restoredMark, '');
   }
 
-  /** The text of a given file, with what containers appended to it meanwhile. */
+  /** Returns the text of a user's file, merged with what containers have appended meanwhile. */
   #joined(path: string, file: LabFiles[string], text: string): string {
     if (!isGrown(file)) return text;
     const own = this.files.read(path) ?? '';
     return own.length < file.known ? text : own + text.slice(file.known);
   }
 
-  /** A path and the folders above it, as far as they are missing, the outermost first. */
+  /** Returns a path and its parents as far as they are missing, outermost first. */
   #missing(path: string): readonly string[] {
     return path === '' || this.files.exists(path) ? [] : [...this.#missing(path.replace(/\/[^/]*$/, '')), path];
   }
 
-  /** The machine doesn't know who gives it a file. That is the owner of its folder, and in a home the first user. */
+  /** Guesses the owner of a user's new file: the owner of its folder, or UID 1000 for a home folder. */
   #handOver(path: string): void {
     const folder = path.replace(/\/[^/]*$/, '');
     const { uid = 0, gid = 0 } = /^\/(?:home|Users)$/.test(folder)
@@ -330,32 +337,33 @@ export class HostDisk {
   #note(path: string): void {
     if (path === '/etc/hostname' || path === addressesFile || path === reloadMark) this.onName();
     if (path === mountTable) this.#mountShares();
-    // A file that a container wrote before counts as new again after a user gives it another text.
+    // A user's own write is recorded only if the path was written before, for example by a container.
     if (path === this.#giving && !this.#written.has(path) && !firstWritten.has(path)) return;
-    // Volumes keep these folders here, but a user who has moved them doesn't get them back.
+    // Volumes keep these folders in existence, but they mustn't reappear for a user who has moved them.
     if (path === this.#giving && /^\/var\/lib\/docker(?:\/volumes)?$/.test(path)) return;
     this.#written.delete(path);
     this.#written.set(path, ++this.#count);
     if (!this.files.exists(path)) this.#removed.set(path, this.#count);
   }
 
-  /** Files that were written after a number that this gave before. */
+  /** Returns the files written after a sequence number from an earlier call. */
   writtenSince(number: number, shell?: string): LabWrittenFiles {
     const files: Record<string, LabFiles[string]> = {};
     const since = number > this.#count ? 0 : number;
     for (const { target } of this.#shares) this.#walk(target);
-    // A shell keeps no copy of a file that equals the user's below it, so other shares than Vagrant's go whole each time.
+    // A shell keeps no copy of a file that equals the user's own, so all shares except Vagrant's are sent in full each
+    // time.
     const ofVagrant = readShares(this.files.read(mountTable)).filter(({ device }) => device === 'vagrant');
     const isKnown = (path: string): boolean =>
       ofVagrant.some(({ target }) => isAtOrBelow(path, target)) &&
       this.#look(path) <= since &&
       !this.#isReplaced(path, since);
-    // Folders come before their files.
+    // Sorting puts folders before their files.
     for (const path of [...this.#shared].sort()) if (!isKnown(path)) files[path] = this.#shown(path);
     const synced = (since < 1 && shell !== undefined && this.files.read(syncedFile)?.match(/^\/[^/\n].*/gm)) || [];
     for (const source of synced) this.#recall(source);
     const paths = new Set<string>();
-    // The volumes of a stored swarm have files that it hasn't heard of.
+    // The volumes of a restored swarm have files whose writes weren't recorded.
     if (since < 1) for (const { target } of this.#mounts) if (isInVolume(target)) this.#walk(target, paths);
     if (since < 1) for (const path of firstWritten) files[path] = this.#shown(path);
     for (const [path, at] of this.#written) if (at > since) paths.add(path);
@@ -373,11 +381,11 @@ export class HostDisk {
     };
   }
 
-  /** The number at which the present version at a path of a share was first seen. */
+  /** Returns the sequence number at which the current version of a path in a share was first seen. */
   #look(path: string): number {
     const { kind, mode, uid, gid, modified, target } = this.files.stat(path, true) ?? {};
     const facts = `${kind} ${mode} ${uid} ${gid} ${modified} ${target}`;
-    // Kept bytes compare at once, but reading them as a text takes long.
+    // Compare the stored bytes by reference, since decoding them to text is slow.
     const origin = kind === 'file' ? this.files.origin(path) : undefined;
     const content = origin && (origin.files.written.get(origin.path) || this.files.read(path));
     const seen = this.#seen.get(path);
@@ -386,21 +394,29 @@ export class HostDisk {
     return this.#count;
   }
 
-  /** Whether a shell may show something else at a path than at the last look: it has written there, or has dropped a folder above. */
+  /**
+   * Returns true if a shell's view of a path may have changed since `since`, because it wrote there or removed a parent
+   * folder.
+   */
   #isReplaced(path: string, since: number): boolean {
     for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/')))
       if ((this.#removed.get(at) ?? 0) > since || (this.#ofShells.get(at)?.[0] ?? 0) > since) return true;
     return false;
   }
 
-  /** A stored swarm doesn't know what machines wrote in a synced folder. The prints show it, and it counts as written from the start. */
+  /**
+   * Finds the files that machines wrote in a synced folder, which a stored swarm doesn't record, by their fingerprints.
+   * They count as written from the start.
+   */
   #recall(source: string): void {
     const paths = new Set(Object.keys(this.copies.at(source)));
     this.#walk(source, paths);
     for (const path of paths) if (!this.#written.has(path) && this.copies.isChanged(path)) this.#written.set(path, 1);
   }
 
-  /** Paths that other shells wrote. A stored swarm doesn't know who wrote its files, so a new shell gets them all. */
+  /**
+   * Returns the paths that other shells wrote. A stored swarm doesn't record writers, so a new shell gets all paths.
+   */
   #ofOthers(since: number, shell: string): string[] {
     if (since > 0) return [...this.#ofShells].flatMap(([path, [at, by]]) => (at > since && by !== shell ? path : []));
     const { files = {}, folders = [], links = {} } = this.files.state();

@@ -10,13 +10,13 @@ export function logOptionsOf({ hostConfig }: Container): Readonly<Record<string,
   return (hostConfig.LogConfig as LogConfig | undefined)?.Config ?? {};
 }
 
-/** Checks the values of a log's options, which the engine reads when the container starts. Throws. */
+/** Throws for invalid values of log options. The engine checks these when the container starts. */
 export function checkLogOptions(container: Container, machine: string): void {
   const options = logOptionsOf(container);
   const driver = logDriverOf(container);
   const missing = driver === 'splunk' && ['splunk-url', 'splunk-token'].find((name) => !(name in options));
   if (missing) throw new Error(`splunk: ${missing} is expected`);
-  // Unlike json-file, this driver compresses by default.
+  // Unlike json-file, the `local` driver compresses by default.
   if (driver === 'local' && /^[01]$/.test(options['max-file'] ?? '') && parseGoBool(options.compress ?? 'true'))
     throw new Error('compression cannot be enabled when max file count is 1');
   if (driver === 'local' && options['max-size'] !== undefined) checkLocalSize(options['max-size']);
@@ -50,7 +50,10 @@ function wholeNumber(text: string): number {
 export const logAttributes = (container: Container, machine: string): Labels =>
   logDriverOf(container) === 'json-file' ? chosenAttributes(container, machine) : {};
 
-/** Labels, variables and the tag that the options of a container's log choose. Throws for a tag that isn't a template. */
+/**
+ * Returns the labels, variables and tag that a container's log options select. Throws if the tag is an invalid
+ * template.
+ */
 export function chosenAttributes(container: Container, machine: string): Labels {
   const options = logOptionsOf(container);
   if (Object.keys(options).length === 0) return {};
@@ -87,7 +90,7 @@ function choose(all: Labels, names = '', pattern = ''): Labels {
   );
 }
 
-/** Attributes before a line of a log. */
+/** Formats attributes as the prefix of a log line. */
 export function attributesText(attributes: Labels): string {
   const pairs = Object.entries(attributes).sort(([one], [other]) => (one < other ? -1 : 1));
   return `${pairs.map((pair) => pair.map(escaped).join('=')).join(',')} `;

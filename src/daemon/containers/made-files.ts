@@ -16,7 +16,9 @@ import { usageFiles } from './stats';
 /** The engine mounts these files in each container. */
 export const nameFiles = ['/etc/hostname', '/etc/hosts', '/etc/resolv.conf'];
 
-/** Redis keeps its memory in these files, so that a stored swarm has it. The real one has no such files. */
+/**
+ * Matches the files in which the imitated Redis keeps its data for a stored swarm. The real Redis has no such files.
+ */
 export const isMemory = (path: string): boolean => /^\/tmp\/\.(?:memory(?:-\d+)?|master|replicas|sentinel)$/.test(path);
 const ofKernel = ['cpuinfo', 'loadavg', 'meminfo', 'mounts', 'stat', 'uptime', 'version'].map(
   (name) => `/proc/${name}`,
@@ -25,7 +27,7 @@ const ofProcess = ['cgroup', 'cmdline', 'comm', 'environ', 'limits', 'mounts', '
 
 type Machine = Pick<ContainerContext, 'sim' | 'cpus' | 'memory' | 'profile'>;
 
-/** The interfaces of a container, the default route's among them. */
+/** Returns a container's network interfaces, including the gateway's. */
 function linksOf(container: Container) {
   const ends = container.sandbox?.endpoints ?? [];
   const gateway = container.sandbox?.gatewayEndpoint;
@@ -56,7 +58,7 @@ function mountsText(container: Container): string {
   ].join('\n')}\n`;
 }
 
-/** A file of /proc that is no process's; undefined where there is none. */
+/** Returns the content of a system-wide file in /proc, or undefined if there is none. */
 function kernelFile(name: string, container: Container, context: Machine): string | undefined {
   switch (name) {
     case 'loadavg':
@@ -74,7 +76,7 @@ function kernelFile(name: string, container: Container, context: Machine): strin
   }
 }
 
-/** The limits of a container as its control groups show them. */
+/** Returns the cgroup files that show a container's limits. */
 function limitsOf({ hostConfig }: Container, { profile }: Machine): Readonly<Record<string, string>> {
   const memory = Number(hostConfig.Memory) || undefined;
   const pids = Number(hostConfig.PidsLimit) > 0 ? Number(hostConfig.PidsLimit) : 'max';
@@ -88,7 +90,7 @@ function limitsOf({ hostConfig }: Container, { profile }: Machine): Readonly<Rec
       'memory.swap.max': `${memory && withSwap > 0 ? withSwap - memory : 'max'}`,
       'pids.max': `${pids}`,
       'cpu.max': `${quota ?? 'max'} ${period}`,
-      // Releases of runc differ in the weight that they make of shares.
+      // Left out if shares are set, because runc releases convert shares to weights differently.
       ...(!hostConfig.CpuShares && { 'cpu.weight': '100' }),
     };
   return {
@@ -99,7 +101,7 @@ function limitsOf({ hostConfig }: Container, { profile }: Machine): Readonly<Rec
   };
 }
 
-/** Settings of the kernel that scripts look at, as containers have them. */
+/** The default values of the sysctls that scripts commonly read. */
 const kernelSettings: Readonly<Record<string, string>> = {
   'net.core.somaxconn': '4096',
   'net.ipv4.ip_forward': '1',
@@ -108,7 +110,7 @@ const kernelSettings: Readonly<Record<string, string>> = {
 
 const groups = '/sys/fs/cgroup/';
 
-/** The process that reads, if it is one of this container. */
+/** Returns the process that is reading a file, if it belongs to this container. */
 function readerIn(container: Container) {
   const process = processAtWork();
   return process && process.processes === container.processes ? process : undefined;
@@ -119,7 +121,7 @@ function environmentAt(pid: number, container: Container): ReadonlyMap<string, s
   return process?.pid === pid ? process.env : (container.processes?.get(pid)?.env ?? environmentOf(container));
 }
 
-/** A file below `/proc/PID`; undefined where there is none. */
+/** Returns the content of a file in `/proc/PID`, or undefined if there is none. */
 function processFile(pid: number, name: string, container: Container): string | undefined {
   const own = readerIn(container);
   const entry =
@@ -161,7 +163,7 @@ interface Device {
 const ofTerminal = [136, 0] as const;
 const unknownDevice = [10, 200] as const;
 
-/** The devices of each container, by name, with their numbers. */
+/** The devices that every container has, with their major and minor numbers. */
 const devices: Readonly<Record<string, readonly [number, number]>> = {
   full: [1, 7],
   null: [1, 3],
@@ -179,14 +181,14 @@ const deviceLinks: Readonly<Record<string, string>> = {
   stdin: '/proc/self/fd/0',
   stdout: '/proc/self/fd/1',
 };
-/** Folders that the kernel keeps in memory, with their sizes and modes. */
+/** The in-memory folders in /dev, with their sizes and modes. */
 const inMemory: Readonly<Record<string, readonly [size: number, mode: number]>> = {
   mqueue: [40, 0o1777],
   pts: [0, 0o755],
   shm: [40, 0o1777],
 };
 
-/** The devices, links and folders of `/dev`, as recorded. */
+/** Returns the metadata of a device, link or folder in `/dev` (recorded). */
 function deviceAt(path: string, { config, hostConfig }: Container): ReturnType<NonNullable<MadeFiles['special']>> {
   const name = path.startsWith('/dev/') ? path.slice(5) : undefined;
   if (name === undefined) return undefined;
@@ -204,12 +206,15 @@ function deviceAt(path: string, { config, hostConfig }: Container): ReturnType<N
   return { kind: 'device', size: 0, mode: 0o620, numbers: ofTerminal, uid: 0, gid: 5 };
 }
 
-/** The files that the engine and the kernel show in a container: names and addresses, processes, interfaces. */
+/**
+ * Returns the files that the engine and kernel generate in a container: host names, addresses, processes and
+ * interfaces.
+ */
 export function madeFiles(container: Container, context: Machine): MadeFiles {
   return {
     read(path) {
       if (path === '/.dockerenv') return container.builds ? undefined : '';
-      // Empty until the first start, and kept after the last one.
+      // These files are empty until the first start, and remain after the container stops.
       if (path === '/etc/hostname') return container.startedAt > 0 ? `${container.hostname}\n` : '';
       if (path === '/etc/hosts') return container.sandbox?.hosts() ?? container.filesLeft?.hosts ?? '';
       if (path === '/etc/resolv.conf') return container.sandbox?.resolvConf() ?? container.filesLeft?.resolvConf ?? '';

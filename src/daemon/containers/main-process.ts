@@ -32,7 +32,7 @@ import type { Container } from './container';
 import { unwrapped } from './entry-scripts';
 import { hasUnlistedFiles, lacksFile } from './unknown-files';
 
-/** What a container's first process is: the image's own server, or a program. */
+/** A container's main process: the image's own server, or a program. */
 export type Main =
   | { readonly kind: 'server'; readonly behaviour: Behaviour }
   | { readonly kind: 'program'; readonly argv: readonly string[] };
@@ -42,17 +42,17 @@ const job: Behaviour = { ...nothing, runsFor: second };
 
 const openPrompt: Main = { kind: 'server', behaviour: { onTerm: 'ignored' } };
 
-/** Decisions by command line. Each list belongs to one image, and the tasks of a service share theirs. */
+/** Caches the main process by command line. Each array belongs to one image and is shared by a service's tasks. */
 const mains = new WeakMap<readonly string[], Main>();
 
-/** Decides what runs: the image's server when its own command is given, else the program named. */
+/** Decides what a container runs: the image's server for its default command, otherwise the named program. */
 export function mainOf(container: Container): Main {
   const { definition, argv } = container;
   if (container.builds) return { kind: 'program', argv };
   const { AttachStdin, OpenStdin } = container.given;
   if (OpenStdin) {
     const [program = '', ...words] = unwrapped(definition, argv);
-    // Its input stays open, as with `docker run -dit python`.
+    // An interactive prompt keeps running while its input is open, as with `docker run -dit python`.
     if (!AttachStdin && prompts.test(toolName(program)) && words.every((word) => word === '-a')) return openPrompt;
     if (argv.length === 1 && applications()?.isInterpreted(argv)) return { kind: 'program', argv };
   }
@@ -66,7 +66,7 @@ export function mainOf(container: Container): Main {
   return main;
 }
 
-/** The same at a container's start. A mount may bring a file that the image doesn't have, so its files are opened for that. */
+/** Decides what a starting container runs. Opens its file system if a mount may supply a file that the image lacks. */
 export function firstMain(container: Container, openFiles: () => unknown): Main {
   const main = mainOf(container);
   if (main !== unknownFile || container.mounts.length === 0) return main;
@@ -80,7 +80,7 @@ const isSystemFolder = /^\/(?:bin|dev|etc|home|lib|media|mnt|opt|proc|root|run|s
 
 const unknownFile: Main = { kind: 'server', behaviour: assumedServer };
 
-/** Whether a mount or a config puts a script of the user in place of the container's first program. */
+/** Returns true if a mount or config replaces the container's first program with a user's script. */
 function runsGivenScript({ argv: [name = ''], mounts, task }: Container): boolean {
   if (!name.endsWith('.sh') || (mounts.length === 0 && !task?.files)) return false;
   const paths = name.includes('/') ? [name] : usualFolders.map((folder) => `${folder}/${name}`);
@@ -91,7 +91,7 @@ function runsGivenScript({ argv: [name = ''], mounts, task }: Container): boolea
   );
 }
 
-/** Whether a container runs a file that only the image's makers, or the folders of a machine that is assumed, know. */
+/** Returns true if a container runs a file with unknown content, from its image or from an assumed host folder. */
 function runsUnknownFile(container: Container): boolean {
   const { definition, argv, mounts, task, files, config } = container;
   const words = unwrapped(definition, argv);
@@ -106,12 +106,12 @@ function runsUnknownFile(container: Container): boolean {
   if (definition.anyTool) return file === words[1];
   if (!file.startsWith('/') || usualFolders.some((folder) => file.startsWith(`${folder}/`))) return false;
   if (contentsOf(definition).files.has(file) || lacksFile(container, file)) return false;
-  // A misspelt name of the image's own script doesn't stand for another script.
+  // A misspelt name of the image's own script isn't taken for an unknown script.
   const own = [...(definition.entrypoint ?? []), ...(definition.command ?? [])];
   return hasUnlistedFiles(definition) && !own.includes(file) && closest(file, own) === undefined;
 }
 
-/** Whether a command is a shell script of an image that was made here. */
+/** Returns true if a command is a shell script in an image that was built in the simulation. */
 function isOwnScript(command: string, image: ImageDefinition): boolean {
   const { servers, files = {}, workingDir = '/' } = image;
   if (!servers) return false;
@@ -122,7 +122,9 @@ function isOwnScript(command: string, image: ImageDefinition): boolean {
   return typeof content === 'string' && /^(?:#!.*\b(?:ba|da|a)?sh\b|(?!#!|\x7fELF|#assumed))/.test(content);
 }
 
-/** Whether a word names the image's own program, or its script behind `tini --`: most of these run the program without more words. */
+/**
+ * Returns true if a word names the image's own program, or its script after `tini --`, which usually runs that program.
+ */
 function isOwnProgram(name: string, usual: string, { entrypoint = [], servers }: ImageDefinition): boolean {
   if (toolName(name) === toolName(usual) || secondNames.get(usual) === name) return true;
   if (formerNames.get(usual) === toolName(name)) return true;
@@ -136,7 +138,7 @@ function decide(definition: ImageDefinition, argv: readonly string[]): Main {
   const name = wanted[0] ?? '';
   if (wanted.length === 0 && usual.length > 0) return { kind: 'server', behaviour: nothing };
   if (definition.scripted && argv === usualArgv(definition)) return { kind: 'server', behaviour: definition.behaviour };
-  // Tiny images have one of them outside the usual folders.
+  // Tiny images have `true` or `false` in the root folder.
   const result = /^\/(true|false)$/.exec(name)?.[1];
   if (result) return { kind: 'server', behaviour: { onTerm: 0, runsFor: 0, exitCode: result === 'true' ? 0 : 1 } };
   const inline = applications()?.inlineServer(wanted);
@@ -149,48 +151,49 @@ function decide(definition: ImageDefinition, argv: readonly string[]): Main {
     isOwnScript(name, definition) ||
     isHelperOf(definition, name) ||
     (definition.servers && launcherOf(wanted)) ||
-    // A whole command line in the place of the program, as in `CMD ["npm start"]`.
+    // A whole command line given as the program's name, as in `CMD ["npm start"]`.
     (definition.servers && /^[^/\s]+\s/.test(name))
   )
     return { kind: 'program', argv: wanted };
-  // These leave their results in a mounted folder.
+  // These build tools leave their results in a mounted folder.
   const leavesFiles =
     /^(?:go|gradle|mvn|npm|pnpm|yarn)$/.test(name) &&
     (contentsOf(definition).tools.has(name) ||
       (applications()?.installs(wanted) && contentsOf(definition).tools.has('*')));
   if (isJob(wanted, definition))
     return leavesFiles ? { kind: 'program', argv: wanted } : { kind: 'server', behaviour: job };
-  // The entry point of an image that nobody described mostly has the image's name: `alpine/git version`.
+  // An unknown image's entrypoint usually has the image's name, as in `alpine/git version`.
   if (definition.unknown) {
     const argv = [toolName(definition.name.replace(/:.*$/, '')), ...wanted];
     const isTool =
       /^(?:curl|jq|openssl|stress(?:-ng)?)$/.test(argv[0]!) && name !== usual[0] && !isUsualProgram(name, definition);
-    // An image may have the name of the tool that it brings: `benhall/dig dig web`.
+    // An image may be named after the tool that it contains, as in `benhall/dig dig web`.
     if (name === argv[0] && /^(?:curl|dig|drill|jq|nc|nslookup|ping)$/.test(name))
       return { kind: 'program', argv: wanted };
     if (isTool || socatLine(argv) || (wanted.length === 1 && asksVersion(argv))) return { kind: 'program', argv };
     if (wanted.length === 1 && aboutItself.has(name)) return { kind: 'server', behaviour: nothing };
   }
-  // Flags alone are for the image's own program; one that nobody described has it as its entry point.
+  // Flags alone go to the image's own program, which an unknown image is assumed to have as its entrypoint.
   const isOwn = isOwnProgram(name, usual[0] ?? '', definition) || (definition.unknown === true && name.startsWith('-'));
   if ((isOwn || (definition.anyTool && !isUsualProgram(name, definition))) && isChore(wanted, definition))
     return { kind: 'server', behaviour: chore };
   const isServer = definition.servers?.[toolName(usual[0] ?? '')]?.site !== undefined;
   if (isOwn && (definition.unknown || isServer || !isUsualProgram(usual[0] ?? '', definition))) {
     const exactly = wanted.length === usual.length && wanted.every((word, index) => word === usual[index]);
-    // A tool as the image's entry point ends whatever its words are; a shell or an interpreter has something to do then.
+    // A tool as the entrypoint exits regardless of its arguments, but a shell or interpreter with arguments keeps
+    // working.
     const isTool = definition.entrypoint !== undefined && !definition.entrypointRunsArguments;
     const ends = exactly || isTool || definition.behaviour.runsFor === undefined;
     return { kind: 'server', behaviour: ends ? definition.behaviour : assumedServer };
   }
   if (isUsualProgram(name, definition)) return { kind: 'program', argv: wanted };
-  // What a tool does is not known: it runs until it is stopped, as most first processes do.
+  // An unknown tool is assumed to run until it is stopped, as most main processes do.
   if (definition.anyTool && !/\s/.test(name)) {
     const ends = definition.behaviour.runsFor !== undefined;
     return { kind: 'server', behaviour: ends ? assumedServer : definition.behaviour };
   }
   const { tools, files } = contentsOf(definition);
-  // systemd takes the stop signal as an order to load itself again.
+  // systemd treats the stop signal as a request to re-execute itself.
   if (/^(?:init|systemd)$/.test(toolName(name)) && tools.has('systemd') && tools.has('init'))
     return { kind: 'server', behaviour: { onTerm: 'ignored' } };
   if (tools.has(toolName(name)) && (files.get(name) ?? programFile) === programFile && !client.test(toolName(name)))
@@ -198,11 +201,14 @@ function decide(definition: ImageDefinition, argv: readonly string[]): Main {
   return { kind: 'program', argv: wanted };
 }
 
-/** Whether a service has many tasks before this one: their applications start when somebody asks them, as that takes a while. */
+/**
+ * Returns true for a task in a slot above 10. Its application starts only on the first request, because starting is
+ * slow.
+ */
 export const isOneOfMany = ({ name, task }: Container): boolean =>
   task !== undefined && Number(name.split('.')[1]) > 10;
 
-/** The image's own server, where a shell of its container names the command of it. */
+/** Returns the behaviour of the image's own server, if a command in the container's shell names that server. */
 export function serverOf(definition: ImageDefinition, argv: readonly string[]): Behaviour | undefined {
   const inline = applications()?.inlineServer(argv);
   if (inline) return inline;
@@ -213,14 +219,14 @@ export function serverOf(definition: ImageDefinition, argv: readonly string[]): 
   const [name] = unwrapped(definition, argv);
   if (name === undefined) return usual === '' ? undefined : nothing;
   const isOwn = isOwnProgram(name, usual, definition) && !isUsualProgram(usual, definition);
-  // The image's own command is a prompt, which ends at once. With a program it has work to do.
+  // The image's default command is a prompt that exits at once, which doesn't apply when it is given a program.
   if (argv.length > 1 && prompts.test(toolName(name)) && definition.behaviour.runsFor !== undefined) return undefined;
   if (!isOwn || endsSoon(argv) || (definition.behaviour.runsFor !== undefined && isJob(argv, definition)))
     return undefined;
   return isChore(argv, definition) ? chore : definition.behaviour;
 }
 
-/** A program that starts again with the next event after it was stored. */
+/** Wraps a restored program so that it starts over with the next event. */
 export function againProgram(program: Program): Program {
   return (process) => startAgain(program, process);
 }
@@ -231,13 +237,19 @@ function* startAgain(program: Program, process: Process): Generator<Wait, number
   return typeof result === 'number' ? result : yield* result;
 }
 
-/** Whether the image's script runs, which asks for variables. Who starts the server without it has made the data another way. */
+/**
+ * Returns true if the image's entrypoint script runs, which requires variables. A server started without it is assumed
+ * to have its data already.
+ */
 export function runsOwnEntrypoint({ definition, argv }: Container): boolean {
   const script = definition.entrypointRunsArguments ? definition.entrypoint?.[0] : undefined;
   return script === undefined || argv.some((word) => word.includes(toolName(script)));
 }
 
-/** Runs a program as the first process; 126/127 with the runtime's text when it cannot be found (API-60). */
+/**
+ * Finds the program for a container's process. Returns exit code 126 or 127 with the runtime's message if it can't run
+ * (API-60).
+ */
 export function programOf(
   process: Process,
   { oldWords }: Pick<Profile, 'oldWords'>,
@@ -246,7 +258,7 @@ export function programOf(
   const name = process.argv[0] ?? '';
   const file = onPath(process, name) ?? name;
   const refusal = file.includes('/') ? kernelRefusal(process, normalizePath(file, process.cwd), isWrapped) : undefined;
-  // The runtime has started the container by then.
+  // The container has already started when the kernel refuses the file.
   if (refusal !== undefined)
     return ({ stderr }) => {
       stderr(`exec ${file}: ${refusal}\n`);
@@ -262,7 +274,7 @@ export function programOf(
   return { exitCode: 127, error: `exec: ${goQuote(name)}: ${why}` };
 }
 
-/** Whether it is not known what runs in a container. */
+/** Returns true if the program in a container is unknown to the simulation. */
 export function isAssumed(container: Container): boolean {
   const main = mainOf(container);
   const behaviour = main.kind === 'server' ? main.behaviour : container.shellServer?.behaviour;

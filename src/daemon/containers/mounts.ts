@@ -16,31 +16,31 @@ import type { Container, MountPoint } from './container';
 
 const noMounts: readonly MountPoint[] = [];
 
-/** What the mounts of a new container are made of. */
+/** The parts of a node that are needed to create a container's mounts. */
 export interface MountHost {
   readonly volumes: VolumeStore;
-  /** Files of the machine. */
+  /** The machine's own files. */
   readonly files: FileSystem;
   readonly wire: Disks['wire'];
-  /** Folders whose contents nobody described. */
+  /** Host folders whose content is unknown. */
   readonly assumed: readonly string[];
   readonly imageMounts: Profile['imageMounts'];
   readonly oldWords: boolean;
-  /** Throws 404 for an image that isn't there. */
+  /** Throws 404 if the image doesn't exist. */
   image(name: string): unknown;
-  /** Another container, whose volumes are taken over. */
+  /** Finds a container for `--volumes-from`. */
   find(reference: string): Container | undefined;
 }
 
-/** One that is asked for and checked; volumes are not made yet. */
+/** A validated mount whose volume hasn't been created yet. */
 interface Planned extends Mount {
-  /** Of one in the older form: what stands after its target. */
+  /** The mode of a `Binds` entry: the text after its target. */
   readonly mode?: string;
 }
 
 /**
- * The mounts of a new container: `VolumesFrom`, `Binds`, `Mounts`, `Tmpfs`, and anonymous volumes of the image and the
- * configuration. Volumes are made. Throws before anything is made when a mount is not valid (ORCH-115).
+ * Returns a new container's mounts and creates their volumes: `VolumesFrom`, `Binds`, `Mounts`, `Tmpfs`, and the
+ * anonymous volumes of the image and configuration. An invalid mount throws before anything is created (ORCH-115).
  */
 export function planMounts(
   config: ContainerConfig,
@@ -64,7 +64,7 @@ export function planMounts(
     targets.add(target);
     points.push(point());
   };
-  // Nobody said anything of how these are mounted.
+  // Inherited and anonymous volumes have an empty mode.
   const words = '';
   for (const point of taken) add(() => ({ ...point, words }), point.target);
   for (const given of [...(definition.volumes ?? []), ...Object.keys(config.Volumes ?? {})]) {
@@ -75,7 +75,7 @@ export function planMounts(
   return points;
 }
 
-/** A volume keeps the empty folder or file at which something else is mounted within it. */
+/** Creates the empty folder or file in a volume at which another mount is nested. */
 function makeInnerPlaces(points: readonly MountPoint[], { files: hostFiles, wire }: MountHost): void {
   for (const { type, target, source: from } of points) {
     const outer = mountAround(points, target);
@@ -88,7 +88,7 @@ function makeInnerPlaces(points: readonly MountPoint[], { files: hostFiles, wire
   }
 }
 
-/** The mounts of another container (`name` or `name:ro`). Throws 400. */
+/** Returns the mounts of another container, given as `name` or `name:ro`. Throws 400. */
 function volumesOf(text: string, host: MountHost): MountPoint[] {
   if (text === '') throw invalid('volumes-from specification cannot be an empty string');
   const [name = '', mode = 'rw'] = text.split(/:(.*)/s);
@@ -101,7 +101,7 @@ function volumesOf(text: string, host: MountHost): MountPoint[] {
     .map((point) => ({ ...point, readOnly: point.readOnly || readOnly }));
 }
 
-/** `Binds` and `Mounts`, checked. A text that cannot be read is an error of the engine's own. */
+/** Parses and validates `Binds` and `Mounts`. An unparsable bind is a 500 error. */
 function readMounts(
   hostConfig: HostConfig,
   tmpfs: readonly string[],
@@ -141,7 +141,7 @@ function readMounts(
 
 const units: Readonly<Record<string, number>> = { '': 1, k: 1_024, m: 1_024 ** 2, g: 1_024 ** 3 };
 
-/** A tmpfs with options as `size=64m,mode=700,ro`. */
+/** Parses tmpfs options such as `size=64m,mode=700,ro`. */
 function tmpfsOf(options: string): Omit<MountPoint, 'target'> {
   const [, count, unit = ''] = /(?:^|,)size=(\d+)([kmg]?)(?:,|$)/i.exec(options) ?? [];
   const [, mode] = /(?:^|,)mode=([0-7]+)(?:,|$)/.exec(options) ?? [];
@@ -156,7 +156,7 @@ function tmpfsOf(options: string): Omit<MountPoint, 'target'> {
   };
 }
 
-/** Whether a mount is a tmpfs whose options don't say `exec`. */
+/** Returns true for a tmpfs without the `exec` option. */
 export function isNoExec({ type, target }: MountPoint, { Tmpfs, Mounts }: HostConfig): boolean {
   if (type !== 'tmpfs') return false;
   const older = Object.entries((Tmpfs as object | null | undefined) ?? {}).find(([at]) => normalizePath(at) === target);
@@ -234,23 +234,23 @@ function shown(files: FileSystem, { mode = 0o1777, owner }: MountPoint): FileSys
   return files;
 }
 
-/** Gives a volume of `type=tmpfs` the mode and owner that its options name, as mounting it does. */
+/** Applies the mode and owner in the options of a `type=tmpfs` volume, as mounting it does. */
 export function mountTmpfsVolume({ volume, target }: MountPoint): void {
   if (volume?.options.type !== 'tmpfs' || mountedFolder(volume.options)) return;
   shown(volume.files, { owner: { uid: 0, gid: 0 }, ...tmpfsOf(volume.options.o ?? ''), target });
 }
 
-/** Whether any of the mounts lets its container change a folder of a machine. */
+/** Returns true if any mount lets its container write to a host folder. */
 export const writesOnMachine = (points: readonly MountPoint[]): boolean =>
   points.some(({ type, volume, readOnly }) => !readOnly && (type === 'bind' || mountedFolder(volume?.options)));
 
-/** Where a bind or a volume has its files; undefined for other mounts. */
+/** Returns the location of a bind's or volume's files, or undefined for other mounts. */
 export function placeOfMount({ type, source, volume }: MountPoint, disks: Disks): Place | undefined {
   if (type === 'bind') return { files: disks.hostFiles, source: source === '/' ? '' : source };
   return volume && placeOf(volume, disks);
 }
 
-/** The mounts as a container's file system shows them. */
+/** Converts mount points into the mounts of a container's file system. */
 export function mountedFiles(
   points: readonly MountPoint[],
   disks: Disks,
@@ -273,7 +273,7 @@ export function mountedFiles(
         const { files, source } = place(point);
         return { target, files, source: source + part, readOnly };
       }
-      // A share that the machine mounts over a volume's folder reaches running containers, too.
+      // Looked up on each access: a share that the host mounts over a volume's folder also reaches running containers.
       return {
         target,
         get files() {
@@ -288,7 +288,7 @@ export function mountedFiles(
     .sort((a, b) => b.target.length - a.target.length);
 }
 
-/** The file system that the options of a mounted volume name; undefined for the machine's own disk. */
+/** Returns the file system that a mounted volume's options name, or undefined for the machine's own disk. */
 export function diskOf({ type: kind, volume }: MountPoint): Machine['mounts'][number]['disk'] {
   if (kind === 'image') return { device: 'overlay', type: 'overlay' };
   const { type, device = '', o = '' } = volume?.options ?? {};

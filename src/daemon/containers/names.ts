@@ -10,7 +10,7 @@ const surnames =
     ' ',
   );
 
-/** `adjective_surname` that is not taken, as the engine names containers and services. */
+/** Returns an unused `adjective_surname`, as the engine generates for containers and services. */
 export function randomName(random: Random, taken: (name: string) => boolean): string {
   for (let attempt = 0; ; attempt++) {
     const name = `${random.pick(adjectives)}_${random.pick(surnames)}${attempt > 5 ? random.integer(0, 9) : ''}`;
@@ -18,7 +18,7 @@ export function randomName(random: Random, taken: (name: string) => boolean): st
   }
 }
 
-/** Throws 400 for what cannot be a container's name. */
+/** Throws 400 for an invalid container name. */
 export function checkName(name: string): void {
   if (/^\/?[a-zA-Z0-9][a-zA-Z0-9_.-]+$/.test(name)) return;
   throw new DaemonError('invalid', `Invalid container name (${name}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed`);

@@ -6,32 +6,32 @@ import type { Container } from './container';
 import type { ContainerContext } from './context';
 import { usageOf } from './stats';
 
-/** What an engine's socket tells of the services and containers around. */
+/** The services and containers that a program can see through its engine's socket. */
 export interface Neighbours {
-  /** The oldest version of the API that the engine speaks. */
+  /** The oldest API version that the engine supports. */
   readonly minApiVersion: string;
-  /** The swarm's services with their labels, as the node's own engine tells them if it is a manager's, or another manager. */
+  /** Returns the swarm's services with their labels, from this node if it is a manager, or from any manager. */
   services(asked: 'here' | 'a manager'): readonly Labelled[];
-  /** All that the managers know, for those who may ask them. */
+  /** Returns the managers' store, or undefined if no manager can be asked. */
   swarm(asked: 'here' | 'a manager'): Store | undefined;
-  /** The running containers of the node. */
+  /** Returns the node's running containers. */
   containers(): readonly Labelled[];
-  /** The same containers with their variables, exposed ports and interfaces. */
+  /** Returns the node's running containers with their variables, exposed ports and interfaces. */
   settings(): readonly Configured[];
-  /** The running containers of the node that had started at a moment, with their use of the machine until then. */
+  /** Returns the resource usage until `at` of the node's running containers that had started by then. */
   usage(at: Micros): readonly Usage[];
-  /** Addresses of a container of the node. */
+  /** Returns the addresses of one of the node's containers. */
   addressesOf(name: string): readonly string[];
 }
 
 export interface Labelled {
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** The first port that its image exposes. */
+  /** The first port that the container's image exposes. */
   readonly port?: number | undefined;
-  /** Whether a task of the service runs. */
+  /** Returns true if a task of the service is running. */
   runs?(): boolean;
-  /** The container has a health check, and isn't healthy. */
+  /** True if the container has a health check and isn't healthy. */
   readonly isUnwell?: boolean;
 }
 
@@ -49,11 +49,11 @@ export interface Usage extends Labelled {
   readonly image: string;
   readonly started: Micros;
   readonly cpuSeconds: number;
-  /** Processors that it may use; infinite without a limit. */
+  /** The CPU limit, or Infinity without a limit. */
   readonly quota: number;
-  /** Bytes. */
+  /** The memory in use, in bytes. */
   readonly memory: number;
-  /** Bytes that it may use; 0 without a limit. */
+  /** The memory limit in bytes, or 0 without a limit. */
   readonly limit: number;
 }
 

@@ -18,7 +18,7 @@ import { endpointFaults } from './endpoint-faults';
 
 export type ExtraHost = { readonly ip: string; readonly names: readonly string[] };
 
-/** The networks that a container asks for, by name or ID, with its settings there. */
+/** Returns the networks that a container requests, by name or ID, with their endpoint settings. */
 export function wantedNetworks(container: Container): [string, ChosenEndpoint][] {
   const given = Object.entries(container.networks);
   if (container.networksChosen) return given;
@@ -29,12 +29,15 @@ export function wantedNetworks(container: Container): [string, ChosenEndpoint][]
   return [[first, {}], ...given.filter(([name]) => name !== first)];
 }
 
-/** What a container's network is looked for by: one that it was on before is that very one, whatever has its name now. */
+/**
+ * Returns the name or ID by which to look up a container's network. A network that it was on before is found by ID,
+ * even if the name was reused.
+ */
 export function targetOf([name, settings]: readonly [string, EndpointSettings]): string {
   return (!predefined.has(name) && settings.NetworkID) || name;
 }
 
-/** `default` is the default bridge. */
+/** Returns a container's network mode. `default` means the default bridge. */
 export function networkMode(hostConfig: HostConfig): string {
   return hostConfig.NetworkMode || 'default';
 }
@@ -49,7 +52,7 @@ function linksOf(links: readonly string[] | null | undefined): Readonly<Record<s
   );
 }
 
-/** Refusals of networks that do not go together. */
+/** Returns the engine's error for connecting to or disconnecting from the host network. */
 export function hostNetwork({ oldWords }: Pick<Profile, 'oldWords'>, leaves = false): string {
   if (oldWords) return 'container cannot be disconnected from host network or connected to host network';
   return leaves
@@ -63,7 +66,7 @@ export const noNetwork =
 
 const predefined = new Set(['bridge', 'host', 'none', 'null', 'nat']);
 
-/** Puts a container on its networks and takes it off again; tells the events of both. */
+/** Connects containers to their networks, disconnects them, and emits the events. */
 export class Networking {
   constructor(
     private readonly networks: NetworkController,
@@ -79,7 +82,7 @@ export class Networking {
     return network;
   }
 
-  /** Refuses settings that the network cannot have, with the engine's texts. */
+  /** Throws the engine's errors for endpoint settings that the network doesn't allow. */
   check(network: LocalNetwork, settings: EndpointSettings): void {
     if (this.profile.checksNetworks) {
       const faults = endpointFaults(network.name, network, settings, this.profile);
@@ -117,7 +120,7 @@ export class Networking {
     const prefix = network.subnets[0]?.subnet.split('/')[1] ?? '24';
     const cidr = own === undefined || own === '' ? undefined : own.includes('/') ? own : `${own}/${prefix}`;
     const links = linksOf([...(container.hostConfig.Links ?? []), ...(settings.Links ?? [])]);
-    // Clients of older versions name it for the container as a whole.
+    // Older clients set the MAC address on the container instead of the endpoint.
     const first = network.name === networkMode(container.hostConfig) || network.name === 'bridge';
     const mac = (settings.DesiredMacAddress ?? settings.MacAddress) || (first ? container.given.MacAddress : '');
     return {
@@ -147,14 +150,14 @@ export class Networking {
     });
   }
 
-  /** Changes what a container asks for: `settings` on a network, or undefined to leave it. */
+  /** Sets a container's requested settings on a network. Undefined removes the network. */
   choose(container: Container, name: string, settings: ChosenEndpoint | undefined): void {
     const { [name]: _before, ...rest } = Object.fromEntries(wantedNetworks(container));
     container.networks = settings ? { ...rest, [name]: settings } : rest;
     container.networksChosen = true;
   }
 
-  /** The network that a container had when it was stored. */
+  /** Restores a stored container's sandbox and addresses. */
   restore(container: Container, stored: StoredSandbox): void {
     const sandbox = this.networks.restoreSandbox(stored);
     container.sandbox = sandbox;
@@ -175,7 +178,7 @@ export class Networking {
     this.#left(container, endpoint);
   }
 
-  /** Leaves all networks (DISC-62). */
+  /** Disconnects a container from all networks (DISC-62). */
   close(container: Container): void {
     const { sandbox } = container;
     if (!sandbox) return;
@@ -193,7 +196,7 @@ export class Networking {
     for (const endpoint of endpoints) this.#left(container, endpoint);
   }
 
-  /** Notes which networks it was on, for its next start. */
+  /** Records the IDs of a container's networks for its next start. */
   #remember(container: Container, endpoints: readonly SandboxEndpoint[]): void {
     for (const [name, settings] of wantedNetworks(container)) {
       const was = endpoints.find(({ networkName, networkID }) => networkName === name || networkID === name);
@@ -233,7 +236,7 @@ function lastRunOf(container: Container, sandboxID: string, endpoints: readonly 
   };
 }
 
-/** Whether somebody named a subnet of the network: those of the engine's own pools do not count. */
+/** Returns true if a user configured a subnet of the network, as opposed to the engine's own pools. */
 function hasOwnSubnet(network: LocalNetwork): boolean {
   return network.subnets.some(({ subnetChosen }) => !subnetChosen);
 }

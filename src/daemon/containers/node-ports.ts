@@ -7,22 +7,22 @@ import type { ContainerContext } from './context';
 interface Wanted {
   readonly protocol: 'tcp' | 'udp' | 'sctp';
   readonly target: number;
-  /** 0: any that is free. */
+  /** The host port, or 0 for any free port. */
   readonly published: number;
-  /** The last one of a range, of which any may be given. */
+  /** The end of a range of host ports, any of which may be assigned. */
   readonly until?: number;
   readonly hostIP: string;
 }
 
 const firstFree = 32_768;
 
-/** The ports of one node that containers have, by `docker run -p` or in host mode (ALLOC-51). */
+/** The ports that containers publish on one node, with `docker run -p` or in host mode (ALLOC-51). */
 export class NodePorts {
-  /** `tcp/8080` -> who has the port, each on addresses of its own. */
+  /** Maps a port such as `tcp/8080` to the containers that publish it, each on different addresses. */
   readonly #owners = new Map<string, readonly Container[]>();
-  /** The port that was given last of each range. */
+  /** The most recently assigned port of each range. */
   readonly #lastOf = new Map<string, number>();
-  /** The next port for those who don't name one; UDP counts by itself. */
+  /** The next automatically assigned port. UDP has its own counter. */
   next = firstFree;
   nextUdp = firstFree;
 
@@ -31,7 +31,7 @@ export class NodePorts {
     private readonly context: Pick<ContainerContext, 'ingressPort' | 'profile'>,
   ) {}
 
-  /** A container has the ports that it had when it was stored. */
+  /** Registers the ports of a restored container. */
   restore(container: Container): void {
     for (const { protocol, published } of container.ports ?? []) this.#own(`${protocol}/${published}`, container);
   }
@@ -40,7 +40,7 @@ export class NodePorts {
     this.#owners.set(key, [...(this.#owners.get(key) ?? []), container]);
   }
 
-  /** Opens what the container publishes. Throws when a port is taken: what was opened before stays until `close`. */
+  /** Opens a container's published ports. Throws if one is taken; ports already opened stay open until `close`. */
   open(container: Container): void {
     const wanted = wantedPorts(container);
     if (!wanted) return;
@@ -59,27 +59,33 @@ export class NodePorts {
     }
   }
 
-  /** Ports are open only while a network gives the container a way out: internal networks and `none` give none. */
+  /**
+   * Opens or closes a container's ports according to whether it has a default route, which internal networks and `none`
+   * don't give.
+   */
   followNetworks(container: Container): void {
     if (!container.sandbox?.defaultRoute) this.close(container);
     else if (!container.ports) this.open(container);
   }
 
-  /** The address that a port is taken on, where that hinders a container that wants it on `hostIP`. */
+  /** Returns the address on which a port is taken, if that conflicts with binding it on `hostIP`. */
   #holder(protocol: Wanted['protocol'], port: number, hostIP: string): string | undefined {
     return (this.#owners.get(`${protocol}/${port}`) ?? [])
       .flatMap(({ ports = [] }) => ports.filter((one) => one.protocol === protocol && one.published === port))
       .find((one) => one.hostIP === hostIP || isAny(one.hostIP) || isAny(hostIP))?.hostIP;
   }
 
-  /** Older engines know ports by address, and see others' when they listen. */
+  /**
+   * Returns the error for a taken port. Older engines track ports by address, and notice other conflicts only when they
+   * listen.
+   */
   #clash(holder: string, protocol: Wanted['protocol'], port: number, hostIP: string): string {
     if (this.context.profile.checksNetworks || holder === hostIP)
       return `Bind for ${holder}:${port} failed: port is already allocated`;
     return `${noProxy(protocol, hostIP, port)}address already in use`;
   }
 
-  /** The next free port of a range, after the one that was given last; undefined when all are taken. */
+  /** Returns the next free port of a range after the last assigned one, or undefined if all are taken. */
   #ofRange({ protocol, published, until = published, hostIP }: Wanted): number | undefined {
     const key = `${protocol}/${published}-${until}`;
     let port = this.#lastOf.get(key) ?? until;
@@ -111,7 +117,9 @@ export class NodePorts {
     container.ports = undefined;
   }
 
-  /** Who has a port of the node, which port inside it is, and whether only loopback leads there. */
+  /**
+   * Returns the container that publishes a node's port, the port inside it, and whether it is bound only to loopback.
+   */
   find(
     protocol: string,
     port: number,
@@ -125,8 +133,8 @@ export class NodePorts {
 }
 
 /**
- * Refuses ports that the engine can't listen on: the machine lacks their address, or the swarm listens there. That shows once a
- * container has its own address. Throws.
+ * Throws if the engine can't listen on a port because the machine lacks its address or the swarm uses it. This is
+ * detected only once the container has an address.
  */
 export function checkAddresses(
   { ports, name, sandbox }: Container,
@@ -158,7 +166,7 @@ function unconnected(name: string, endpoint: string): string {
   return `driver failed programming external connectivity on endpoint ${name} (${endpoint})`;
 }
 
-/** What a container publishes; undefined when that is nothing. */
+/** Returns the ports that a container publishes, or undefined if there are none. */
 function wantedPorts(container: Container): readonly Wanted[] | undefined {
   const { task, hostConfig } = container;
   if (!task?.ports?.length && !hostConfig.PortBindings && hostConfig.PublishAllPorts !== true) return undefined;

@@ -1,23 +1,26 @@
-// Shares a node's processors among its busy containers.
+// Divides a node's CPUs among its busy containers.
 import type { Micros } from '../../sim';
 import { loadOf } from '../../unix';
 import type { Container } from './container';
 import { processesIn } from './first-processes';
 
-/** Loads that programs such as `stress` make, each with its start. */
+/** Returns the loads that programs such as `stress` create in a container, with their start times. */
 export const loads = (container: Container) =>
   processesIn(container).flatMap(({ argv, started }) => {
     const load = loadOf(argv);
     return load ? { ...load, started } : [];
   });
 
-/** Processors that a container may use. */
+/** Returns a container's CPU limit. */
 export function quotaOf({ hostConfig: { NanoCpus, CpuQuota, CpuPeriod } }: Container): number {
   if (NanoCpus) return NanoCpus / 1e9;
   return Number(CpuQuota) > 0 ? Number(CpuQuota) / (Number(CpuPeriod) || 100_000) : Number.POSITIVE_INFINITY;
 }
 
-/** The most that one container gets. `counts` has the number of containers for each wish; modest ones leave their rest to the others. */
+/**
+ * Returns the most CPU that one container gets. `counts` maps each demand to its number of containers; small demands
+ * leave the rest to the others.
+ */
 function fairShare(counts: ReadonlyMap<number, number>, cpus: number): number {
   let left = cpus;
   let waiting = [...counts.values()].reduce((all, count) => all + count, 0);
@@ -29,7 +32,10 @@ function fairShare(counts: ReadonlyMap<number, number>, cpus: number): number {
   return cpus;
 }
 
-/** The processor time that a container's loads have got until a moment, and the processors that they have then. Only present loads count. */
+/**
+ * Returns the CPU time that a container's loads have used until `at`, and the CPUs that they get then. Only current
+ * loads count.
+ */
 export function processorUse(container: Container, at: Micros, cpus: number): { time: Micros; cpus: number } {
   const use = { time: 0, cpus: 0 };
   if (loads(container).length === 0) return use;

@@ -1,4 +1,4 @@
-// Copies, mounts, logs and signals of containers, with the answers of a real engine 28.5.2.
+// Compares copies, mounts, logs and signals of containers with the recorded answers of engine 28.5.2.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../swarmscope/sh/testing/run';
 

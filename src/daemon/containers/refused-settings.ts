@@ -9,7 +9,7 @@ import { guestOf } from '../installed-guests';
 import type { Container } from './container';
 import { userID } from './users';
 
-/** The settings among a program's arguments: `--name=value`, `--name value`, and `-c name=value`. */
+/** Extracts the settings from a program's arguments: `--name=value`, `--name value` and `-c name=value`. */
 function settingsOf(argv: readonly string[]): readonly string[] {
   return argv.slice(1).flatMap((word, index) => {
     if (argv[index] === '-c' && /^[\w.]+=/.test(word)) return [word];
@@ -18,10 +18,10 @@ function settingsOf(argv: readonly string[]): readonly string[] {
 }
 
 const nameOf = (setting: string): string => setting.replace(/[= ].*/s, '');
-/** Programs take names in any case, and with either sign between words. */
+/** Normalises a setting's name, since programs accept any case and both `_` and `-`. */
 const plain = (name: string): string => name.toLowerCase().replaceAll('_', '-');
 
-/** Whether a name is one of these, or stands below one of them. */
+/** Returns true if a setting's name is in `names`, or nested under a name in it. */
 function isAmong(name: string, names: readonly string[]): boolean {
   return names.some((one) => {
     if (one.endsWith('=')) return `${name}=` === one;
@@ -37,9 +37,9 @@ function isRefused(setting: string, { any, except, misspelt = [] }: Refusal): bo
   return !isAmong(name, known) && closest(name, known) !== undefined;
 }
 
-/** The first file that some settings name, and that is surely not there: volumes may have it. */
+/** Returns the first file named by these settings that certainly doesn't exist. A volume might contain any file. */
 function absentFile(names: readonly string[], process: Settled): string | undefined {
-  // A process makes its files with the first look, and most command lines name none.
+  // Only `argv` is read here: accessing a process's files creates them, and most command lines name no file.
   const { argv } = process;
   const mayHave = (path: string) =>
     process.machine?.mounts.some(
@@ -49,7 +49,7 @@ function absentFile(names: readonly string[], process: Settled): string | undefi
   return argv
     .flatMap((word, index) => {
       const [name = '', value = argv[index + 1] ?? ''] = word.replace(/^--?/, '').split(/=(.*)/s);
-      // Redis's entry script puts the server in front of a file of settings.
+      // Redis's entrypoint script treats a lone config file as an argument of the server.
       const isBare = names.includes('redis-server') && name === 'docker-entrypoint.sh' && value.endsWith('.conf');
       return names.includes(plain(name)) || isBare ? [value] : [];
     })
@@ -57,7 +57,7 @@ function absentFile(names: readonly string[], process: Settled): string | undefi
     .find((path) => path.startsWith('/') && !process.fs.exists(path) && !mayHave(path));
 }
 
-/** The first folder where something is mounted, although the image's settings say that nothing may be. */
+/** Returns the first folder that has a mount although the image's settings forbid one there. */
 function wrongMount({ mounts = [], unless }: Refusal, { env = [] }: ImageDefinition, process: Settled) {
   const isChanged = unless !== undefined && !env.includes(`${unless}=${process.env.get(unless)}`);
   return isChanged ? undefined : mounts.find((path) => process.machine?.mounts.some(({ target }) => target === path));
@@ -65,7 +65,7 @@ function wrongMount({ mounts = [], unless }: Refusal, { env = [] }: ImageDefinit
 
 type Settled = Pick<Process, 'argv' | 'env' | 'fs' | 'machine'>;
 
-/** The last words of an image's program that doesn't know one of its settings; undefined when it takes all. */
+/** Returns the log and exit code of a program that rejects one of its settings, or undefined if it accepts all. */
 export function refusedSetting(
   definition: ImageDefinition,
   process: Settled,
@@ -77,7 +77,7 @@ export function refusedSetting(
   const settings = [...settingsOf(process.argv), ...inFiles];
   for (const refusal of refuses) {
     const { variables, files, oneDash = [], unless = '' } = refusal;
-    // The entry script of a database checks its variables only where it finds no data.
+    // A database's entrypoint script checks its variables only if it finds no data.
     if (variables && !isNew) continue;
     const old = process.argv.find((word) => /^-\w/.test(word) && isAmong(nameOf(word.slice(1)), oneDash))?.slice(1);
     const file = files && !process.env.get(unless) ? absentFile(files, process) : undefined;
@@ -101,7 +101,7 @@ export function refusedSetting(
   return undefined;
 }
 
-/** The last words of a server whose user may not write the empty folder that a machine gives it for its data. */
+/** Returns the log and exit code of a server whose user can't write to the empty host folder mounted for its data. */
 export function refusedFolder(
   { definition: { refuses = [], behaviour }, mounts }: Container,
   process: Process,
@@ -114,11 +114,11 @@ export function refusedFolder(
     const path = normalizePath(given, cwd);
     const mount = mountAt(mounts, path);
     if (mount?.type !== 'bind' || mount.assumed || mount.isShared || env.has(unless)) continue;
-    // Loki has its folders from its configuration.
+    // Loki takes its folders from its config file.
     const config = name ? undefined : (optionValue(argv, '-config.file') ?? optionValue(argv, '--config.file'));
     const words = config && fs.read(normalizePath(config, cwd))?.split(/[\s'"]+/);
     if (words && !words.some((word) => isAtOrBelow(word, path))) continue;
-    // The shell runs as root. The person who really made the folder may have the number of the server's user.
+    // The simulated shell runs as root, but the user who really created the folder may have the same UID as the server.
     const uid = userID(fs, user.split(':')[0]!);
     if (uid >= 1_000 && uid < 10_000 && !mount.isMade) continue;
     const own = Object.keys(behaviour.writes ?? {});
@@ -131,14 +131,18 @@ export function refusedFolder(
   return undefined;
 }
 
-/** The last words of an application whose variables name a server of the swarm that has no address; undefined when it finds all. */
+/**
+ * Returns the log and exit code of an application whose variables name a swarm host that doesn't resolve, or undefined
+ * if all resolve.
+ */
 export function unknownServer(
   { refuses = [] }: ImageDefinition,
   process: Process,
 ): Pick<Refusal, 'log' | 'exitCode'> | undefined {
   for (const { hosts = [], log, exitCode } of refuses) {
     const place = hosts.map((name) => process.env.get(name)).find(Boolean);
-    // A name with a dot may be outside the swarm, and one of several may be enough.
+    // Only a single name without a dot is checked: a dotted name may be outside the swarm, and one host of several may
+    // be enough.
     const host = place && /^(?:.*\/\/(?:.*@)?)?([a-z][\w-]*)(?::\d+)?(?:$|\/)/i.exec(place)?.[1];
     if (!host || [...process.env.values()].some((value) => /^(?:sqlite3?|dev-file|dev-mem)$/.test(value))) continue;
     if (hostAddresses(process, host).length === 0) return { log: log.replaceAll('{{host}}', host), exitCode };

@@ -6,7 +6,7 @@ import { guestOf } from '../installed-guests';
 
 const firstWord = (name: string): string => name.split('_')[0]!;
 
-/** Why an image ends at once: a file that one of its variables names is not there, or it lacks a variable. */
+/** Returns the log and exit code of an image that lacks a required variable, or a file that a variable names. */
 export function missingVariable(
   { required = [], behaviour }: ImageDefinition,
   process: Pick<Process, 'cwd' | 'env' | 'fs' | 'machine'>,
@@ -14,7 +14,7 @@ export function missingVariable(
 ): Pick<Requirement, 'log' | 'exitCode'> | undefined {
   const optional = guestOf(behaviour)?.fileVariables;
   if (required.length === 0 && !optional) return undefined;
-  // Its entry point reads the files of all its settings: MYSQL_USER_FILE beside MYSQL_ROOT_PASSWORD.
+  // The entrypoint reads the `_FILE` form of all its variables, such as MYSQL_USER_FILE beside MYSQL_ROOT_PASSWORD.
   const own = new Set(required.flatMap(({ any }) => any.map(firstWord)));
   for (const [name, file] of process.env) {
     if (!name.endsWith('_FILE') || !(own.has(firstWord(name)) || optional?.test(name))) continue;
@@ -27,14 +27,14 @@ export function missingVariable(
     if (file && !isUnknown && process.fs.read(path) === undefined)
       return { log: `/usr/local/bin/docker-entrypoint.sh: ${file}: ${why}\n`, exitCode: 1 };
   }
-  // A database that has data already needs no first password.
+  // A database that already has data needs no initial password.
   if (!isNew) return undefined;
   return required.find(({ any }) => {
     return !any.some((one) => {
       const [name = '', value] = one.split('=');
-      // pgAdmin reads its password from a file, and not its user's address.
+      // pgAdmin reads its password from a file, but not its user's email address.
       const isPlain = name.endsWith('_EMAIL');
-      // Looked at here alone: a process makes its variables with the first look, and most images require none.
+      // The environment is read only here: accessing it creates it, and most images require no variables.
       const file = isPlain ? undefined : process.env.get(`${name}_FILE`);
       const given =
         process.env.get(name) ||

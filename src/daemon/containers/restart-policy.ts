@@ -3,7 +3,7 @@ import { millisecond, minute, second } from '../../sim';
 import type { Container } from './container';
 import type { ContainerContext } from './context';
 
-/** Whether a container that ended is started again by its own restart policy. */
+/** Returns true if an exited container's restart policy starts it again. */
 export function restarts(container: Container, isStopped = container.stoppedByHand): boolean {
   const policy = container.hostConfig.RestartPolicy;
   if (!policy?.Name || policy.Name === 'no' || isStopped) return false;
@@ -12,22 +12,25 @@ export function restarts(container: Container, isStopped = container.stoppedByHa
   return container.exitCode !== 0 && (most === 0 || container.restartCount < most);
 }
 
-/** Whether an engine that starts also starts a container that has ended. Only `unless-stopped` remembers a `docker stop`. */
+/**
+ * Returns true if an exited container starts again when its engine starts. Only `unless-stopped` remembers a `docker
+ * stop`.
+ */
 export const restartsWithEngine = (container: Container): boolean =>
   container.status === 'exited' &&
   restarts(container, container.stoppedByHand && container.hostConfig.RestartPolicy?.Name === 'unless-stopped');
 
-/** How long the engine waits before it does: 100 ms, doubled each time up to a minute, unless the last run was long. */
+/** Returns the delay before a restart: 100 ms, doubled each time up to a minute, and reset after a long run. */
 function restartDelay(container: Container): Micros {
   const ran = container.finishedAt - container.startedAt;
   if (ran > 10 * second) return 100 * millisecond;
   return Math.min(minute, 100 * millisecond * 2 ** Math.min(container.restartCount, 12));
 }
 
-/** An engine that starts waits so long for its managers, who attach containers to the swarm's networks. */
+/** How long a starting engine waits for its managers to attach containers to swarm networks. */
 const untilAttached = 20 * second;
 
-/** Starts a container again when its time has come. It stays ended where `start` throws, or the managers don't attach it. */
+/** Restarts a container after its delay. It stays exited if `start` throws or the managers don't attach it. */
 export function restartLater(
   container: Container,
   context: ContainerContext,
@@ -38,7 +41,7 @@ export function restartLater(
   const attempt = (): void => {
     if (container.status !== 'restarting') return;
     context.withAttachments(container, (error, addresses) => {
-      // A user may have stopped or started it meanwhile.
+      // A user may have stopped or started the container meanwhile.
       if (!container.isUp) context.detachAll(container);
       if (container.status !== 'restarting') return;
       if (error && sim.now < last) {

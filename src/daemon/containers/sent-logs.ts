@@ -9,17 +9,17 @@ import { logDriverOf } from './host-config-view';
 import type { LogLine } from './log-buffer';
 import { chosenAttributes, logOptionsOf } from './log-options';
 
-/** Addresses to which drivers send a container's lines when no option tells another. */
+/** For each remote logging driver, the option that sets its server's address, and the default address. */
 const usual: Readonly<Record<string, readonly [option: string, address: string]>> = {
   fluentd: ['fluentd-address', 'tcp://127.0.0.1:24224'],
   gelf: ['gelf-address', ''],
   syslog: ['syslog-address', ''],
 };
 
-/** Machines that send a line at this moment. */
+/** The machines that are currently sending a log line. */
 const sending = new WeakSet<ProcessHost>();
 
-/** A line as its driver tells it. */
+/** Formats a log line as the message that the container's driver sends. */
 function messageOf(container: Container, { text, time, stream }: LogLine, machine: string, chosen: Labels): object {
   const { tag = container.shortId, ...extra } = chosen;
   const isError = stream === 'stderr';
@@ -50,7 +50,7 @@ function messageOf(container: Container, { text, time, stream }: LogLine, machin
   }
 }
 
-/** The server that the options of a container's log name; without one, its `name` is empty. */
+/** Returns the server that a container's log options name. `name` is empty if there is none. */
 function serverOf(container: Container) {
   const driver = logDriverOf(container);
   const [option = '', otherwise = ''] = usual[driver] ?? [];
@@ -60,7 +60,10 @@ function serverOf(container: Container) {
   return { driver, protocol, name: name === 'localhost' ? '127.0.0.1' : name, port: Number(port) };
 }
 
-/** Drivers connect before their container starts, but for fluentd with `fluentd-async`. Throws for a service's name, and where a simulated machine has nothing on that TCP port. */
+/**
+ * Connects a logging driver before its container starts, except with `fluentd-async`. Throws for a service's name, or
+ * if nothing listens on that TCP port of a simulated machine.
+ */
 export function checkLogServer(
   container: Container,
   { wire, hostname, hostFiles }: Pick<ContainerContext, 'wire' | 'hostname' | 'hostFiles'>,
@@ -73,7 +76,7 @@ export function checkLogServer(
   const node = wire.node(name.startsWith('127.') ? (wire.addressOf(hostname) ?? '') : address);
   const start =
     driver === 'gelf' ? `gelf: cannot connect to GELF endpoint: ${options['gelf-address']?.replace(/^.*\//, '')} ` : '';
-  // The engine asks its machine's resolver, which knows no services. Other names may be those of the author's servers.
+  // The engine uses the host's resolver, which can't resolve services. Other names may be the user's real servers.
   if (!node && wire.isService(name) && !hostFiles.read('/etc/hosts')?.split(/\s+/).includes(name))
     throw new Error(`${start}dial ${protocol.slice(0, 3)}: lookup ${name}: no such host`);
   if (!node || !protocol.startsWith('tcp') || node.published('tcp', port) || wire.listens(node.hostname, port)) return;
@@ -81,8 +84,8 @@ export function checkLogServer(
 }
 
 /**
- * Sends what a container writes to the server that its log's options name. The result ends it. What servers write about these lines
- * is not sent on, as they would never rest.
+ * Forwards a container's output to its log server, and returns a function that stops this. Output caused by a forwarded
+ * line isn't forwarded, which would loop forever.
  */
 export function sendLogs(container: Container, host: ProcessHost): (() => void) | undefined {
   const { driver, protocol, name, port } = serverOf(container);

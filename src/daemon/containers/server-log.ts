@@ -11,7 +11,7 @@ import { askGuests, guestNamed, guestOf } from '../installed-guests';
 import type { Container, StartedServer } from './container';
 import type { Chunk } from './log-buffer';
 
-/** The characters that a log keeps in place of what servers write when they start, answer and stop. */
+/** The one-character placeholders that a log stores for a server's standard lines at start, readiness and stop. */
 export const serverLines: Readonly<Record<string, LogPart>> = {
   '\u0001': 'logs',
   '\u0002': 'firstLogs',
@@ -21,13 +21,16 @@ export const serverLines: Readonly<Record<string, LogPart>> = {
 
 const marks = new Map(Object.entries(serverLines).map(([mark, part]) => [part, mark]));
 
-/** The character for a text of the container's own image; undefined for texts that differ from container to container. */
+/**
+ * Returns the placeholder for a log text of the container's own image, or undefined if the text differs between
+ * containers.
+ */
 function markOf(container: Container, behaviour: Behaviour, part: LogPart): string | undefined {
   if (behaviour !== container.definition.behaviour || behaviour[part]?.includes('{{address')) return undefined;
   return marks.get(part);
 }
 
-/** A text of an image's log with its names and times. */
+/** Fills the host name, times and variables into a log text of an image. */
 export function serverLog(
   { hostname, definition }: Pick<Container, 'hostname' | 'definition'>,
   text: string | undefined,
@@ -41,7 +44,10 @@ export function serverLog(
   });
 }
 
-/** The same text by its streams: the part behind `{{stderr}}` goes to the error output, which a terminal doesn't have. */
+/**
+ * Splits a server's log text by stream: the part after `{{stderr}}` goes to stderr, unless the container has a
+ * terminal.
+ */
 export function serverWrites(container: Container, text: string | undefined, time: Micros): Chunk[] {
   return serverLog(container, text, time)
     .split('{{stderr}}')
@@ -57,7 +63,7 @@ function write(container: Container, text: string, process: Process): void {
     process[chunk.stream](chunk.text);
 }
 
-/** Writes what a server says at one of these moments. `started` is given where it has taken a shell's place. */
+/** Writes one part of a server's log. `started` is set if a shell started the server. */
 export function say(
   container: Container,
   behaviour: Behaviour,
@@ -67,7 +73,7 @@ export function say(
 ): void {
   const usual = behaviour[part];
   const guest = guestOf(behaviour);
-  // A server's settings may ask for lines that its image doesn't write by itself.
+  // A server's settings may enable lines that its image doesn't log by default.
   if (usual === undefined && !(guest?.log && part === 'logs')) return;
   let text = usual ?? '';
   for (const [path, fresh] of Object.entries((behaviour.writesOnce && behaviour.writes) || {}))
@@ -77,27 +83,30 @@ export function say(
     container,
     process,
   );
-  // Only the first process writes to the log itself, which knows what the character means.
+  // Only the main process writes directly to the log buffer, which can expand the placeholder.
   const mark = process.pid === process.commandPid && text === usual ? markOf(container, behaviour, part) : undefined;
   if (mark) process.stdout(mark);
   else write(container, text, process);
 }
 
-/** Writes that a server is ready. A member of a cluster waits for a majority first, and looks for it more and more rarely. */
+/** Logs that a server is ready. A cluster member first waits for a majority, polling less and less often. */
 export function* sayReady(container: Container, behaviour: Behaviour, process: Process, started?: StartedServer) {
   while (guestOf(behaviour)?.awaitsPeers?.(new GuestHost(container, process, started)))
     yield sleep(process.sim, Math.max(second, Math.round((process.sim.now - container.startedAt) / 20)));
   say(container, behaviour, 'readyLogs', process);
 }
 
-/** Whether a member of a cluster still waited for a majority when it was stored. */
+/** Returns true if a cluster member was still waiting for a majority when it was stored. */
 export const awaitsMajority = ({ logs, startedAt }: Container, { site }: Behaviour): boolean =>
   guestNamed(site)?.awaitsPeers !== undefined && !logs.chunks.some(({ time }) => time >= startedAt);
 
-/** Whether a server waits for others while it starts. */
+/** Returns true if a server waits for other servers while it starts. */
 export const awaitsOthers = ({ logs }: Behaviour): boolean => logs?.includes('{{await') ?? false;
 
-/** Writes the first lines of such a server. One that `goesOn` after it was stored does so only if its last line tells that it waits. */
+/**
+ * Writes a server's first lines and waits for the servers that it needs. A restored server (`goesOn`) continues only if
+ * its last line shows that it was waiting.
+ */
 export function* sayAndWait(
   container: Container,
   { logs = '' }: Behaviour,

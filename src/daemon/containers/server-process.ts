@@ -1,4 +1,4 @@
-// The life of an image's server: its start, its log and its own work.
+// Runs an image's server: its start, its log and its background work.
 
 import { millisecond, second } from '../../sim';
 import { noteUnchecked } from '../../sim/unchecked';
@@ -21,12 +21,15 @@ import { missingVariable } from './required-variables';
 import { awaitsMajority, awaitsOthers, say, sayAndWait, sayReady } from './server-log';
 import { portRefusal } from './taken-ports';
 
-/** The image's server as a program. */
+/** Returns a program that runs the image's server. */
 export function serverProgram(container: Container, behaviour: Behaviour, started?: StartedServer): Program {
   return (process) => serve(container, behaviour, process, started);
 }
 
-/** The image's server goes on as it was stored: it has said that it started. `known` is what its own HTTP server knew. */
+/**
+ * Returns a program that resumes a stored server without repeating its start log. `known` is the stored state of its
+ * HTTP server.
+ */
 export function resumedServer(container: Container, behaviour: Behaviour, known: unknown): Program {
   return (process) => serveOn(container, behaviour, known, process);
 }
@@ -40,7 +43,7 @@ function* serveOn(
   const { server, readyLogs, readyAfter = 0, runsFor, exitCode = 0 } = behaviour;
   const { sim } = process;
   if (wasLockedOut(container, guestOf(behaviour)?.lock?.(process), process)) {
-    // The other server takes its lock again meanwhile.
+    // Yield first, so that the restored lock holder can take its lock again.
     yield sleep(sim, 0);
     return yield* serve(container, behaviour, process);
   }
@@ -66,7 +69,7 @@ function* serveOn(
   return exitCode;
 }
 
-/** Whether a program is expected to end, and the simulation knows nothing of its work. */
+/** Returns true if a program is expected to exit and its work isn't simulated. */
 const isUnknownJob = ({ task, site }: Container, behaviour: Behaviour): boolean =>
   behaviour === chore ||
   (task?.isOneOff === true &&
@@ -81,11 +84,14 @@ function* takenAsDone({ sim, stderr }: Process): Generator<Wait, number, void> {
   return 0;
 }
 
-/** The guest that may run a container's own program. */
+/** Returns the guest that may run a container's own application. */
 export const applicationIn = (container: Container, { anyPort, site }: Behaviour): Applications | undefined =>
   anyPort && !site && !isOneOfMany(container) ? applications() : undefined;
 
-/** Lets a running server read its files before a command changes them. Most containers never get a request, so they don't at their start. */
+/**
+ * Makes a running server read its files before a command changes them. Servers don't read them at start, since most
+ * never get a request.
+ */
 export function keepSettings(container: Container): void {
   const main = mainOf(container);
   const process = container.serverProcess();
@@ -97,7 +103,7 @@ function openServer(container: Container, name: string | undefined, process: Pro
   if (name) container.server = guestNamed(name)?.open(new GuestHost(container, process), known);
 }
 
-/** Does the work that the container's server has without requests. */
+/** Runs the background work of a container's server. */
 function* workOf(container: Container, name: string, process: Process, started?: StartedServer): Run<void> {
   const guest = guestNamed(name);
   const site = guest?.works?.(process) && guest.open(new GuestHost(container, process));
@@ -106,7 +112,7 @@ function* workOf(container: Container, name: string, process: Process, started?:
   yield* site.work!();
 }
 
-/** Marks a container whose server is imitated, or whose program's code doesn't run. */
+/** Notes that a container's server is imitated, or that its program's code doesn't really run. */
 function noteStandIn(container: Container, { site, server }: Behaviour, process: Process): void {
   noteUnchecked(process.sim, 'program', `of the image ${container.definition.name}`);
   if (!writesOnMachine(container.mounts) || guestNamed(site)?.writesRealFiles) return;
@@ -135,7 +141,7 @@ function failedStart(host: GuestHost, start: Start): FailedStart | undefined {
   return applications()?.check(host) ?? guest?.check?.(host, start);
 }
 
-/** Brings a server up until it is ready. Gives its exit code if it ends before that. */
+/** Starts a server and waits until it is ready. Returns its exit code if it exits before that. */
 function* startUp(host: GuestHost, behaviour: Behaviour): Run<number | undefined> {
   const { container, process } = host;
   const guest = guestOf(behaviour);
@@ -145,7 +151,7 @@ function* startUp(host: GuestHost, behaviour: Behaviour): Run<number | undefined
   const start = { behaviour, isNew: !guest?.hasData?.(process), byEntryScript: isOwn && runsOwnEntrypoint(container) };
   let failure = failedStart(host, start);
   if (!failure && isOwn && unknownServer(container.definition, process)) {
-    // Its database may come up while it starts.
+    // The application's database may come up while the application starts.
     yield sleep(process.sim, Math.max(0, (behaviour.readyAfter ?? 0) - millisecond));
     const lost = unknownServer(container.definition, process);
     failure = lost && { after: 0, said: lost.log, code: lost.exitCode };
@@ -179,8 +185,8 @@ function* startUp(host: GuestHost, behaviour: Behaviour): Run<number | undefined
 }
 
 /**
- * One function for all: a generator function of its own for each container would be a class for each in the machine. Each running
- * container keeps its variables, so they are few.
+ * Runs a server. All containers share this one generator function, because V8 creates a hidden class for each. It has
+ * few variables, since every running container retains them.
  */
 function* serve(container: Container, behaviour: Behaviour, process: Process, started = container.shellServer): Run {
   noteStandIn(container, behaviour, process);

@@ -1,4 +1,4 @@
-// Commands that tutorials give their services in one line.
+// Tests the one-line commands that tutorials give to their services.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../swarmscope/sh/testing/run';
 

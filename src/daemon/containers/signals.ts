@@ -10,7 +10,7 @@ import { applicationIn } from './server-process';
 
 const names = signalNames.map((name) => (name === 'POLL' ? 'IO' : name));
 
-/** `SIGTERM`, `term` or `15` -> 15; undefined for what is no signal. */
+/** Converts `SIGTERM`, `term` or `15` to 15. Returns undefined for an unknown signal. */
 export function signalNumber(text: string): number | undefined {
   if (/^\d+$/.test(text)) {
     const number = Number(text);
@@ -20,15 +20,18 @@ export function signalNumber(text: string): number | undefined {
   return index < 0 ? undefined : index + 1;
 }
 
-/** The signal that asks a container to stop. */
+/** Returns the number of a container's stop signal. */
 export function stopSignal(container: Container): number {
   return signalNumber(container.stopSignal) ?? 15;
 }
 
-/** Signals that end no process: from CHLD to URG, and WINCH. */
+/** Signals that don't end a process by default: CHLD to URG, and WINCH. */
 const harmless = new Set([17, 18, 19, 20, 21, 22, 23, 28]);
 
-/** Lets a server read its files again, where a signal means that to it. One whose files have a mistake goes on as it was. */
+/**
+ * Reloads a server's configuration if the signal asks for that. With an invalid configuration the server keeps its old
+ * one.
+ */
 function reloads(container: Container, { site }: Behaviour, number: number): boolean {
   if (site && container.site?.hears) return container.site.hears(number);
   const process = container.serverProcess();
@@ -43,7 +46,7 @@ function reloads(container: Container, { site }: Behaviour, number: number): boo
   return true;
 }
 
-/** Gives a signal to the first process (API-42). */
+/** Delivers a signal to a container's main process (API-42). */
 export function deliver(container: Container, number: number, context: ContainerContext): void {
   const { running } = container;
   if (!running) return;
@@ -66,11 +69,11 @@ export function deliver(container: Container, number: number, context: Container
       return;
     }
   } else if (running.hears(number)) return;
-  // A first process without a handler does not hear signals; an init in front of it hears them and passes them on.
+  // PID 1 ignores signals for which it has no handler, but an init process receives and forwards them.
   if (container.hostConfig.Init && !harmless.has(number)) running.end(128 + number);
 }
 
-/** The exit code of a container that is stopped: its server's own, else that of a process that is killed in the end. */
+/** Returns the exit code of a stopped container: its server's own code, or else that of a process ended by a signal. */
 export function exitWhenStopped(container: Container): number {
   const main = mainOf(container);
   const { shellServer } = container;

@@ -5,13 +5,13 @@ import type { Wire } from '../wire';
 import type { Container } from './container';
 import { variablesOf } from './neighbours';
 
-/** Where machines have the engine's socket, and the folder that it is in. */
+/** Matches the host path of the engine's socket, or its folder. */
 const engineSocket = /^(?:\/var)?\/run(?:\/docker\.sock)?$/;
 
 export const hasEngineSocket = ({ mounts }: Container): boolean =>
   mounts.some(({ source }) => engineSocket.test(source));
 
-/** The engine that a container's first process is, as in `docker:dind`. */
+/** Returns the engine that runs as a container's main process, as in `docker:dind`. */
 export function innerEngine(
   container: Container,
   node: string,
@@ -21,12 +21,12 @@ export function innerEngine(
   try {
     return { node: wire.engineWithin(container, node) };
   } catch {
-    // Another machine has its address.
+    // Another machine already has the inner engine's address.
     return undefined;
   }
 }
 
-/** Finds the proxy that a container on `node` is for that node's engine. */
+/** Detects a container that proxies the socket of its node's engine. */
 export function proxyOf(container: Container, node: string): SocketProxy | undefined {
   if (!hasEngineSocket(container)) return undefined;
   const { config, argv } = container;
@@ -36,7 +36,10 @@ export function proxyOf(container: Container, node: string): SocketProxy | undef
   return { node, switches: variables.filter(([, value]) => /^0*[1-9]\d*$/.test(value ?? '')).map(([name]) => name) };
 }
 
-/** The answer of a proxy, or of an engine's own TCP port. A client that can ask the engine replaces the body. */
+/**
+ * Returns the response of a socket proxy or of an engine's TCP port. A client that can reach the engine replaces the
+ * body.
+ */
 export function proxyAnswer(proxy: SocketProxy, { method, path }: HttpRequest, hops: readonly string[]): HttpOutcome {
   if (!proxyPasses(proxy, method, path))
     return { kind: 'answer', status: 403, headers: { 'content-type': 'text/html' }, body: proxyRefusal, hops, proxy };

@@ -30,26 +30,26 @@ import { writeAtStart } from './written-at-start';
 
 const first = { first: true };
 
-/** What a start needs of the node's containers. */
+/** The parts of `Containers` that starting a container needs. */
 export interface StartHost extends ProcessHost {
   readonly ports: NodePorts;
   find(reference: string): Container | undefined;
-  /** The number of a first process. */
+  /** Allocates the PID of a main process. */
   takePid(): number;
-  /** Tells an event of a container. */
+  /** Emits a container event. */
   emit(container: Container, action: string): void;
-  /** The first process ended. */
+  /** Called when a container's main process has exited. */
   ended(container: Container, exitCode: number): void;
 }
 
-/** Whether an init or the image's script starts the first process. */
+/** Returns true if an init or the image's entrypoint script starts the main process. */
 const isWrapped = ({ hostConfig, argv }: Container, process: ContainerProcess): boolean =>
   Boolean(hostConfig.Init) || process.argv[0] !== argv[0];
 
-/** Real machines have more files there than simulated ones. */
+/** Host folders in which real machines have more files than simulated ones. */
 const ofSystem = /^\/(?:dev|etc|lib|proc|run|sys|usr|var\/run)\//;
 
-/** The secrets and configs of a task, as the binds that they are. */
+/** Returns a task's secrets and configs as bind mounts. */
 function givenFiles({ id, task }: Container): MountPoint[] {
   return [...(task?.files ?? [])].map(([target, file]) => ({
     type: 'bind',
@@ -59,7 +59,7 @@ function givenFiles({ id, task }: Container): MountPoint[] {
   }));
 }
 
-/** Throws where a mount lies within a read-only one that has no file or folder for it: the runtime can't make one. */
+/** Throws if a mount is nested in a read-only mount that lacks its mount point, which the runtime can't create. */
 function checkMountPoints(container: Container, context: ContainerContext): void {
   const { id, mounts } = container;
   const isKnown = ({ type, source, assumed }: MountPoint) =>
@@ -89,7 +89,10 @@ function checkMountPoints(container: Container, context: ContainerContext): void
   }
 }
 
-/** Throws where a mount puts a folder in the place of an image's file, or a file in that of a folder. `-v` makes a folder for a file that isn't there. */
+/**
+ * Throws if a folder is mounted over an image's file, or a file over a folder. `-v` creates a folder for a missing
+ * file.
+ */
 function checkKinds(container: Container, { hostFiles, profile }: ContainerContext): void {
   const { mounts, definition } = container;
   const binds = mounts.filter(({ type, source, assumed }) => type === 'bind' && !assumed && !ofSystem.test(source));
@@ -113,7 +116,10 @@ function checkKinds(container: Container, { hostFiles, profile }: ContainerConte
   }
 }
 
-/** Renews the names and each tmpfs of a container that starts again, and makes a working folder that is in a mount. */
+/**
+ * Resets /etc/hostname, /etc/hosts and each tmpfs of a restarting container, and creates a working directory that lies
+ * in a mount.
+ */
 function prepareMounts(container: Container, host: StartHost): void {
   const { files, mounts, workingDir } = container;
   for (const path of ['/etc/hostname', '/etc/hosts']) files?.revert(path);
@@ -129,7 +135,7 @@ function prepareMounts(container: Container, host: StartHost): void {
   if (!all.exists(folder) && !all.isReadOnly(folder)) all.makeFolder(folder);
 }
 
-/** An error of a container's networks at its start, with what newer engines say before it. */
+/** Wraps a network error at a container's start with the prefix that newer engines add. */
 export function networkingError(thrown: unknown, { checksNetworks }: Profile): DaemonError {
   const error = asDaemonError(thrown);
   if (!checksNetworks || error.message.includes('network namespace')) return error;
@@ -137,8 +143,8 @@ export function networkingError(thrown: unknown, { checksNetworks }: Profile): D
 }
 
 /**
- * Starts a container that does not run: ports, networks, process, health checks. Throws what hinders it; what was opened
- * and connected before stays for the caller to close.
+ * Starts a stopped container: ports, networks, process and health checks. On failure it throws, and the caller must
+ * close its ports and networks.
  */
 export function begin(
   container: Container,
@@ -199,7 +205,7 @@ export function begin(
   container.status = 'running';
   container.pid = host.takePid();
   container.startedAt = context.sim.now;
-  // Others look at a mount before anybody looks into the container.
+  // The server's initial files are written at once if other containers may see them through a mount.
   const isSeen = container.files || container.mounts.some(({ anonymous, readOnly }) => !anonymous && !readOnly);
   if (isSeen && !container.hostConfig.ReadonlyRootfs) writeAtStart(container, () => host.filesOf(container));
   prepareMounts(container, host);
@@ -211,8 +217,8 @@ export function begin(
 }
 
 /**
- * Lets the first process of a container go on that was stored while it ran. A server does as if nothing had been; another
- * program starts again, as its state can't be kept.
+ * Resumes the main process of a container that was stored while running. A server continues; any other program starts
+ * over, since its state can't be stored.
  */
 export function resume(container: Container, known: unknown, context: ContainerContext, host: StartHost): void {
   const main = firstMain(container, () => host.filesOf(container));
@@ -229,7 +235,7 @@ export function resume(container: Container, known: unknown, context: ContainerC
   const exit = (exitCode: number) => {
     context.after(millisecond, () => host.ended(container, exitCode));
   };
-  // Its program may have been taken away since.
+  // The program may have been deleted since the container started.
   if (typeof program !== 'function') exit(program.exitCode);
   else container.running = process.start(behaviour ? program : againProgram(program), exit);
 }
@@ -250,7 +256,7 @@ function firstProcess(
     const stderr = (text: string): void => logs.write(sim.now, 'stderr', text);
     return new ContainerProcess(host, container, argv, input, stdout, stderr, first);
   }
-  // The terminal is there as long as the container is, whoever looks at it.
+  // The terminal lives as long as the container, whether or not a client is attached.
   const terminal = new Terminal(input, stdout, true);
   terminal.onSignal = (number) => {
     const front = container.running?.front ?? [];

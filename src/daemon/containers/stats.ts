@@ -7,11 +7,11 @@ import { mainOf } from './main-process';
 import type { Usage } from './neighbours';
 import { loads, processorUse, quotaOf } from './processors';
 
-/** What a node gives its containers. */
+/** The node's resources, as container statistics need them. */
 export interface StatsHost {
   readonly profile: Profile;
   readonly cpus: number;
-  /** Bytes. */
+  /** The machine's memory in bytes. */
   readonly memory: number;
 }
 
@@ -32,9 +32,8 @@ const noCpu = {
 const nanoseconds = 1_000;
 
 /**
- * One sample of `GET /containers/{id}/stats`, as of a moment; `before` is the sample that it is compared with, absent for
- * a single shot. A container's use follows from its image and how long it has run: the same question at the same moment
- * has the same answer.
+ * Returns one sample of `GET /containers/{id}/stats`. `before` is the time of the previous sample, absent for a
+ * one-shot. Usage is derived from the image and the uptime, so the result is deterministic.
  */
 export function containerStats(
   container: Container,
@@ -74,7 +73,7 @@ export function containerStats(
   };
 }
 
-/** A running container's use of its machine until a moment, as exporters of metrics show it. */
+/** Returns a running container's resource usage until `at`, for metrics exporters. */
 export function usageOf(container: Container, at: Micros, host: StatsHost): Usage {
   const { id, name, config, hostConfig, startedAt: started } = container;
   return {
@@ -86,7 +85,7 @@ export function usageOf(container: Container, at: Micros, host: StatsHost): Usag
   };
 }
 
-/** The files of a container's control group that count its use, each with what makes its text. */
+/** Returns the cgroup files that count a container's usage, each with a function that produces its text. */
 export function usageFiles(
   container: Container,
   at: Micros,
@@ -113,7 +112,7 @@ export function usageFiles(
   };
 }
 
-/** How a container's quota has held its present loads back. */
+/** Returns how much a container's CPU quota has throttled its current loads. */
 function throttling(container: Container, use: { time: Micros; cpus: number }, cpus: number) {
   const quota = quotaOf(container);
   if (use.cpus === 0 || !Number.isFinite(quota)) return noCpu.throttling_data;
@@ -131,7 +130,10 @@ function throttling(container: Container, use: { time: Micros; cpus: number }, c
   };
 }
 
-/** Starting takes some time of a processor. Then a container takes a thousandth of one beside its loads, unless it is paused or its program only waits. */
+/**
+ * Returns CPU statistics. Starting costs some CPU time; then a container uses 0.1% of a CPU plus its loads, unless it
+ * is paused or only waits.
+ */
 function cpu(container: Container, at: Micros, { profile, cpus }: StatsHost) {
   const works = container.status !== 'paused' && (mainOf(container).kind === 'server' || loads(container).length > 0);
   const idle = works ? (at - container.startedAt) / 1_000 : 0;
@@ -149,7 +151,7 @@ function cpu(container: Container, at: Micros, { profile, cpus }: StatsHost) {
       usage_in_kernelmode: kernel,
       usage_in_usermode: total - kernel,
     },
-    // Since the machine was switched on, which is taken to be a day before the epoch of its containers.
+    // Counted from the machine's boot, which is assumed to be a day before the container was created.
     system_cpu_usage: (at - container.created + 86_400 * second) * cpus * nanoseconds,
     online_cpus: cpus,
     throttling_data: throttling(container, use, cpus),
@@ -181,7 +183,7 @@ const ofOneGroup = words(
   'cache rss rss_huge mapped_file dirty writeback pgpgin pgpgout pgfault pgmajfault inactive_anon active_anon inactive_file active_file unevictable',
 );
 
-/** What each version of control groups counts of a container's memory. */
+/** The fields of a container's memory statistics, by cgroup version. */
 const memoryFields = {
   1: [
     ...ofOneGroup,
@@ -194,7 +196,7 @@ const memoryFields = {
   ),
 } as const;
 
-/** What gossip and address resolution bring: a little now and then. */
+/** Returns network statistics with a trickle of gossip and ARP packets. */
 function networks(container: Container, now: Micros): Record<string, unknown> {
   const { endpoints = [], gatewayEndpoint } = container.sandbox ?? {};
   const interfaces = [...endpoints, ...(gatewayEndpoint ? [gatewayEndpoint] : [])];

@@ -1,14 +1,14 @@
 import type { Input } from '../../unix';
 import { TextQueue } from '../../unix/pipe';
 
-/** What clients type into containers whose input is kept open, by container. */
+/** Holds the standard input of containers that keep it open. */
 export class StdinHub {
   readonly #inputs = new Map<string, TypedInput>();
 
-  /** Inputs that were typed for a container that has not started yet. */
+  /** Input that was sent to containers that haven't started yet. */
   readonly #early = new Map<string, TypedInput>();
 
-  /** The input of a container that starts: with what was typed before. */
+  /** Returns the input of a starting container, including anything sent earlier. */
   inputOf(containerID: string): Input {
     const input = this.#early.get(containerID) ?? new TypedInput();
     this.#early.delete(containerID);
@@ -16,7 +16,7 @@ export class StdinHub {
     return input;
   }
 
-  /** What is typed from now on is for the container's next run. */
+  /** Queues further input for the container's next run. */
   expect(containerID: string): void {
     this.#early.set(containerID, new TypedInput());
   }
@@ -30,7 +30,7 @@ export class StdinHub {
   }
 }
 
-/** Input that comes bit by bit; what comes after its end is lost. */
+/** Input that arrives in pieces. Writes after its end are dropped. */
 export class TypedInput extends TextQueue {
   override write(text: string): void {
     if (!this.ended) super.write(text);

@@ -14,33 +14,33 @@ import type { StoredHealth } from './health';
 import { linkVariables, setLinkVariables } from './link-variables';
 import type { Chunk } from './log-buffer';
 
-/** What the agent asked for with a task's container, as it is stored. */
+/** The stored form of the `TaskPlan` of a task's container. */
 export interface StoredPlan extends Omit<TaskPlan, 'files'> {
-  /** Secrets and configs by path. */
+  /** The task's secrets and configs, by path. */
   readonly files?: Readonly<Record<string, TaskFile>>;
 }
 
-/** What a container was made of, as it is stored. */
+/** The stored form of the request that created a container. */
 export interface StoredRequest {
   readonly Config: ContainerConfig;
   readonly HostConfig: HostConfig;
-  /** A volume is named by `source`. */
+  /** The mounts. A volume is identified by `source`. */
   readonly Mounts?: readonly Omit<MountPoint, 'volume'>[];
   readonly Task?: StoredPlan;
 }
 
-/** A container as it is stored. What is absent is empty, 0 or false. */
+/** The stored form of a container. Absent fields are empty, 0 or false. */
 export interface StoredContainer {
   readonly Id: string;
   readonly Name: string;
   readonly Created: Micros;
-  /** ID of its image. */
+  /** The ID of the container's image. */
   readonly Image: string;
-  /** What it was made of; absent: it follows from the task `TaskID`. */
+  /** The request that created the container. If absent, it is derived from the task `TaskID`. */
   readonly Request?: StoredRequest;
   readonly TaskID?: string;
   readonly Networks?: Readonly<Record<string, EndpointSettings>>;
-  /** `Networks` is complete: the one that `HostConfig.NetworkMode` names counts no more by itself. */
+  /** True if `Networks` is the full list, so `HostConfig.NetworkMode` no longer implies a network. */
   readonly NetworksChosen?: boolean;
   readonly Status: ContainerStateName;
   readonly Pid?: number;
@@ -52,26 +52,26 @@ export interface StoredContainer {
   readonly RestartCount?: number;
   readonly Updated?: boolean;
   readonly StoppedByHand?: boolean;
-  /** The processor that it was made for, where that is not the machine's. */
+  /** The container's architecture, if it differs from the machine's. */
   readonly Architecture?: Architecture;
-  /** Exit code of a process that ended while the container was paused, or its engine off. */
+  /** The exit code of a process that ended while the container was paused or its engine was off. */
   readonly HeldExit?: number;
-  /** The image's server, where a shell started it. */
+  /** The image's server, if a shell started it. */
   readonly ShellServer?: ShellServer;
-  /** Servers that the shell has started in the background before that one. */
+  /** The background servers that the shell started before `ShellServer`. */
   readonly EarlierServers?: readonly ShellServer[];
-  /** What its own HTTP server knows. */
+  /** The state of the container's own HTTP server. */
   readonly Server?: unknown;
-  /** See `Server.memory`. */
+  /** The state that `Server.memory` returned. */
   readonly SiteMemory?: unknown;
   readonly Sandbox?: StoredSandbox;
-  /** The container whose network it shares. Without `Sandbox` it has the one that that container has now. */
+  /** The container whose network this one shares. Without `Sandbox`, that container's current sandbox is used. */
   readonly Joined?: { readonly id: string; readonly hostname: string };
   readonly FilesLeft?: Container['filesLeft'];
   readonly LastRun?: LastRun;
   readonly Ports?: readonly PublishedPort[];
   readonly ExtraTools?: readonly string[];
-  /** IDs of networks where the swarm's managers gave it its address. */
+  /** The IDs of the networks on which the swarm's managers assigned the container's address. */
   readonly Attached?: readonly string[];
   readonly LinkVariables?: readonly (readonly [string, string])[];
   readonly Files?: StoredFiles;
@@ -91,8 +91,8 @@ function storedRequest({ given, hostConfig, mounts, task }: Container): StoredRe
 }
 
 /**
- * A container as it is to be stored. `follows`: what it was made of follows from its task. `shares`: it has the sandbox that another
- * container has now.
+ * Converts a container for storage. `follows` means that its request can be derived from its task, and `shares` that it
+ * uses another container's current sandbox.
  */
 export function storedContainer(
   container: Container,
@@ -102,7 +102,7 @@ export function storedContainer(
   const { networks, task, joined, health, files, written, server } = container;
   const links = linkVariables(container);
   const inMemory = () => container.mounts.filter(({ type }) => type === 'tmpfs').map(({ target }) => target);
-  // Not by spreading: there may be a hundred thousand, and nothing else happens meanwhile.
+  // Assignments are faster than spreads, and up to 100,000 containers are stored without yielding.
   const stored: { -readonly [K in keyof StoredContainer]: StoredContainer[K] } = {
     Id: container.id,
     Name: container.name,
@@ -149,7 +149,7 @@ export function storedContainer(
 
 const none = {};
 
-/** A container that was stored, as it was when it did not run yet. `asked` is what it was made of. */
+/** Rebuilds a stored container without starting it. `asked` is the request that created it. */
 export function restoredContainer(
   stored: StoredContainer,
   image: LocalImage,
@@ -190,7 +190,7 @@ export function restoredContainer(
   return container;
 }
 
-/** What a container was made of. Throws when one of its volumes isn't there. */
+/** Rebuilds the request that created a container. Throws if one of its volumes is missing. */
 export function restoredRequest(
   { Config, HostConfig, Mounts = [], Task }: StoredRequest,
   volumeNamed: (name: string) => Volume,

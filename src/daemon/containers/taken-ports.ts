@@ -1,18 +1,18 @@
-// Servers that share a network, as in the host's, can't listen on the same port.
+// Detects port conflicts between servers that share a network namespace, such as the host's.
 import type { Behaviour } from '../images/definition';
 import { guestOf } from '../installed-guests';
 import { toldPorts } from './answered-ports';
 import type { Container } from './container';
 
-/** A task with an address of the swarm is on another network: that saves the list of its endpoints. */
+/** A task with a swarm address can't be on the host network. Testing that first avoids building its endpoint list. */
 const isOnHost = ({ sandbox, task }: Container): boolean =>
   !task?.endpoints[0]?.address && sandbox?.endpoints[0]?.networkName === 'host';
 
-/** All that may choose a server's ports. */
+/** Returns a key of all settings that may determine a server's ports. */
 const settingsOf = ({ definition, argv, config, mounts }: Container): string =>
   JSON.stringify([definition.name, config.Image, argv, config.Env, mounts.map(({ source }) => source)]);
 
-/** The ports of a container that runs as its image does by itself; none where a user may have changed them. */
+/** Returns the image's default ports, or none if a user may have changed them. */
 function usualPorts(container: Container): readonly number[] {
   const { definition, argv, mounts, task } = container;
   const isPlain =
@@ -22,7 +22,10 @@ function usualPorts(container: Container): readonly number[] {
   return (isPlain && definition.behaviour.listens) || [];
 }
 
-/** A port that an earlier container surely holds: it has the same settings, or both have their usual ones. */
+/**
+ * Returns a port that an earlier container certainly holds, because both have the same settings or both use their
+ * defaults.
+ */
 function takenPort(container: Container, { listens = [] }: Behaviour): number | undefined {
   const isHost = isOnHost(container);
   if (listens.length === 0 || !(isHost || container.joined)) return undefined;
@@ -37,7 +40,7 @@ function takenPort(container: Container, { listens = [] }: Behaviour): number | 
   return undefined;
 }
 
-/** The last words of a server whose port is taken; undefined where it isn't. */
+/** Returns the error that a server logs when its port is taken, or undefined if the port is free. */
 export function portRefusal(container: Container, behaviour: Behaviour): string | undefined {
   const port = takenPort(container, behaviour);
   if (port === undefined) return undefined;

@@ -4,7 +4,7 @@ import { timestamp } from '../../sim';
 import type { Container } from './container';
 import { processesIn } from './first-processes';
 
-/** What `ps` on the machine is asked for that it does not know. */
+/** The error for an option or column that the host's `ps` doesn't know. */
 class TopError extends DaemonError {
   constructor(message: string) {
     super('system', `ps: ${message}`);
@@ -22,7 +22,7 @@ const commandOf = ({ argv }: Line) => argv.join(' ');
 const programOf = ({ argv: [program = ''] }: Line) => program.slice(program.lastIndexOf('/') + 1);
 const startOf = ({ started }: Line) => timestamp(started).slice(11, 16);
 
-/** Columns of `ps` by the names that `-o` takes: heading and value. */
+/** The heading and value of each `ps` column, by the name that `-o` takes. */
 const columns: Readonly<Record<string, readonly [string, (line: Line) => string]>> = {
   pid: ['PID', ({ pid }) => String(pid)],
   ppid: ['PPID', ({ parent }) => String(parent)],
@@ -63,7 +63,7 @@ const columns: Readonly<Record<string, readonly [string, (line: Line) => string]
   pmem: ['%MEM', fixed('0.0')],
 };
 
-/** The columns that an option stands for: after a `-`, and without one as BSD has them. */
+/** The columns that each `ps` option selects, in System V style (with `-`) or BSD style (without). */
 const formats: Readonly<Record<string, string>> = {
   '-': 'pid,tname,time,ucmd',
   '-f': 'uid_hack,pid,ppid,c,stime,tname,time,cmd',
@@ -74,29 +74,29 @@ const formats: Readonly<Record<string, string>> = {
   u: 'uname,pid,%cpu,%mem,vsz,rss,tname,stat,bsdstart,bsdtime,args',
 };
 
-/** Options after a `-` that stand alone, and those that have a value; without a `-` others have one. */
+/** The option letters of `ps`, with and without a value, in System V and BSD style. */
 const alone = 'AacdeFfHjLlMmPTVwyZ';
 const valued = 'CGgkNnOopqstuU';
 const valuedBsd = 'kNnOopqtU';
 const aloneBsd = '0123456789acefghjLlMmrSsTuVvwXxZ';
 
-/** The number that a process inside has on the machine; 0 inside is the process that started the container. */
+/** Converts a PID in a container to the host's PID. PID 0 maps to the shim that started the container. */
 export function outerPid(container: Container, pid: number): number {
   return pid === 0 ? starterOf(container) : container.pid + pid - 1;
 }
 
-/** The number of the runtime's process that started a container. */
+/** Returns the host PID of the shim that started a container. */
 function starterOf({ pid }: Container): number {
   return Math.max(1, pid - 22);
 }
 
-/** That process itself. */
+/** Returns the process entry of a container's shim. */
 export function shimOf(container: Container): Line {
   const line = `/usr/bin/containerd-shim-runc-v2 -namespace moby -id ${container.id} -address /run/containerd/containerd.sock`;
   return { pid: starterOf(container), parent: 1, user: 'root', started: container.startedAt, argv: line.split(' ') };
 }
 
-/** The processes of a container, with the numbers that they have on the machine. */
+/** Returns a container's processes with their host PIDs. */
 export function processesOf(container: Container): Line[] {
   return processesIn(container).map(({ pid, parent, user, started, argv }) => ({
     pid: outerPid(container, pid),
@@ -108,8 +108,8 @@ export function processesOf(container: Container): Line[] {
 }
 
 /**
- * `GET /containers/{id}/top`: the processes of a container as `ps` with these arguments shows them. Throws 500 for columns
- * that there are not, and where the process number is not among them.
+ * Implements `GET /containers/{id}/top`, which lists processes like `ps` with these arguments. Throws 500 for unknown
+ * columns or a missing PID column.
  */
 export function containerTop(
   container: Container,
@@ -124,7 +124,7 @@ export function containerTop(
   };
 }
 
-/** The columns that `ps` shows with these arguments: `-ef`, `aux`, `-eo pid,cmd`. Throws 500 for what it does not know. */
+/** Returns the columns for `ps` arguments such as `-ef`, `aux` or `-eo pid,cmd`. Throws 500 for unknown ones. */
 function columnsFor(words: readonly string[]): readonly Column[] {
   const chosen: Column[] = [];
   let format = formats['-']!;
@@ -144,7 +144,7 @@ function columnsFor(words: readonly string[]): readonly Column[] {
         throw new TopError('error: unsupported option (BSD syntax)');
       format = formats[isBsd ? letter : `-${letter}`] ?? format;
       if (!(isBsd ? valuedBsd : valued).includes(letter)) continue;
-      // The rest of the word is its value, or the next word is.
+      // The option's value is the rest of the word, or else the next word.
       const value = letters.slice(at + 1) || (words[++index] ?? '');
       if (letter === 'o') chosen.push(...columnsOf(value));
       break;
@@ -153,7 +153,7 @@ function columnsFor(words: readonly string[]): readonly Column[] {
   return chosen.length > 0 ? chosen : columnsOf(format);
 }
 
-/** Columns by their names, each perhaps with a heading of its own: `pid,cmd=WHAT`. Throws 500. */
+/** Parses a list of columns with optional headings, such as `pid,cmd=WHAT`. Throws 500. */
 function columnsOf(text: string): Column[] {
   return text.split(',').map((one) => {
     const [name = '', heading] = one.split('=');

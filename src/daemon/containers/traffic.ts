@@ -29,7 +29,7 @@ import type { Neighbours } from './neighbours';
 import { neighboursOf } from './neighbours';
 import { innerEngine, proxyAnswer, proxyOf } from './socket-proxy';
 
-/** The world outside has web servers. Nothing is known of their pages. */
+/** Returns the assumed answer of a web server on the internet, whose pages are unknown. */
 function fromOutside(host: string, port: number, { headers }: HttpRequest): HttpOutcome {
   const hops = [`${host} is outside: the simulation assumes web servers on ports 80 and 443 there, and nothing else`];
   const script = headers.host === 'get.docker.com' ? installsDocker : '';
@@ -59,16 +59,16 @@ function metricsOf(text: string, { path }: HttpRequest, hostname: string): HttpO
     : { kind: 'answer', status: 404, headers: {}, body: '404 page not found\n', hops };
 }
 
-/** A server that passes requests on to itself must end; a proxy in front of a proxy in front of a service must not. */
+/** The limit on nested requests. It stops a server that proxies to itself, but allows a chain of proxies. */
 const deepest = 8;
 const installsDocker = '#!/bin/sh\n{ apt-get update && apt-get install -y docker-ce; } >/dev/null 2>&1 || true\n';
 
-/** TTL of answers as they are sent. */
+/** The initial TTL of ping replies. */
 const ownTtl = 64;
-/** TTL of what comes from a server somewhere in the world. */
+/** The TTL of ping replies from the internet. */
 const farTtl = 55;
 
-/** Whether an address is of the world outside, and of no private network. */
+/** Returns true for a public IPv4 address. */
 const isPublic = (address: string): boolean =>
   !/^(0|10|127|169\.254|172\.(1[6-9]|2\d|3[01])|192\.168|22[4-9]|2[3-5]\d)\./.test(address) && !address.includes(':');
 
@@ -77,7 +77,7 @@ const isOwnAddress = ({ sandbox }: Container, host: string): boolean =>
   host === 'localhost' ||
   (sandbox?.endpoints.some((one) => hostOf(one.address) === host) ?? false);
 
-/** The container's endpoint whose subnet has an address. */
+/** Returns the container's endpoint whose subnet contains an address. */
 const nearOf = ({ sandbox }: Container, address: string) =>
   sandbox?.endpoints.find((one) => one.address !== '' && overlaps(one.address, `${address}/32`));
 
@@ -92,14 +92,14 @@ function holderOf(container: Container, node: string): Holder {
   };
 }
 
-/** What containers of one node reach, and what their servers answer. */
+/** Routes the requests and pings of one node's containers, and gets the answers of their servers. */
 export class Traffic {
-  /** How many servers are waiting for the answer of another. */
+  /** The number of servers that are currently waiting for another server's answer. */
   #depth = 0;
 
   readonly #random: Random;
 
-  /** Services and containers around, as servers see them that ask the engine. */
+  /** The services and containers that a server sees through the engine's socket. */
   readonly neighbours: Neighbours;
 
   readonly running: () => readonly Container[];
@@ -117,9 +117,9 @@ export class Traffic {
     return { now: this.context.sim.now, wire: this.context.wire };
   }
 
-  /** What a container gets that asks `host:port` by HTTP. */
+  /** Sends an HTTP request from a container to `host:port`. */
   http(container: Container, host: string, port: number, request: HttpRequest): HttpOutcome {
-    // Health checks that say nothing new aren't made, so a capture shows none.
+    // Packet captures omit health checks, since checks with an unchanged result aren't run.
     if (!isCaptured(container.sandbox) || (request.isProbe && isOwnAddress(container, host)))
       return this.#http(container, host, port, request);
     const way = { peer: host === 'localhost' ? '127.0.0.1' : host };
@@ -131,7 +131,7 @@ export class Traffic {
     if (isOwnAddress(container, host)) {
       const asked = { ...request, client: /^(?:localhost|0\.|127\.)/.test(host) ? '127.0.0.1' : host };
       const answer = this.answer(container, port, asked, []);
-      // In the machine's own network, localhost is the machine.
+      // On the host network, localhost is the machine.
       const machine = answer.kind === 'refused' && onHost && this.context.wire.addressOf(this.context.hostname);
       return machine ? this.toNode(machine, port, request, this.context.hostname) : answer;
     }
@@ -144,7 +144,7 @@ export class Traffic {
         this.#deliver(route, container, target, port, sent, hops),
       );
     }
-    // The address may be on a node that is out of reach.
+    // Captures still see the attempt, since the address may be on an unreachable node.
     this.#tunnelled(this.#crossing(container, host), { port, request }, () => absent(host));
     const near = nearOf(container, host);
     if (!near && container.sandbox && !onHost && !container.sandbox.defaultRoute)
@@ -160,7 +160,9 @@ export class Traffic {
     return onHost ? this.fromHost(host, port, request, source) : this.toNode(host, port, request, hostname, source);
   }
 
-  /** Takes a request to the container at the end of its route. `sender` is absent outside of the overlays. */
+  /**
+   * Delivers a request to the container at the end of its route. `sender` is absent for clients outside the overlays.
+   */
   #deliver(
     route: Route | undefined,
     sender: Container | undefined,
@@ -181,7 +183,10 @@ export class Traffic {
     return deliver(route, request, keepAlive, (arrived) => this.answer(target, port, arrived, hops));
   }
 
-  /** Explains an address in an overlay's subnet that no container has. A proxy mostly has that of an ended task. */
+  /**
+   * Explains an unused address in an overlay's subnet, unless a proxy sent the request: a proxy usually has an ended
+   * task's address.
+   */
   #hiding(networkID: string, address: string, { isConfigured, client }: HttpRequest): Trouble | undefined {
     const { name: network, driver, subnets } = this.context.networks.find(networkID)!;
     const { subnet } = subnets.find((one) => overlaps(one.subnet, `${address}/32`))!;
@@ -191,12 +196,14 @@ export class Traffic {
       : undefined;
   }
 
-  /** What somebody gets on this machine itself: its bridges lead to each container on them, published or not. */
+  /**
+   * Sends a request from the host itself, whose bridges reach every container on them, even without published ports.
+   */
   fromHost(host: string, port: number, request: HttpRequest, source?: string): HttpOutcome {
     const { networks, wire, hostname } = this.context;
     const { container, gateway } = this.#onBridge(host) ?? {};
     if (!container) {
-      // Behind that address is what the ingress network publishes on each node.
+      // The ingress sandbox's address leads to the ports that the routing mesh publishes.
       const isIngress = networks
         .list()
         .flatMap(({ id }) => Object.entries(networks.endpoints(id)))
@@ -212,7 +219,10 @@ export class Traffic {
     return this.answer(container, port, { ...request, client: gateway }, hops);
   }
 
-  /** Whether an address that no container has is in a bridge's or overlay's subnet, and belongs to no gateway or balancer. An overlay hides machines too. */
+  /**
+   * Returns true if an address without a container is in a bridge's or overlay's subnet and belongs to no gateway or
+   * load balancer. An overlay's subnet also hides machines.
+   */
   #isFree(networkID: string, address: string): boolean {
     const { networks, wire } = this.context;
     const { driver, subnets = [] } = networks.find(networkID) ?? {};
@@ -224,14 +234,14 @@ export class Traffic {
     );
   }
 
-  /** Whether an address is that of an overlay's bridge, or of a node's balancer there. They have no open port. */
+  /** Returns true for the address of an overlay's bridge or of a node's load balancer on it. Neither has open ports. */
   #isOfOverlay(networkID: string, address: string): boolean {
     const { networks, wire, hostname } = this.context;
     if (networks.find(networkID)?.driver !== 'overlay') return false;
     return this.#isGateway(networkID, address) || wire.hasBalancer(networkID, address, hostname);
   }
 
-  /** The container of this machine with an address on one of its bridges, and the machine's own address there. */
+  /** Returns the container with an address on one of this machine's bridges, and the bridge's gateway. */
   #onBridge(address: string): { readonly container: Container; readonly gateway: string } | undefined {
     const { networks, wire, hostname } = this.context;
     for (const { id, scope, subnets } of networks.list()) {
@@ -244,8 +254,8 @@ export class Traffic {
   }
 
   /**
-   * Asks a published port at a node's address. `from` is the asking node's host name; absent: from outside. A server in
-   * the machine's own network sees the address `source`.
+   * Sends a request to a published port at a node's address. `from` is the sending node's host name, absent for outside
+   * clients. A server on the host network sees `source` as the client.
    */
   toNode(host: string, port: number, request: HttpRequest, from?: string, source?: string): HttpOutcome {
     const { wire, hostname } = this.context;
@@ -289,13 +299,16 @@ export class Traffic {
     return outcome.kind === 'refused' && published.isDirect ? { ...outcome, isProxied: true } : outcome;
   }
 
-  /** The packets on this node's card. */
+  /** The packet capture of this node's network card. */
   get tap(): Tap {
     const { wire, hostname, sim } = this.context;
     return wire.tunnels.tapOf(hostname, sim);
   }
 
-  /** A container's way to an address, which a balancer may pass on to `peer`. Undefined while no node captures packets. */
+  /**
+   * Describes a container's path to an address, which a load balancer may forward to `peer`. Returns undefined while no
+   * node captures packets.
+   */
   #crossing(container: Container, address: string, peer = address): Crossing | undefined {
     const { wire, hostname: sender } = this.context;
     const near = wire.tunnels.isTapped ? nearOf(container, address) : undefined;
@@ -304,7 +317,7 @@ export class Traffic {
     );
   }
 
-  /** Makes a connection, and shows it to the captures on its way. */
+  /** Makes a connection and reports it to the packet captures on its path. */
   #tunnelled(way: Crossing | undefined, connection: Connection, connect: () => HttpOutcome): HttpOutcome {
     if (!way) return connect();
     const { tunnels } = this.context.wire;
@@ -314,14 +327,17 @@ export class Traffic {
     return connection.outcome;
   }
 
-  /** Where packets seem to come from: those to a service's address go through the node's balancer, which puts in its own (DISC-70). */
+  /**
+   * Returns the source address that the receiver sees. Packets to a virtual IP get the address of the node's load
+   * balancer (DISC-70).
+   */
   #sourceOf(container: Container, address: string, isBalanced = false): string | undefined {
     const near = nearOf(container, address);
     if (!near) return undefined;
     return (isBalanced && this.context.networks.balancerOn(near.networkID)) || hostOf(near.address);
   }
 
-  /** What comes of an ICMP packet from a container. Each router on the way takes one off the TTL. */
+  /** Returns the result of a ping from a container. Each router on the path decrements the TTL. */
   echo(container: Container, address: string, ping?: Ping): Echo {
     const ttl = this.#echo(container, address, ping);
     if (!ping || ttl === 'no route') return ttl;
@@ -342,10 +358,10 @@ export class Traffic {
     const near = interfaces.find((one) => one.address !== '' && overlaps(one.address, `${address}/32`));
     if (!near && !onHost && !sandbox.defaultRoute) return 'no route';
     if (near && (hostOf(near.address) === address || this.#isGateway(near.networkID, address))) return ownTtl;
-    // The node's own balancer answers, whatever becomes of the tasks (DISC-111).
+    // The node's own load balancer answers a ping to a virtual IP, regardless of the tasks (DISC-111).
     if (near && this.context.networks.isVirtualIP(near.networkID, address)) return ownTtl;
     const { container: target, isPaused, route } = this.#behind(container, address) ?? {};
-    // The kernel answers for a paused container.
+    // The kernel answers pings for a paused container.
     if (isPaused) return ownTtl;
     if (target) {
       if (this.#loses(container, address) || dropsPing(route?.tunnel, ping?.size)) return 'silence';
@@ -358,7 +374,10 @@ export class Traffic {
     return this.#beyond(address, onHost);
   }
 
-  /** What answers outside of the container's own networks: this machine at all its addresses, the others, their router. */
+  /**
+   * Answers a ping outside the container's networks: from any address of this machine, other machines, their router or
+   * the internet.
+   */
   #beyond(address: string, onHost: boolean): Echo {
     const { wire, hostname } = this.context;
     const node = wire.node(address);
@@ -371,7 +390,7 @@ export class Traffic {
     return onHost ? ownTtl : ownTtl - 1;
   }
 
-  /** Whether it is the address of this machine on one of its bridges. */
+  /** Returns true for this machine's own address on one of its bridges. */
   #isBridge(address: string): boolean {
     return this.context.networks.list().some(({ id, scope }) => scope === 'local' && this.#isGateway(id, address));
   }
@@ -380,15 +399,18 @@ export class Traffic {
     return this.context.networks.find(networkID)?.subnets.some(({ gateway }) => gateway === address) ?? false;
   }
 
-  /** Whether a packet to an address, or the answer to it, gets lost this time. */
+  /** Decides at random whether a packet to an address, or its reply, is lost. */
   #loses(container: Container, address: string): boolean {
     const networks = container.sandbox?.endpoints.map((one) => one.networkID) ?? [];
     const lost = this.context.wire.lostTo(networks, address, this.context.hostname);
-    // Chance is only asked where there is some, so that clusters without this fault stay as they are.
+    // A random number is drawn only if there is packet loss, so that clusters without this fault replay unchanged.
     return lost > 0 && this.#random.fraction() < 1 - (1 - lost) ** 2;
   }
 
-  /** Who has an address on a network of the container; without `container` when packets get lost on the way. */
+  /**
+   * Finds the container with an address on one of the sender's networks. `container` is undefined if packets are lost
+   * on the way.
+   */
   #behind(
     container: Container,
     address: string,
@@ -397,7 +419,7 @@ export class Traffic {
     | {
         readonly container: Container | undefined;
         readonly hops: readonly string[];
-        /** The address that a balancer has chosen. */
+        /** The address that a load balancer chose. */
         readonly address?: string | undefined;
         readonly isBalanced?: boolean;
         readonly isPaused?: boolean;
@@ -428,7 +450,7 @@ export class Traffic {
     };
   }
 
-  /** What listens on a port of the container, or of one that shares its network. */
+  /** Returns the answer on a port of a container, or of a container that shares its network. */
   answer(container: Container, port: number, request: HttpRequest, hops: readonly string[]): HttpOutcome {
     const { home, sandbox } = container;
     if (home && home !== this) return home.answer(container, port, request, hops);
@@ -448,12 +470,12 @@ export class Traffic {
       const answer = this.#ownAnswer(other, port, request, hops);
       if (answer.kind !== 'refused') return answer;
     }
-    // An engine within the container publishes its ports there.
+    // An engine that runs in the container publishes its ports on the container's address.
     const [endpoint] = contentsOf(container.definition).tools.has('dockerd') ? sandbox.endpoints : [];
     return endpoint ? this.toNode(hostOf(endpoint.address), port, request) : own;
   }
 
-  /** The container in the machine's own network that listens on a port. */
+  /** Returns the container on the host network that listens on a port. */
   onMachine(port: number): Container | undefined {
     return this.running().find(
       (one) =>
@@ -462,7 +484,7 @@ export class Traffic {
     );
   }
 
-  /** The answer of the container's own server. */
+  /** Returns the answer of the container's own server. */
   #ownAnswer(container: Container, port: number, request: HttpRequest, hops: readonly string[]): HttpOutcome {
     const way = [...hops, `${container.name} port ${port}`];
     const listener = container.status === 'running' ? container.listeners?.get(port) : undefined;
@@ -501,7 +523,7 @@ export class Traffic {
       hops: way,
       secure,
     });
-    // Metrics that a user has described take the place of an exporter's own.
+    // Metrics in a user's description replace the exporter's own.
     const isDescribed = site?.yieldsTo !== undefined && behaviour.http?.[site.yieldsTo] !== undefined;
     if ((site && !isDescribed) || guestNamed(behaviour.server)) {
       const asked =
@@ -519,7 +541,7 @@ export class Traffic {
     return described();
   }
 
-  /** Why a container's server cannot answer now; undefined when it can. */
+  /** Returns the reason why a container's server can't answer now, or undefined if it can. */
   trouble(container: Container): string | undefined {
     const main = mainOf(container);
     const behaviour = main.kind === 'server' ? main.behaviour : container.shellServer?.behaviour;
@@ -528,7 +550,7 @@ export class Traffic {
     return missing && `${missing} does not answer`;
   }
 
-  /** The first of the hosts that a container's image needs and that does not answer it. */
+  /** Returns the first host that a container's image needs and that doesn't answer. */
   unmet(container: Container): string | undefined {
     if (this.#depth >= deepest) return undefined;
     this.#depth++;

@@ -1,4 +1,5 @@
-// The catalogue doesn't list the owners of an application's folders. A build takes them for those of the image's own user.
+// The catalogue doesn't list the owners of an application's folders, so a build assumes that the image's user owns
+// them.
 import { isAtOrBelow } from '../../formats/paths';
 import type { FileSystem } from '../../unix/files/file-system';
 import type { ImageDefinition } from '../images/definition';
@@ -6,12 +7,15 @@ import { systemFiles } from '../images/system-files';
 import { hasUnlistedFiles } from './unknown-files';
 import { hasEntry } from './users';
 
-/** Places of the kernel, of root and of the system's packages. */
+/** Matches the folders of the kernel, root and the package manager. */
 const ofRoot = /^\/(?:dev|proc|root|sys)(?:\/|$)|\/(?:apk|apt|dpkg)(?:\/|$)/;
-/** Folders that builds make for their own projects. */
+/** Matches the folders that builds create for their own projects. */
 const ofProjects = /^\/(?:app|code|src|usr\/src)(?:\/|$)/;
 
-/** Finds the paths that may belong to the user of a build's step. `origin` is the image of a registry that `image` is made from. */
+/**
+ * Returns a test for the paths that a build step's user may own. `origin` is the registry image on which `image` is
+ * based.
+ */
 export function unknownOwners(
   user: string,
   files: FileSystem,

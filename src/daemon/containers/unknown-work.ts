@@ -12,8 +12,8 @@ function serverOf(container: Container) {
 }
 
 /**
- * Whether a container publishes no port, and runs a program that isn't its image's own and isn't simulated. Where a script waits for
- * its end, such a program is more likely a migration, a test or a backup than a server.
+ * Returns true if a container publishes no port and runs an unsimulated program other than its image's own. If a script
+ * waits for it, that is more likely a migration, test or backup than a server.
  */
 export function doesUnknownWork(container: Container): boolean {
   const { argv, definition, ports = [], running, site, task } = container;
@@ -21,18 +21,20 @@ export function doesUnknownWork(container: Container): boolean {
   return serverOf(container)?.anyPort === true;
 }
 
-/** Whether a container runs and seems to end by itself: it is a job's, or its script only pauses. */
+/**
+ * Returns true if a running container will probably exit by itself: it is a job's, or its script only sleeps briefly.
+ */
 export function isPassing(container: Container): boolean {
   const { argv, processes, running, task } = container;
   if (!running || (processes && loopsForever.has(processes))) return false;
   const pauses = ([name, time = '']: readonly string[]) =>
     name === 'sleep' && (duration(time) ?? Number.POSITIVE_INFINITY) < 10 * minute;
-  // A last `sleep` keeps the container there for further commands.
+  // A final `sleep` is meant to keep the container alive for further commands.
   const stays = /\bsleep [\d.]+[smh]?[\s;]*$/.test(argv.join(' '));
   const commands = processes?.list().map((one) => one.argv) ?? [argv];
   return task?.isOneOff ?? (!stays && commands.some(pauses) && !serverOf(container));
 }
 
-/** Whether a container runs, and its server still needs time before it listens. */
+/** Returns true if a container is running but its server isn't listening yet. */
 export const isStarting = (container: Container, now: Micros): boolean =>
   Boolean(container.running) && now < container.startedAt + (serverOf(container)?.readyAfter ?? 0);

@@ -5,7 +5,10 @@ import type { CheckHost } from './check-resources';
 import { checkResources } from './check-resources';
 import type { Container } from './container';
 
-/** Changes limits and restart policy of a container; what is zero or absent stays. Throws 400 and 409, changing nothing. */
+/**
+ * Updates a container's limits and restart policy; zero or absent fields are kept. Throws 400 or 409 without changing
+ * anything.
+ */
 export function updateContainer(container: Container, change: HostConfig, host: CheckHost): void {
   const { RestartPolicy: policy, ...resources } = change;
   checkRestartPolicy(policy, host.profile.oldWords);
@@ -33,13 +36,13 @@ export function updateContainer(container: Container, change: HostConfig, host: 
   const given = Object.fromEntries(
     Object.entries(resources).filter(([, value]) => value !== 0 && value !== '' && value !== null),
   );
-  // Zero and less mean that there is no limit from now on.
+  // A `PidsLimit` of zero or less removes the limit.
   const unlimited = typeof change.PidsLimit === 'number' && change.PidsLimit <= 0 ? { PidsLimit: 0 } : {};
   container.updated = true;
   container.hostConfig = { ...now, ...given, ...unlimited, ...(policy?.Name ? { RestartPolicy: policy } : {}) };
 }
 
-/** Devices that aren't disks, with their numbers. */
+/** Character devices, with their major and minor numbers. */
 const characterDevices: Readonly<Record<string, string>> = {
   '/dev/null': '1:3',
   '/dev/zero': '1:5',
@@ -55,7 +58,7 @@ const throttles = [
   ['BlkioDeviceWriteIOps', 'write_iops', 'wiops'],
 ] as const;
 
-/** Only disks can be limited: the kernel refuses others, and runc says so (recorded). */
+/** Throws runc's error for an I/O limit on a device that isn't a disk (recorded). */
 function limitDevices(container: Container, change: HostConfig, { host }: Profile): void {
   for (const [field, file, key] of throttles) {
     for (const { Path, Rate } of (change[field] as readonly { Path: string; Rate: number }[] | null | undefined) ??

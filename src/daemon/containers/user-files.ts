@@ -4,21 +4,21 @@ import { parentOf } from '../../unix/files/path-tree';
 
 const denied = 'Permission denied';
 
-/** A container's files as a user other than root sees them: what the permission bits keep from them stays so. */
+/** A container's files as a non-root user sees them, with permission bits enforced. */
 export class UserFiles extends FileSystem {
   constructor(
     private readonly files: FileSystem,
     private readonly uid: number,
     private readonly gid: number,
     private readonly moreGroups: readonly number[] = [],
-    /** Whether the owner of a path is unknown, and may be this user. */
+    /** Returns true if a path's owner is unknown and may be this user. */
     private readonly mayOwn?: (path: string) => boolean,
   ) {
     super();
     this.writer = files.writer;
   }
 
-  /** The facts of a file, by which the user's rights are decided. */
+  /** Returns the metadata of a file that decides the user's permissions. */
   #stat(path: string): FileStat | undefined {
     const stat = this.files.stat(path);
     return stat?.uid === 0 && this.mayOwn?.(path) ? { ...stat, uid: this.uid } : stat;
@@ -30,7 +30,7 @@ export class UserFiles extends FileSystem {
     return ((stat.mode >> shift) & bit) !== 0;
   }
 
-  /** Whether all folders on the way may be gone through. */
+  /** Returns true if the user may traverse all parent folders of a path. */
   #reaches(path: string): boolean {
     for (let folder = parentOf(path); folder !== '/'; folder = parentOf(folder)) {
       const stat = this.files.stat(folder);
@@ -49,7 +49,7 @@ export class UserFiles extends FileSystem {
     const folder = this.#stat(parentOf(path));
     if (!folder && this.mayOwn?.(parentOf(path))) return;
     if (!this.#reaches(path) || !this.#may(folder, 2)) throw new Error(denied);
-    // In a sticky folder only the owner takes a file away.
+    // In a sticky folder, only a file's owner may remove it.
     if (existing && folder && (folder.mode & 0o1000) !== 0 && existing.uid !== this.uid) throw new Error(denied);
   }
 
@@ -120,7 +120,7 @@ export class UserFiles extends FileSystem {
   }
 
   override makeFolder(path: string): void {
-    // `mkdir -p` makes what is missing on the way, too.
+    // `mkdir -p` also creates missing parent folders.
     let nearest = path;
     while (!this.files.isFolder(parentOf(nearest))) nearest = parentOf(nearest);
     // The real image may have this folder already.

@@ -4,13 +4,16 @@ import { hasPackages } from '../../unix/process';
 import { contentsOf } from '../images/contents';
 import type { Container } from './container';
 
-/** Throws the runtime's refusal of a user or group that the container's own files do not know. Numbers are always known. */
+/**
+ * Throws the runtime's error for a user or group that isn't in the container's own files. Numeric IDs are always
+ * accepted.
+ */
 export function checkUser(user: string, container: Container, files: () => FileSystem): void {
   if (user === '') return;
   const { definition } = container;
   const { anyTool, name: image } = definition;
   const [name = '', group = ''] = user.split(':');
-  // Packages add users of their own, and new releases of Ubuntu have one.
+  // Packages add their own users, and new Ubuntu releases have the user `ubuntu`.
   const complete = definition.complete && name !== 'ubuntu' && !contentsOf(definition).tools.has(hasPackages);
   if (anyTool && !complete) return;
   if (
@@ -28,7 +31,7 @@ export function checkUser(user: string, container: Container, files: () => FileS
   }
 }
 
-/** Whether a file such as /etc/passwd knows a name. */
+/** Returns true if a file such as /etc/passwd has an entry for a name. */
 export function hasEntry(file: string | undefined, name: string): boolean {
   return (file ?? '').split('\n').some((line) => line.startsWith(`${name}:`));
 }
@@ -42,20 +45,20 @@ function entry(files: Pick<FileSystem, 'read'>, file: string, name: string): str
   return undefined;
 }
 
-/** Number of a user; of one that only the image's makers know, the first usual one. */
+/** Returns a user's UID, or 1000 for a user that the simulation doesn't know. */
 export function userID(files: Pick<FileSystem, 'read'>, name: string): number {
   if (/^\d+$/.test(name)) return Number(name);
   return Number(entry(files, '/etc/passwd', name)?.[2] ?? 1_000);
 }
 
-/** Number of a user's group: the one that was named, else the user's own, else root's. */
+/** Returns the GID of the named group, else of the user's own group, else root's. */
 export function groupID(files: FileSystem, user: string, group: string | undefined): number {
   if (group && /^\d+$/.test(group)) return Number(group);
   if (group) return Number(entry(files, '/etc/group', group)?.[2] ?? (group === 'root' ? 0 : 1_000));
   return Number(entry(files, '/etc/passwd', user)?.[3] ?? (/^\d+$/.test(user) ? 0 : 1_000));
 }
 
-/** Numbers of the groups that name a user as a member. */
+/** Returns the GIDs of the groups that list a user as a member. */
 export function groupsOf(files: FileSystem, user: string): number[] {
   const name = entry(files, '/etc/passwd', user)?.[0] ?? user;
   const lines = (files.read('/etc/group') ?? '').split('\n').map((line) => line.split(':'));

@@ -21,7 +21,7 @@ import { containerSizes } from './written-at-start';
 
 const time = (at: Micros) => (at === 0 ? zeroTime : timestamp(at));
 
-/** `Up 5 seconds (healthy)`, `Exited (0) 3 minutes ago`, ... (API-40). */
+/** Returns a container's status text, such as `Up 5 seconds (healthy)` or `Exited (0) 3 minutes ago` (API-40). */
 export function statusText(container: Container, now: Micros): string {
   const up = humanDuration((now - container.startedAt) * 1_000);
   switch (container.status) {
@@ -45,7 +45,7 @@ export function statusText(container: Container, now: Micros): string {
   }
 }
 
-/** The container's networks by name, with what it has there while it runs. A list has no names of them. */
+/** Returns a container's endpoint settings by network name. Container lists omit aliases and DNS names. */
 function networksOf(container: Container, { showsMore }: Profile, inList: boolean): Record<string, EndpointSettings> {
   const aliases = !inList;
   const priority = ({ GwPriority = 0 }: EndpointSettings) => (showsMore ? { GwPriority } : {});
@@ -120,7 +120,9 @@ function networksOf(container: Container, { showsMore }: Profile, inList: boolea
   return networks;
 }
 
-/** The engine has a container's ports, also those that are only exposed, from the network that gives it its way out. */
+/**
+ * The engine shows a container's ports, even those that are only exposed, only if a network gives it a default route.
+ */
 const showsPorts = ({ sandbox, joined, hostConfig }: Container): boolean =>
   !joined && networkMode(hostConfig) !== 'host' && sandbox?.defaultRoute !== undefined;
 
@@ -135,13 +137,13 @@ function portsOf(container: Container): PortSummary[] {
   for (const key of Object.keys(container.config.ExposedPorts ?? {})) {
     const [port = '', protocol = 'tcp'] = key.split('/');
     if (ports.some((one) => one.PrivatePort === Number(port) && one.Type === protocol)) continue;
-    // The engine reads a range as 0.
+    // The engine shows a port range as port 0.
     ports.push({ PrivatePort: Number(port) || 0, Type: protocol });
   }
   return ports;
 }
 
-/** Where the machine has an image's files for a container. */
+/** Returns the host folder of an image that is mounted in a container. */
 export function imageFolder({ id }: Container, { target }: MountPoint): string {
   const turn = target.length % 64;
   return `/var/lib/docker/overlay2/${id.slice(turn)}${id.slice(0, turn)}/merged`;
@@ -166,7 +168,7 @@ function mountsOf(container: Container): Record<string, unknown>[] {
   }));
 }
 
-/** `ports` on the host by `80/tcp`, null for those that are only exposed. */
+/** Returns the host bindings by port, such as `80/tcp`, with null for ports that are only exposed. */
 function portMap(container: Container): Record<string, { HostIp: string; HostPort: string }[] | null> {
   if (!showsPorts(container)) return {};
   const ports: Record<string, { HostIp: string; HostPort: string }[] | null> = {};
@@ -181,19 +183,19 @@ function portMap(container: Container): Record<string, { HostIp: string; HostPor
   return ports;
 }
 
-/** How a container is, in a word. */
+/** Returns a container's health status and failing streak. */
 export function healthSummary({ health }: Container) {
   const { Status, FailingStreak } = health?.view() ?? { Status: 'none', FailingStreak: 0 };
   return { Status, FailingStreak };
 }
 
-/** A row of `GET /containers/json` (API-40). */
+/** Returns one entry of `GET /containers/json` (API-40). */
 export function containerSummary(
   container: Container,
   now: Micros,
   options: {
     readonly size: boolean;
-    /** The machine's, where the manifest of an image is shown. */
+    /** The machine's architecture, if the image's manifest is to be shown. */
     readonly manifest?: Architecture | undefined;
     readonly health?: boolean;
     readonly profile: Profile;
@@ -223,13 +225,15 @@ export function containerSummary(
   };
 }
 
-/** The IDs of a container's execs that have not ended; null without any. */
+/** Returns the IDs of a container's unfinished execs, or null if there are none. */
 function pendingExecs({ execs = [] }: Container): readonly string[] | null {
   const pending = execs.filter(({ exitCode }) => exitCode === undefined);
   return pending.length > 0 ? pending.map(({ id }) => id) : null;
 }
 
-/** The name it was made with; its ID when that name is now another image's. */
+/**
+ * Returns the image name that a container was created with, or the image's ID if the name now refers to another image.
+ */
 function shownImage(container: Container): string {
   const name = container.config.Image ?? '';
   const { id, tags, digests } = container.image;
@@ -238,12 +242,12 @@ function shownImage(container: Container): string {
   return isKept || tags.includes(familiarName(parseReference(name))) ? name : id;
 }
 
-/** What a container's files were unpacked from, in containerd's store. */
+/** Returns the manifest of a container's image in containerd's store. */
 function imageManifest({ image }: Container, architecture: Architecture) {
   return { ...manifestOf(image, architecture), platform: manifestPlatform(architecture) };
 }
 
-/** `State` of an inspect. */
+/** Returns the `State` of an inspect. */
 function containerState(container: Container): ContainerState {
   const { status } = container;
   return {
@@ -263,18 +267,18 @@ function containerState(container: Container): ContainerState {
 }
 
 const layers = '/var/lib/docker/overlay2';
-/** Folder of an image's layer: an identity of its own, which follows from the image's. */
+/** Derives the folder name of an image's layer from the image's ID. */
 export function layerIdOf(imageID: string): string {
   const hex = imageID.slice(7);
   return `${hex.slice(7)}${hex.slice(0, 7)}`;
 }
 
-/** Folder of a container's own layer. */
+/** Returns the folder name of a container's writable layer. */
 function ownLayer({ id }: Container): string {
   return layerIdOf(`sha256:${id}`);
 }
 
-/** Where its files are kept; the snapshots of containerd have no folders to show. */
+/** Returns the storage fields of an inspect. Containerd's snapshots show no folders. */
 function storageOf(
   container: Container,
   { containerdStore, showsMore }: Profile,
@@ -304,7 +308,7 @@ function storageOf(
   };
 }
 
-/** Settings that no container has had for years. */
+/** Legacy network settings that are always empty. */
 const emptySettings = {
   Bridge: '',
   HairpinMode: false,
@@ -314,7 +318,7 @@ const emptySettings = {
   SecondaryIPv6Addresses: null,
 };
 
-/** What a container has on the default bridge, as clients of old look for it beside its networks. */
+/** Returns the default bridge's settings in the top-level fields where old clients expect them. */
 function ofBridge(bridge: EndpointSettings | undefined) {
   return {
     EndpointID: bridge?.EndpointID ?? '',
@@ -328,14 +332,14 @@ function ofBridge(bridge: EndpointSettings | undefined) {
   };
 }
 
-/** `GET /containers/{id}/json` (API-41). */
+/** Returns the response of `GET /containers/{id}/json` (API-41). */
 export function containerInspect(
   container: Container,
   options: {
     readonly shortIdAlias: boolean;
-    /** Without what clients before 1.52 get to see. */
+    /** True to omit the fields that only clients before API 1.52 get. */
     readonly isPlain: boolean;
-    /** The machine's, where the manifest of an image is shown. */
+    /** The machine's architecture, if the image's manifest is to be shown. */
     readonly manifest?: Architecture | undefined;
     readonly profile: Profile;
     readonly size?: boolean;
@@ -364,7 +368,7 @@ export function containerInspect(
     Args: argv.slice(1),
     State: containerState(container),
     Image: container.image.id,
-    // Written when it starts for the first time.
+    // These paths are empty until the container's first start.
     ResolvConfPath: begun ? `${containersFolder}/${id}/resolv.conf` : '',
     HostnamePath: begun ? `${containersFolder}/${id}/hostname` : '',
     HostsPath: begun ? `${containersFolder}/${id}/hosts` : '',

@@ -2,7 +2,7 @@ import { mountedFolder } from '../../api';
 import type { EventLog } from '../events/event-log';
 import type { Container } from './container';
 
-/** Tells that a container's volumes were mounted or unmounted (API-72). Folders of the machine have no events. */
+/** Emits the mount or unmount events of a container's volumes (API-72). Bind mounts have no events. */
 export function tellVolumes(
   container: Container,
   action: 'mount' | 'unmount',
@@ -17,7 +17,7 @@ export function tellVolumes(
   }
 }
 
-/** A volume of `type=tmpfs` loses its files when the last container that has it mounted ends. */
+/** Empties a `type=tmpfs` volume when the last container that mounts it exits. */
 export function emptyUnusedTmpfs({ mounts }: Container, find: (id: string) => Container | undefined): void {
   for (const { volume } of mounts) {
     if (volume?.options.type !== 'tmpfs' || mountedFolder(volume.options)) continue;

@@ -4,7 +4,7 @@ import { normalizePath } from '../../unix/files/file-system';
 import { execLines } from '../images/catalogue/programs';
 import type { Container } from './container';
 
-/** The line in which a container's entry script or init says that it doesn't find a program. */
+/** Returns the error that a container's entrypoint script or init prints for a missing program. */
 export function notFoundLine({ argv: [script = ''], definition, hostConfig }: Container, name: string): string {
   if (script === name && hostConfig.Init) return `[FATAL tini (7)] exec ${name} failed: No such file or directory`;
   const path = script.includes('/') ? script : `/usr/local/bin/${script}`;
@@ -16,7 +16,10 @@ export function notFoundLine({ argv: [script = ''], definition, hostConfig }: Co
     : `${path}: ${line}: exec: ${name}: not found`;
 }
 
-/** A container starts and ends where its entry script or init doesn't find the program. Node's script gives the name to `node`. */
+/**
+ * Returns a program that fails like an entrypoint script or init that can't find its command. Node's script passes the
+ * name to `node`.
+ */
 export const withoutProgram =
   (container: Container): Program =>
   ({ argv: [name = ''], cwd, stderr }) => {

@@ -5,7 +5,7 @@ import { askGuests } from '../installed-guests';
 import type { Container } from './container';
 import { mainOf } from './main-process';
 
-/** Files that the image's own server writes when it starts, as they are in a container that was started. */
+/** Returns the files that the image's server writes at start, for a container that has been started. */
 export function writtenAtStart(container: Container): readonly (readonly [path: string, content: string])[] {
   const { writes } = container.definition.behaviour;
   if (!writes || container.startedAt === 0) return [];
@@ -13,7 +13,7 @@ export function writtenAtStart(container: Container): readonly (readonly [path: 
   return Object.entries(writes).map(([path, text]) => [path, text.replaceAll('{{hostname}}', container.hostname)]);
 }
 
-/** Writes those files where the container may write. */
+/** Writes a server's initial files, except in read-only places. */
 export function writeAtStart(container: Container, filesOf: () => FileSystem): void {
   for (const [path, content] of writtenAtStart(container)) {
     const files = filesOf();
@@ -24,10 +24,13 @@ export function writeAtStart(container: Container, filesOf: () => FileSystem): v
 
 const block = 4_096;
 
-/** What containerd writes below the container's own layer: the places of the files that the engine gives it. */
+/** The size of the mount points that containerd creates below a container's writable layer. */
 const prepared = 5 * block;
 
-/** Bytes in a container's own layer. Containerd counts whole blocks, and those of folders as well. */
+/**
+ * Returns the size of a container's writable layer in bytes. Containerd counts whole blocks, including those of
+ * folders.
+ */
 export function writtenBytes(container: Container, { containerdStore }: Pick<Profile, 'containerdStore'>): number {
   const written = container.files ? [...container.files.written] : writtenAtStart(container);
   const sizes = written.map(([, content]) => content?.length ?? 0);
@@ -39,7 +42,7 @@ export function writtenBytes(container: Container, { containerdStore }: Pick<Pro
   return sizes.reduce((sum, size) => sum + Math.ceil(size / block) * block, folders.size * block);
 }
 
-/** Bytes of everything that a container sees, and of its own layer in it. */
+/** Returns the size in bytes of a container's whole file system and of its writable layer. */
 export function containerSizes(container: Container, profile: Pick<Profile, 'containerdStore'>) {
   const own = writtenBytes(container, profile);
   const { unpacked } = keptSizes(container.image);

@@ -8,7 +8,7 @@ export type LocalEventType = 'container' | 'network' | 'image' | 'volume' | 'plu
 /** How many events are kept for replay (API-73). */
 const kept = 256;
 
-/** An event as it is kept: the attributes that all events of its actor share, and those of this one. */
+/** A stored event. `shared` holds the attributes common to all events of its actor, and `own` those of this event. */
 export interface Recorded {
   readonly type: LocalEventType;
   readonly action: string;
@@ -34,19 +34,19 @@ function message({ type, action, id, shared, own, time }: Recorded): EventMessag
   };
 }
 
-/** Events that come again at even intervals, such as those of health checks. */
+/** Events that repeat at a fixed interval, such as those of health checks. */
 export interface Repeating {
-  /** When the interval before the first of them began. */
+  /** The start of the interval before the first repetition. */
   readonly since: Micros;
   readonly period: Micros;
-  /** What happens at one of the moments. */
+  /** Returns the events of one repetition. */
   events(time: Micros): readonly Recorded[];
 }
 
 /**
- * The local events of one engine: the last 256, and those to come (API-72, API-73). Repeating ones are worked out when
- * somebody asks or looks on, and written down when they come to an end. Questions such as `docker top` are events as well;
- * they are kept apart, for they are no part of a cluster's history.
+ * The last 256 local events of one engine, and their subscribers (API-72, API-73). Repeating events are computed on
+ * demand and stored when they stop. Events of read-only requests such as `docker top` are kept apart, since they aren't
+ * part of a cluster's history.
  */
 export class EventLog {
   readonly #sim: Simulation;
@@ -55,7 +55,10 @@ export class EventLog {
   #questions: Recorded[] = [];
   readonly #listeners = new Set<(event: EventMessage) => void>();
   readonly #repeating = new Set<Repeating>();
-  /** How many of the listeners hear of repeating events in time, until when they did, and what brings the next. */
+  /**
+   * The number of listeners that get repeating events on time, the time up to which those were delivered, and the timer
+   * for the next.
+   */
   #onlookers = 0;
   #told: Micros = 0;
   #timer: Timer | undefined;
@@ -64,7 +67,7 @@ export class EventLog {
     this.#sim = sim;
   }
 
-  /** `shared` is kept by reference: it must not change afterwards. */
+  /** Emits an event. `shared` is kept by reference and must not change afterwards. */
   emit(type: LocalEventType, action: string, id: string, shared: Labels, own?: Labels): void {
     const recorded: Recorded = { type, action, id, shared, own, time: this.#sim.now };
     if (this.#ring.length < kept) this.#ring.push(recorded);
@@ -75,19 +78,19 @@ export class EventLog {
     this.#tell([recorded]);
   }
 
-  /** Tells that what nobody used was removed, and how many bytes that freed. */
+  /** Emits a `prune` event with the number of bytes reclaimed. */
   emitPrune(type: LocalEventType, bytes: number): void {
     this.emit(type, 'prune', '', { reclaimed: String(bytes) });
   }
 
-  /** As `emit`, for what happens because a client asks something. */
+  /** Emits an event that a client's read-only request caused. */
   emitQuestion(type: LocalEventType, action: string, id: string, shared: Labels, own?: Labels): void {
     const recorded: Recorded = { type, action, id, shared, own, time: this.#sim.now };
     this.#questions = [...this.#questions.slice(1 - kept), recorded];
     this.#tell([recorded]);
   }
 
-  /** From now on these events happen; the result ends them. */
+  /** Starts a series of repeating events. Returns a function that stops it. */
   repeat(events: Repeating): () => void {
     this.#repeating.add(events);
     this.#schedule();
@@ -106,18 +109,18 @@ export class EventLog {
     for (const event of events.map(message)) for (const listener of [...this.#listeners]) listener(event);
   }
 
-  /** What is kept, oldest first. */
+  /** The stored events, oldest first. */
   get kept(): readonly Recorded[] {
     return [...this.#ring.slice(this.#first), ...this.#ring.slice(0, this.#first)];
   }
 
-  /** Takes over events that were stored, in place of those of a new engine. */
+  /** Replaces the log's events with stored ones. */
   restore(events: readonly Recorded[]): void {
     this.#ring = events.slice(-kept);
     this.#first = 0;
   }
 
-  /** The last ones as the engine tells them. */
+  /** Returns the latest events in the API's format. */
   list(): EventMessage[] {
     const repeated = [...this.#repeating].flatMap((events) => happened(events, 0, this.#sim.now));
     return inOrder([...this.kept, ...this.#questions, ...repeated])
@@ -125,13 +128,13 @@ export class EventLog {
       .map(message);
   }
 
-  /** Hears events from now on, but repeating ones only by chance; the result ends it. */
+  /** Subscribes to new events, without a guarantee for repeating ones. Returns a function that unsubscribes. */
   subscribe(listener: (event: EventMessage) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** Hears all events from now on; the result ends it. */
+  /** Subscribes to all new events, including repeating ones. Returns a function that unsubscribes. */
   follow(listener: (event: EventMessage) => void): () => void {
     const stop = this.subscribe(listener);
     if (this.#onlookers++ === 0) this.#told = this.#sim.now;
@@ -143,7 +146,7 @@ export class EventLog {
     };
   }
 
-  /** Waits for the next repeating event while somebody looks on. */
+  /** Sets a timer for the next repeating event, but only while there is a follower. */
   #schedule(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
@@ -165,7 +168,7 @@ function inOrder(events: Recorded[]): Recorded[] {
   return events.sort((a, b) => a.time - b.time);
 }
 
-/** The repeating events after one moment and up to another; no more than are kept. */
+/** Returns the repeating events in the interval (`after`, `until`], at most as many as the log keeps. */
 function happened({ since, period, events }: Repeating, after: Micros, until: Micros): Recorded[] {
   const last = Math.floor((until - since) / period);
   const first = Math.max(1, last - kept + 1, Math.floor((after - since) / period) + 1);

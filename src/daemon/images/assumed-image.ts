@@ -1,7 +1,7 @@
-// The images of names that the catalogue doesn't describe.
+// The images that are assumed for names outside the catalogue.
 import type { ImageDefinition } from './definition';
 
-/** An image has these values where its description says nothing. It runs one program. */
+/** The defaults for fields that an image's description omits. */
 export const plain: ImageDefinition = {
   name: '',
   base: 'alpine',
@@ -11,13 +11,13 @@ export const plain: ImageDefinition = {
   behaviour: { onTerm: 0 },
 };
 
-/** The release of Ubuntu that a tag names, as a tag of `ubuntu`: `22.04` of `12.4-base-ubuntu22.04`. */
+/** Returns the Ubuntu release in a tag, as a tag of `ubuntu`: `22.04` for `12.4-base-ubuntu22.04`. */
 export function ubuntuIn(tag: string): string | undefined {
   const [found, name, number] = /\b(?:(bionic|focal|jammy|noble)\b|ubuntu-?(\d\d\.\d\d)?)/.exec(tag) ?? [];
   return found && (name ?? number ?? 'latest');
 }
 
-/** Whether a tag names Debian, Ubuntu or one of their releases. */
+/** Returns true if a tag names Debian, Ubuntu or one of their releases. */
 export const namesDebian = (tag: string): boolean =>
   /\b(?:debian|(?:jessie|stretch|buster|bullseye|bookworm|trixie)\b)/.test(tag) || ubuntuIn(tag) !== undefined;
 
@@ -37,7 +37,10 @@ const runtimes: Readonly<Record<string, readonly string[]>> = {
 
 export const isDistroless = (repository = ''): boolean => repository.startsWith('gcr.io/distroless/');
 
-/** Google's images without a shell or tools. Their `debug` tags have a shell, and so have some releases for Python. */
+/**
+ * Describes Google's distroless images, which have no shell or tools. Their `debug` tags and some Python releases do
+ * have a shell.
+ */
 function distroless(repository: string, tag: string): Partial<ImageDefinition> | undefined {
   const [, kind] =
     /^gcr\.io\/distroless\/(base|base-nossl|cc|java|java-base|nodejs|static)\d*(?:-debian\d+)?$/.exec(repository) ?? [];
@@ -51,7 +54,7 @@ function distroless(repository: string, tag: string): Partial<ImageDefinition> |
   };
 }
 
-/** The image for a name that is not described: a server that starts, stays up and answers where its stack expects it. */
+/** Returns the image for an unknown name: a server that starts, stays up and answers where its stack expects it. */
 export function assumedImage(repository: string, tag = ''): ImageDefinition {
   const short = repository.slice(repository.lastIndexOf('/') + 1);
   return {
@@ -60,7 +63,7 @@ export function assumedImage(repository: string, tag = ''): ImageDefinition {
     size: 42_000_000,
     behaviour: { onTerm: 0, termDelay: 20_000, readyAfter: 1_000_000, anyPort: true },
     ...(distroless(repository, tag) ?? {
-      // Red Hat's images for Java run what a build puts there.
+      // Red Hat's Java images run whatever a build puts in /deployments.
       ...(/\bubi\d+\/openjdk-/.test(repository) && { files: { '/deployments/': '' } }),
       command: [`/usr/local/bin/${short}`],
       anyTool: true,

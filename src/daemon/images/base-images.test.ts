@@ -3,7 +3,7 @@ import { scriptFolder } from '../../swarmscope/sh/testing/run';
 
 const { run } = scriptFolder();
 
-/** Builds each Dockerfile, whose lines stand between ` | `, and expects it to succeed or to fail. */
+/** Builds each Dockerfile, whose lines are separated by ` | `, and expects it to succeed or fail. */
 async function expectBuilds(cases: Readonly<Record<string, boolean>>): Promise<void> {
   const texts = Object.keys(cases);
   const build = (text: string) =>

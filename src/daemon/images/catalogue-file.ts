@@ -2,14 +2,14 @@ import { parseDocument, visit } from 'yaml';
 import type { Description } from './description';
 import { CatalogueError, readDescription } from './description';
 
-/** Reads additions to the catalogue: a YAML list of images, or a mapping with `images`. Throws CatalogueError. */
+/** Parses additions to the catalogue: a YAML list of images, or a mapping with `images`. Throws CatalogueError. */
 export function parseCatalogue(text: string): readonly Description[] {
   let value: unknown;
   try {
     const document = parseDocument(text, { logLevel: 'error' });
     const [error] = document.errors;
     if (error) throw error;
-    // A tag `1.10` isn't the number 1.1.
+    // Keep the source text of numbers: the tag `1.10` isn't 1.1.
     visit(document, {
       Scalar: (_, node) => {
         if (typeof node.value === 'number' && node.source !== String(node.value)) node.value = node.source;

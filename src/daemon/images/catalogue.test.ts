@@ -6,7 +6,7 @@ import { describedNames } from './catalogue';
 import { parseCatalogue } from './catalogue-file';
 import { Registry } from './registry';
 
-/** Runs an image by itself, with its usual check as its health check. */
+/** Runs an image with its default command and the given health check. */
 function healthOf(image: string, check: string | readonly string[], config: object = {}) {
   const registry = new Registry();
   const { daemon, sim } = testNode({ registry, preload: [image] });
@@ -38,7 +38,7 @@ describe('the catalogue', () => {
   it.each(describedNames)('%s starts and passes its usual health checks', (name) => {
     const registry = new Registry();
     const { checks = [], behaviour } = registry.catalogue.get(name);
-    // Some are there by their version alone.
+    // Some images have only version tags, and no `latest`.
     const image = registry.known(parseReference(name)) ? name : `${name}:8.18.0`;
     const isServer = behaviour.runsFor === undefined;
     for (const check of checks) {

@@ -13,7 +13,7 @@ import { releaseFiles } from './system-files';
 
 const read = new Map<string, Description>();
 
-/** The makers of these images keep them at several registries. */
+/** LinuxServer's images are the same on several registries, so the host is stripped. */
 const plainName = (name: string): string => name.replace(/^(?:lscr|ghcr)\.io\/(?=linuxserver\/)/, '');
 
 function builtIn(name: string): Description | undefined {
@@ -27,21 +27,21 @@ function builtIn(name: string): Description | undefined {
   return description;
 }
 
-/** Names of the images that are described. */
+/** The names of the catalogue's images. */
 export const describedNames: readonly string[] = [...entries.keys()];
 
 export const isDemo = (name: string): boolean => demos.some((demo) => demo.name === name);
 
-/** Microsoft's images for Windows, by name or tag, and those of others that say so in their tag. */
+/** Matches Windows images: Microsoft's by name or tag, and others by tag. */
 const forWindows = /^(?:mcr\.microsoft\.com\/(?:windows|dotnet\/framework)\b|microsoft\/iis:)|servercore|nanoserver/;
 
-/** An image for Windows runs on none of the simulated machines, and one for a single processor only on that. */
+/** Sets an image's platforms: none for a Windows image, and one for a single-architecture image. */
 export function withPlatforms(image: ImageDefinition, name: string): ImageDefinition {
   const platforms = forWindows.test(name) ? [] : (image.platforms ?? platformsOf(name));
   return platforms ? { ...image, platforms } : image;
 }
 
-/** Variables and answers that name the program's version say what the tag says: `nginx:1.25` has `NGINX_VERSION=1.25`. */
+/** Adapts an image's version variables and answers to its tag: `nginx:1.25` has `NGINX_VERSION=1.25`. */
 function ofVersion(image: ImageDefinition, tag: string): ImageDefinition {
   const given = versionIn(tag);
   const version = releaseOf(image, tag);
@@ -54,7 +54,7 @@ function ofVersion(image: ImageDefinition, tag: string): ImageDefinition {
       : `${name}=${wanted}`;
   });
   const { http, logs, firstLogs } = image.behaviour;
-  // PostgreSQL has checksums from version 18 on.
+  // PostgreSQL enables data checksums from version 18 on.
   const checksums = Number(env?.find((pair) => pair.startsWith('PG_MAJOR='))?.slice(9)) >= 18 ? 'enabled' : 'disabled';
   const said = (text: string): string => text.replaceAll('{{version}}', version);
   const allSaid = (texts: Readonly<Record<string, string>>) =>
@@ -73,7 +73,10 @@ const variantsOf = ({ variants }: Description, tag: string): readonly Descriptio
     (word.startsWith('<') ? isBefore(tag, word.slice(1)) : hasWord(tag, word)) ? [variant] : [],
   );
 
-/** The user that an image runs as owns the folders where it works and keeps data, and a server's only account owns its volumes. Other users own their homes. */
+/**
+ * Returns the owners of an image's folders. Its user owns the working and data folders, a server's only account owns
+ * the volumes, and other users own their homes.
+ */
 function ownFolders({
   user = '',
   accounts = {},
@@ -88,7 +91,7 @@ function ownFolders({
     return uid && gid !== undefined ? paths.map((path) => [path, { uid, gid }] as const) : [];
   };
   const [account, other] = Object.keys(accounts);
-  // Each file, and the folders on its way.
+  // The paths of all files and their parent folders.
   const paths = Object.keys(files).flatMap((path) =>
     [...path.matchAll(/[^/](?=\/|$)/g)].map(({ index }) => path.slice(0, index + 1)),
   );
@@ -110,7 +113,7 @@ function ownFolders({
 function extended(image: ImageDefinition, { fields, behaviour }: Description): ImageDefinition {
   const { env = [], tools, ...others } = fields;
   const names = new Set(env.map((pair) => pair.replace(/=.*/s, '')));
-  // PATH keeps the first place, as in a build.
+  // PATH stays the first variable, as in a build.
   const path = env.filter((pair) => pair.startsWith('PATH='));
   const result: ImageDefinition = {
     ...image,
@@ -125,13 +128,13 @@ function extended(image: ImageDefinition, { fields, behaviour }: Description): I
   return facts ? { ...result, facts } : result;
 }
 
-/** Images of the catalogue without their own settings. An image that is like one of them begins from that. */
+/** Maps a catalogue image to its form without its own settings, from which the images that are `like` it start. */
 const shared = new WeakMap<ImageDefinition, ImageDefinition>();
 
-/** What is known of images: the entries that come with the product, and those that were added. */
+/** The known images: the built-in entries and those that a user added. */
 export class Catalogue {
   readonly #added = new Map<string, Description | ImageDefinition>();
-  /** Those that are being put together: an image that is like itself begins from what comes with the product. */
+  /** The entries being resolved. An entry that is `like` itself starts from the built-in one. */
   readonly #open = new Set<Description | ImageDefinition>();
 
   constructor(added: readonly (Description | ImageDefinition)[] = []) {
@@ -146,7 +149,7 @@ export class Catalogue {
     return this.#added.has(repository) || entries.has(plainName(repository));
   }
 
-  /** The described image of a name; undefined when nobody described it. */
+  /** Returns the described image of a name, or undefined if it is unknown. */
   find(repository: string, tag = 'latest'): ImageDefinition | undefined {
     const added = this.#added.get(`${repository}:${tag}`) ?? this.#added.get(repository);
     if (!added || this.#open.has(added)) return this.#builtIn(repository, tag);
@@ -159,7 +162,7 @@ export class Catalogue {
     }
   }
 
-  /** As `find`; an image that nobody described is assumed to be a server that works. */
+  /** Returns the described image of a name. An unknown image is assumed to be a working server. */
   get(repository: string, tag?: string): ImageDefinition {
     const found = this.find(repository, tag);
     if (found) return found;
@@ -172,8 +175,8 @@ export class Catalogue {
   }
 
   /**
-   * An image as it is described. What the description leaves out comes from the image that it is like, else from what was
-   * known of this one `before`. A description with a command of its own is about another program: it begins from nothing.
+   * Builds an image from its description. Missing fields come from the image that it is `like`, else from its earlier
+   * definition `before`. A description with its own command starts from the defaults.
    */
   describe(description: Description, repository: string, tag = 'latest', before?: ImageDefinition): ImageDefinition {
     const { like, fields } = description;
@@ -188,11 +191,11 @@ export class Catalogue {
         ? isAnother
           ? plain
           : (before ?? assumedImage(repository, tag))
-        : // Its tags count its own versions.
+        : // The tag is the image's own version, not its parent's.
           { ...parentAt(parentTag), env: parentAt(like.split(':')[1]).env ?? [] };
     let image = adapted(extended(base, description), repository, tag);
     for (const variant of variantsOf(description, tag)) image = extended(image, variant);
-    // Only `-onbuild` tags do something to the images that are built from them (TALK-21).
+    // Only `-onbuild` tags have ONBUILD triggers (TALK-21).
     const { onBuild, refuses, ...rest } = image;
     const refused = refuses?.filter(({ from }) => from === undefined || !isBefore(tag, from));
     return {
@@ -204,16 +207,16 @@ export class Catalogue {
   }
 
   #builtIn(repository: string, given: string): ImageDefinition | undefined {
-    // Each reader of Docker's old tutorial pushed the same application to an account of their own.
+    // Every reader of Docker's old tutorial pushed the same application to their own account.
     const isTutorial = /^[\w-]+\/get-started:part\d$/.test(`${repository}:${given}`);
     const description = builtIn(isTutorial ? 'gordon/get-started' : repository);
     if (!description) return undefined;
-    // Some authors keep several programs under one name. An entry with variants alone describes only their tags.
+    // Some authors publish several programs under one name. An entry with only variants describes only those tags.
     const isBare = !description.like && Object.keys({ ...description.fields, ...description.behaviour }).length === 0;
     if (isBare && variantsOf(description, given).length === 0) return undefined;
     const tag = meantTag(repository, given, description.like);
     const described = withBuildTools(this.describe(description, repository, tag), tag);
-    // Tags such as `v2` count the image's own versions, and not those of the server that it is made from.
+    // Tags such as `v2` are the image's own versions, not those of the server on which it is based.
     const image =
       description.like?.includes(':') && /^v\d/.test(tag)
         ? described

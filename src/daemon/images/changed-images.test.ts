@@ -1,11 +1,11 @@
-// Official images as people change them: with files, another user, or another command.
+// Tests official images as users change them: with files, another user or another command.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../swarmscope/sh/testing/run';
 
 const { run } = scriptFolder();
 
 let folders = 0;
-/** Runs a script in a folder of its own. `start LINES OPTIONS` builds an image and runs it as `app`. */
+/** Runs a script in its own folder. `start LINES OPTIONS` builds an image and runs it as `app`. */
 async function printed(script: string): Promise<string> {
   const start = `start() { printf "$1" > Dockerfile; shift; docker rm -f app; docker build -qt app . && docker run -d --name app "$@" app; sleep 40; } > /dev/null`;
   return (await run(`mkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;

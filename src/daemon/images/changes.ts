@@ -6,18 +6,18 @@ import { pairs, variablesOf } from './words';
 
 type Change = (definition: ImageDefinition, text: string) => Partial<ImageDefinition>;
 
-/** `["a", "b"]` as it is, anything else for a shell. */
+/** Parses a command in JSON form, such as `["a", "b"]`, or wraps any other text in a shell call. */
 function words(text: string): readonly string[] {
   try {
     const list: unknown = JSON.parse(text);
     if (Array.isArray(list) && list.every((word) => typeof word === 'string')) return list;
   } catch {
-    // Not a list: a line for a shell.
+    // The text isn't JSON, so it is the shell form.
   }
   return ['/bin/sh', '-c', text];
 }
 
-/** The ports of a word behind EXPOSE: `80`, `53/udp`, `8000-8002`, and `8080:80`, whose first number doesn't count. */
+/** Parses an argument of EXPOSE: `80`, `53/udp`, `8000-8002`, or `8080:80`, whose first number is ignored. */
 function portsOf(word: string): readonly string[] {
   const [, first, last = first, protocol = 'tcp'] = /^(?:.*:)?(\d{1,5})(?:-(\d{1,5}))?(?:\/(\w+))?$/.exec(word) ?? [];
   if (first === undefined) throw new DaemonError('invalid', `invalid containerPort: ${word}`);
@@ -27,7 +27,7 @@ function portsOf(word: string): readonly string[] {
   );
 }
 
-/** Names of the options of HEALTHCHECK, and of what they set. */
+/** Maps the options of HEALTHCHECK to the fields that they set. */
 const healthTimes = {
   interval: 'Interval',
   timeout: 'Timeout',
@@ -71,7 +71,7 @@ const changes: Readonly<Record<string, Change>> = {
   ONBUILD: ({ onBuild = [] }, text) => ({ onBuild: [...onBuild, text] }),
 };
 
-/** An image with lines of a Dockerfile applied, as `--change` of commit and import takes them. Throws 400. */
+/** Applies Dockerfile instructions to an image, as `--change` of commit and import does. Throws 400. */
 export function withChanges(
   definition: ImageDefinition,
   lines: readonly string[],

@@ -1,7 +1,7 @@
 import { DaemonError } from '../../api/errors';
 import type { Reference } from '../../formats/reference';
 
-/** Where a registry keeps an image: its host, and the path there. */
+/** Returns the registry host, the path there and the full name of an image. */
 function placeOf({ repository }: Reference): { readonly host: string; readonly path: string; readonly name: string } {
   const [first = '', ...rest] = repository.split('/');
   if (rest.length > 0 && (first === 'localhost' || /[.:]/.test(first)))
@@ -10,14 +10,14 @@ function placeOf({ repository }: Reference): { readonly host: string; readonly p
   return { host: 'registry-1.docker.io', path, name: `docker.io/${path}` };
 }
 
-/** Why a request to a registry got no answer, from the words of an engine that asks by itself: `Get "https://…": dial tcp: …`. */
+/** Rewords the engine's own connection error, `Get "https://…": dial tcp: …`, as containerd reports it. */
 function unanswered(why: string, reference: Reference, what: string): string {
   const { host, path } = placeOf(reference);
   const reason = why.replace(/^Get "[^"]*": /, '').replaceAll('registry-1.docker.io', host.replace(/:\d+$/, ''));
   return `failed to do request: Head "https://${host}/v2/${path}/${what}": ${reason}`;
 }
 
-/** The refusal of a pull as containerd words it, which asks the registry for newer engines. */
+/** Returns a pull error in the words of containerd, which contacts the registry for newer engines. */
 export function containerdPullError(error: DaemonError, reference: Reference, isDown: boolean): DaemonError {
   const { name } = placeOf(reference);
   const version = reference.digest ?? reference.tag ?? 'latest';
@@ -30,12 +30,12 @@ export function containerdPullError(error: DaemonError, reference: Reference, is
   return new DaemonError('not found', error.message.replace(/: denied: requested access .*$/, ''));
 }
 
-/** The same for a plugin, which newer engines ask for in this way whatever keeps their images. */
+/** Returns containerd's error for a plugin pull, which newer engines report with any image store. */
 export function pluginPullError(why: string, reference: Reference): string {
   return `error resolving plugin reference: ${unanswered(why, reference, `manifests/${reference.tag ?? 'latest'}`)}`;
 }
 
-/** The same of a push, which first asks for a layer. */
+/** Returns containerd's error for a push, whose first request is for a layer. */
 export function containerdPushError(why: string, reference: Reference, layer: string): string {
   return unanswered(why, reference, `blobs/${layer}`);
 }

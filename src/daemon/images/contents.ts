@@ -5,12 +5,12 @@ import { FileSystem } from '../../unix/files/file-system';
 import type { ImageDefinition } from './definition';
 import { homeOf, programFile, systemFiles, systemLinks } from './system-files';
 
-/** Whether each image of its system has a program, which does its work and ends. */
+/** Returns true for a program that every image with this base has and that isn't a daemon. */
 export function isBaseTool(name: string, { base }: ImageDefinition): boolean {
   return base !== 'scratch' && !daemons.has(name) && toolsOf(base).includes(name);
 }
 
-/** The files of the system that know users, with those that the image brings. */
+/** Adds an image's own accounts to /etc/passwd and /etc/group. */
 function withAccounts(
   files: Readonly<Record<string, Content>>,
   accounts: Readonly<Record<string, string>>,
@@ -30,14 +30,17 @@ interface Contents {
   readonly tools: ReadonlySet<string>;
   readonly files: ReadonlyMap<string, Content>;
   readonly links: ReadonlyMap<string, string> | undefined;
-  /** As in a container's configuration. */
+  /** The exposed ports, in the format of a container's configuration. */
   readonly exposedPorts: Readonly<Record<string, Readonly<Record<string, never>>>> | undefined;
 }
 
-/** Programs that packages of all systems put in the same place. */
+/** Programs that the packages of all systems install at the same path. */
 const ofPackages = ['bash', 'curl', 'git', 'wget'];
 
-/** The files of an image's programs. Those whose place isn't known have none, so they aren't in the way of a build's links. */
+/**
+ * Yields the paths of an image's programs. Programs with an unknown path get no file, so they don't conflict with a
+ * build's links.
+ */
 function* programPaths(tools: ReadonlySet<string>, definition: ImageDefinition): Iterable<string> {
   const { base } = definition;
   if (base === 'scratch') return;
@@ -48,7 +51,7 @@ function* programPaths(tools: ReadonlySet<string>, definition: ImageDefinition):
   for (const name of definition.tools ?? []) if (homeOf(name, definition)) yield placeOf(name, definition);
 }
 
-/** The programs of an image's system. Systems of other families have those of Debian, other than its package manager. */
+/** Returns the programs of an image's base system. Other distributions get Debian's, without its package manager. */
 function systemTools({ base, files }: ImageDefinition): readonly string[] {
   if (base === 'scratch') return [];
   const isOther = /^ID(?:_LIKE)?=.*(?:arch|clear-linux|fedora|gentoo|photon|suse)/m.test(
@@ -59,13 +62,13 @@ function systemTools({ base, files }: ImageDefinition): readonly string[] {
 
 const known = new WeakMap<ImageDefinition, Contents>();
 
-/** Programs and files of an image; made once for all containers of it. */
+/** Returns an image's programs and files, cached for all of its containers. */
 export function contentsOf(definition: ImageDefinition): Contents {
   let contents = known.get(definition);
   if (!contents) {
-    // The programs of an image that was made here are known: its first one may be a script among its files.
+    // An image built in the simulation has known programs, and its first command may be a script among its files.
     const own = definition.servers ? [] : [...(definition.entrypoint ?? []), ...(definition.command ?? [])].slice(0, 1);
-    // A script that runs its arguments finds the image's command.
+    // The image's command must exist if its entrypoint script runs it.
     if (!definition.servers && definition.entrypointRunsArguments && !definition.subcommands)
       own.push(...(definition.command ?? []).slice(0, 1));
     const tools = new Set([...systemTools(definition), ...(definition.tools ?? [])]);
@@ -93,19 +96,19 @@ export function contentsOf(definition: ImageDefinition): Contents {
   return contents;
 }
 
-/** An image below a file system. */
+/** Returns an image's contents as the base layers of a file system. */
 export function layersOf(definition: ImageDefinition): Pick<FileSystemLayers, 'base' | 'facts' | 'links'> {
   const { files, links } = contentsOf(definition);
   return { base: files, facts: definition.facts, links };
 }
 
-/** The place that a path of an image leads to. */
+/** Resolves the symbolic links in a path of an image. */
 export function resolvedIn(definition: ImageDefinition, path: string): string {
   const { links } = contentsOf(definition);
   return links ? new FileSystem({ links }).resolve(path) : path;
 }
 
-/** Path of a program in a container of an image. */
+/** Returns the path of a program in an image. */
 export function placeOf(name: string, definition: ImageDefinition): string {
   return `${homeOf(name, definition) ?? folderOf(name, definition.base)}/${name}`;
 }

@@ -4,101 +4,114 @@ import type { Micros } from '../../sim';
 import type { Userland } from '../../unix';
 import type { FileFacts } from '../../unix/files/file-facts';
 
-/** How the process of an image behaves when it runs as it was made to run. */
+/** The behaviour of an image's process when it runs its default command. */
 export interface Behaviour {
-  /** It ends by itself after this time; absent: it runs until it is told to stop. */
+  /** The time after which the process exits by itself. If absent, it runs until it is stopped. */
   readonly runsFor?: Micros | undefined;
-  /** Exit code when it ends by itself. */
+  /** The exit code when the process exits by itself. */
   readonly exitCode?: number;
-  /** Exit code on the stop signal; `ignored`: it must be killed (137). */
+  /** The exit code on the stop signal, or `ignored` if the process must be killed (137). */
   readonly onTerm: number | 'ignored';
   /** Time from the stop signal to the exit. */
   readonly termDelay?: Micros;
   /**
-   * Text of its log right after the start. `{{hostname}}` stands for the container's host name, `{{time FORMAT}}` for the
-   * time as `date` prints it, `{{env NAME}}` for a variable of the image, `{{address}}` for the container's own,
-   * `{{address NAME}}` for that of a host. At `{{await HOST:PORT LINE}}` it writes the line each second, until that port answers.
+   * The text logged right after the start. Placeholders: `{{hostname}}`, `{{time FORMAT}}` as `date` prints it, `{{env
+   * NAME}}` for a variable of the image, `{{address}}` for the container's address and `{{address NAME}}` for a host's.
+   * `{{await HOST:PORT LINE}}` logs LINE every second until that port answers.
    */
   readonly logs?: string;
-  /** Lines that a database writes after it has made its files, before `readyLogs`. */
+  /** The lines that a database logs after creating its files, before `readyLogs`. */
   readonly firstLogs?: string;
-  /** Lines that it writes once it answers. */
+  /** The lines logged once the server is ready. */
   readonly readyLogs?: string;
-  /** Text of its log when it is told to stop. */
+  /** The text logged on the stop signal. */
   readonly stopLogs?: string;
-  /** The line of its log for each request that `http` answers, with `{{client}}`, `{{clientPort}}`, `{{method}}` and `{{path}}`. */
+  /**
+   * The line logged for each request that `http` answers, with `{{client}}`, `{{clientPort}}`, `{{method}}` and
+   * `{{path}}`.
+   */
   readonly requestLogs?: string;
-  /** Files that it writes when it starts. */
+  /** The files that the process writes when it starts. */
   readonly writes?: Readonly<Record<string, string>>;
-  /** It leaves those that are there already, and its `logs` show their texts in place of new ones. */
+  /** True if existing files in `writes` are kept, and `logs` shows their old content instead of the new. */
   readonly writesOnce?: boolean;
-  /** Time from the start until it answers on its ports. */
+  /** The time from the start until the server answers on its ports. */
   readonly readyAfter?: Micros;
-  /** TCP ports it answers on. */
+  /** The TCP ports on which the server answers. */
   readonly listens?: readonly number[];
-  /** It also answers on the ports that its stack uses, and an application among its files runs. */
+  /** True if the server also answers on the ports that its stack uses, and an application among its files is run. */
   readonly anyPort?: boolean;
-  /** Names of hosts, with or without a port, that must answer; else it answers with 503, and its health checks fail. */
+  /** Hosts, with an optional port, that must answer. Otherwise the server returns 503 and its health checks fail. */
   readonly needs?: readonly string[];
-  /** Bytes it needs; a lower memory limit ends it as out of memory with 137. */
+  /** The bytes of memory that the process needs. With a lower limit it is OOM-killed with 137. */
   readonly memory?: number;
-  /** HTTP answers by path; `*` for all others. `{{hostname}}` as in `logs`. `{{variables}}` is all variables in JSON, and `{{installed}}` shows whether Nextcloud is. `-> /login` leads to another page. */
+  /**
+   * HTTP responses by path, with `*` for all other paths. `{{hostname}}` works as in `logs`, `{{variables}}` is all
+   * variables as JSON, and `{{installed}}` shows whether Nextcloud is installed. `-> /login` redirects.
+   */
   readonly http?: Readonly<Record<string, string>>;
-  /** Headers of these answers, in their order. */
+  /** The headers of the `http` responses, in order. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** Its web server, which is made with the first request, so containers that nobody asks cost nothing. */
+  /** The name of the image's web server. It is created on the first request, so idle containers cost nothing. */
   readonly site?: string;
-  /** Its own HTTP server, where fixed texts do not do (TALK-17). */
+  /** The name of the image's own HTTP server, for cases that fixed texts can't cover (TALK-17). */
   readonly server?: string;
 }
 
 /** Variables without which an image ends right after its start. */
 export interface Requirement {
-  /** One of these must have a value; `NAME_FILE` does as well, and `NAME=VALUE` only with that value. */
+  /** At least one of these variables must be set. `NAME_FILE` counts too, and `NAME=VALUE` requires that value. */
   readonly any: readonly string[];
-  /** What the image writes before it ends. */
+  /** The text that the image logs before it exits. */
   readonly log: string;
   readonly exitCode: number;
 }
 
 /** Settings with which an image's own program ends right after its start. */
 export interface Refusal {
-  /** Variables that may not have a value. */
+  /** Variables that must not be set. */
   readonly variables?: readonly string[];
-  /** Names of settings; those below them, behind a dot, are meant as well unless the name ends in `=`. */
+  /**
+   * The names of rejected settings. Settings nested under a name with a dot are included, unless the name ends in `=`.
+   */
   readonly any?: readonly string[];
-  /** All settings but these. */
+  /** The only accepted settings. All others are rejected. */
   readonly except?: readonly string[];
-  /** Variables that name a server which has no address when the program asks it: `{{host}}` in the text. */
+  /** Variables that name a host which must resolve. `{{host}}` in `log` is the host that doesn't. */
   readonly hosts?: readonly string[];
-  /** Settings that name a file which is not there. With the variable `unless`, the entry script may make it. */
+  /** Settings that name a file which must exist, unless the variable `unless` lets the entrypoint script create it. */
   readonly files?: readonly string[];
-  /** Folders where nothing may be mounted, as long as `unless`, a variable of the image, has the image's value. */
+  /** Folders where nothing may be mounted while the variable `unless` has the image's default value. */
   readonly mounts?: readonly string[];
   readonly unless?: string;
-  /** The folder for its data, which it must be allowed to write unless that variable is set: `PATH`, or `SETTING=PATH` where a flag or variable may name another. */
+  /**
+   * The data folder, which must be writable unless the variable `unless` is set: `PATH`, or `SETTING=PATH` if a flag or
+   * variable can override it.
+   */
   readonly folder?: string;
-  /** Settings that the program takes. It refuses a name that is spelled almost like one of these; it may take further settings. */
+  /** Known settings of the program. Near misspellings of these are rejected, and other names are accepted. */
   readonly misspelt?: readonly string[];
-  /** Programs that read a long flag with one dash as letters refuse each that begins with one of these words. */
+  /** Long flags that are rejected with a single dash, since the program reads them as separate letters. */
   readonly oneDash?: readonly string[];
-  /** The first version that refuses them. */
+  /** The first version that rejects these settings. */
   readonly from?: string;
-  /** The text that the program writes: `{{setting}}` is the argument without dashes, `{{name}}` its name, `{{node}}` the part before a dot, `{{file}}`
-   * the file that is missing or the folder, `{{letter}}` the name's first letter. */
+  /**
+   * The error that the program logs. `{{setting}}` is the argument without dashes, `{{name}}` its name, `{{node}}` the
+   * part before a dot, `{{file}}` the missing file or the folder, and `{{letter}}` the name's first letter.
+   */
   readonly log: string;
   readonly exitCode: number;
 }
 
-/** What one instruction of a Dockerfile made. */
+/** The result of one Dockerfile instruction. */
 export interface BuildStep {
-  /** Same instructions on the same files give the same ID. */
+  /** The step's ID, which is the same for the same instructions on the same files. */
   readonly id: string;
   readonly createdBy: string;
-  /** The step stands for a whole image of the catalogue, which these instructions made. */
+  /** Set if the step stands for a whole catalogue image: the instructions that built that image. */
   readonly instructions?: readonly string[];
   readonly comment?: string;
-  /** Bytes. */
+  /** The step's size in bytes. */
   readonly size: number;
   readonly created: string;
 }
@@ -107,89 +120,98 @@ export interface BuildStep {
 export interface ImageDefinition {
   /** Familiar repository name: `nginx`, `vfarcic/go-demo`. */
   readonly name: string;
-  /** The tags a strict registry knows besides `latest`. */
+  /** The tags that a strict registry knows besides `latest`. */
   readonly tags?: readonly string[];
   readonly entrypoint?: readonly string[];
   readonly command?: readonly string[];
   /** The entrypoint is a script that runs its arguments (`docker-entrypoint.sh`). */
   readonly entrypointRunsArguments?: boolean;
   /**
-   * That script gives what is no program of the image to the image's own one: `server /data` of minio. A text names a program that
-   * its commands go to first: `ps` of docker.
+   * True if the entrypoint script passes unknown commands to the image's own program, like minio's `server /data`. A
+   * string names the program that gets commands first, like `docker` for `ps`.
    */
   readonly subcommands?: boolean | string;
-  /** Its command is a shell with a script that only the image has: by itself it is the server. */
+  /**
+   * True if the default command is a shell with a script that only the real image has. That command counts as the
+   * server.
+   */
   readonly scripted?: boolean;
   readonly env?: readonly string[];
   /** The newest release of each series: a tag such as `1.18` means one of these. */
   readonly releases?: readonly string[];
   readonly exposedPorts?: readonly string[];
   /**
-   * Further TCP ports, which a setting or a plugin opens. Where this is given, also when it is empty, the image answers nowhere
-   * else unless somebody configures it.
+   * Further TCP ports that a setting or plugin opens. If this is set, even to an empty list, the image answers on no
+   * other port unless it is configured to.
    */
   readonly otherPorts?: readonly number[];
   readonly workingDir?: string;
   readonly user?: string;
-  /** Users that the image brings, by name: the number of each and of its group, as `101`, or `472:0`; a home may follow behind a second colon. */
+  /**
+   * The image's own users by name, as `UID` or `UID:GID`, such as `101` or `472:0`. A home folder may follow a second
+   * colon.
+   */
   readonly accounts?: Readonly<Record<string, string>>;
-  /** Folders that belong, with all in them, to its user and to the group of root, which may write there, too. */
+  /** Folders that recursively belong to the image's user and the root group, which may also write there. */
   readonly userFolders?: readonly string[];
   readonly volumes?: readonly string[];
   readonly labels?: Readonly<Record<string, string>>;
   readonly stopSignal?: string;
   readonly healthcheck?: HealthConfig;
   readonly onBuild?: readonly string[];
-  /** The shell that runs commands that are no lists, of later builds as well. */
+  /** The shell for commands in shell form, also in builds based on this image. */
   readonly shell?: readonly string[];
   readonly author?: string;
   /** Contents by path; a path that ends in a slash is a folder. */
   readonly files?: Readonly<Record<string, Content>>;
-  /** Paths of its system's files that a build or a committed container took away. */
+  /** The paths of base system files that a build or a committed container removed. */
   readonly removed?: readonly string[];
-  /** Modes and owners that somebody gave to its files. */
+  /** The modes and owners that were set on the image's files. */
   readonly facts?: Readonly<Record<string, FileFacts>>;
   /** Symbolic links with their targets. */
   readonly links?: Readonly<Record<string, string>>;
-  /** Programs on its PATH besides those of its base. */
+  /** The programs on the image's PATH in addition to those of its base system. */
   readonly tools?: readonly string[];
-  /** The texts that some of its tools print while its server is ready, and the answers to lines such as `vault version|-v`. */
+  /** The output of some tools while the server is ready, and of command lines such as `vault version|-v`. */
   readonly outputs?: Readonly<Record<string, string>>;
-  /** Nobody described its programs: it also has those that its containers are told to run. */
+  /**
+   * True if the image's programs are unknown, so any program that its containers are configured to run is assumed to
+   * exist.
+   */
   readonly anyTool?: boolean;
   readonly required?: readonly Requirement[];
   readonly refuses?: readonly Refusal[];
-  /** Commands of its usual health checks. */
+  /** The commands of the image's usual health checks. */
   readonly checks?: readonly string[];
-  /** Which common set of programs and files it has. */
+  /** The base system, which determines the common programs and files. */
   readonly base: Userland | 'scratch';
-  /** What it was built for; everything when absent. */
+  /** The architectures that the image supports. If absent, it supports all. */
   readonly platforms?: readonly Architecture[];
-  /** Bytes. */
+  /** The image's size in bytes. */
   readonly size: number;
-  /** The digest of its layer, where several images have the same one. */
+  /** The digest of the image's layer, if several images share it. */
   readonly layer?: string;
-  /** RFC 3339. */
+  /** The creation time in RFC 3339 format. */
   readonly created: string;
   readonly behaviour: Behaviour;
-  /** It came from `docker import` rather than from a build: its history is one nameless layer. */
+  /** True if the image came from `docker import`, so its history is one unnamed layer. */
   readonly imported?: boolean;
-  /** The comment that `docker import --message` gave it. */
+  /** The comment given with `docker import --message`. */
   readonly message?: string;
-  /** Assumed for a name that is in no catalogue. */
+  /** True if the image is assumed because its name is in no catalogue. */
   readonly unknown?: boolean;
-  /** The image of a registry that it was made from, at first. */
+  /** The registry image on which this image is ultimately based. */
   readonly madeFrom?: string;
-  /** The tag of that image. */
+  /** The tag of the image in `madeFrom`. */
   readonly madeFromTag?: string;
-  /** Somebody made it here: what its servers do, by the names of their programs in the images that it was made from. */
+  /** Set for an image made in the simulation: the behaviour of the servers that it inherited, by program name. */
   readonly servers?: Readonly<Record<string, Behaviour>>;
-  /** Its build left nothing to guess but the contents of packages and libraries. */
+  /** True if the build left nothing to guess except the contents of packages and libraries. */
   readonly complete?: boolean;
-  /** The origin of a built image: the same again gives the same image. */
+  /** A key of the build's inputs. A build with the same key reuses this image. */
   readonly buildKey?: string;
-  /** The ID that its build gives, where a build without the cache has made it beside the image of that ID. */
+  /** For an image rebuilt without the cache, the ID of the existing image that the same build normally produces. */
   readonly renews?: string;
-  /** The steps that it was built in, newest first. */
+  /** The image's build steps, newest first. */
   readonly steps?: readonly BuildStep[];
 }

@@ -34,7 +34,7 @@ it('small servers of tutorials show their variables and log their requests', asy
   );
 });
 
-/** The arguments of `docker run`, a port with a path, and a part of the answer or of the log behind it. */
+/** Each demo has the arguments of `docker run`, a port with a path, and an expected part of the response or the log. */
 const demos = [
   ['russmckendrick/cluster', '80/', '<p class="centered">box</p>'],
   ['schoolofdevops/vote', '80/', 'Emacs vs Vi!'],

@@ -8,17 +8,20 @@ import { fromNanoseconds, second } from '../../sim';
 import { serverNames } from './catalogue/entries';
 import type { Behaviour, ImageDefinition, Refusal, Requirement } from './definition';
 
-/** A description that cannot be read: names the image and the field that is wrong. */
+/** The error for an invalid image description. It names the image and the field. */
 export class CatalogueError extends Error {}
 
-/** What an entry of a catalogue, or `x-swarmscope` of a service, says of an image. All else comes from the image it is like. */
+/**
+ * An image's description from a catalogue entry or a service's `x-swarmscope`. Missing fields come from the image that
+ * it is `like`.
+ */
 export interface Description {
   readonly name: string;
-  /** The image that it is made from, or works like. */
+  /** The image on which this one is based, or which it resembles. */
   readonly like?: string;
   readonly fields: Partial<ImageDefinition>;
   readonly behaviour: Partial<Behaviour>;
-  /** What is different in images with this word in their tag (`alpine`). */
+  /** The differences for tags that contain a word, such as `alpine`. */
   readonly variants: Readonly<Record<string, Description>>;
 }
 
@@ -89,7 +92,7 @@ const knownBehaviour = [
   'server',
 ];
 
-/** Reads the fields of one mapping; an error names each wrong field with its place. */
+/** Reads the fields of one mapping. Errors name the invalid field and its location. */
 class Reader {
   constructor(
     private readonly fields: Fields,
@@ -105,7 +108,7 @@ class Reader {
     return new CatalogueError(`${this.place}: ${name} ${why}`);
   }
 
-  /** What `read` makes of a field, under another name; nothing when the field is absent. */
+  /** Reads an optional field with `read` and returns it under `key`, or returns an empty object if it is absent. */
   given<Key extends string, T>(name: string, read: (name: string) => T, key: Key): { readonly [K in Key]?: T } {
     const isGiven = this.fields[name] !== undefined && this.fields[name] !== null;
     return (isGiven ? { [key]: read.call(this, name) } : {}) as { readonly [K in Key]?: T };
@@ -125,14 +128,14 @@ class Reader {
 
   number(name: string): number {
     const given = this.fields[name];
-    // `1.0` and `0x10` are numbers where a number belongs.
+    // Numeric fields also accept texts such as `1.0` and `0x10`.
     const value = typeof given === 'string' && given.trim() !== '' ? Number(given) : given;
     if (typeof value !== 'number' || !Number.isFinite(value) || value < 0)
       throw this.wrong(name, 'must be a number, not below 0');
     return value;
   }
 
-  /** A number of bytes, or a text such as `200M`. */
+  /** Reads a size: a number of bytes, or a text such as `200M`. */
   bytes(name: string): number {
     const value = this.fields[name];
     if (typeof value !== 'string') return this.number(name);
@@ -143,7 +146,7 @@ class Reader {
     }
   }
 
-  /** `1.5s`, `20ms`, or a number of seconds. */
+  /** Reads a duration: `1.5s`, `20ms`, or a number of seconds. */
   duration(name: string): Micros {
     const value = this.fields[name];
     const seconds = typeof value === 'string' ? Number(value || Number.NaN) : value;
@@ -153,7 +156,7 @@ class Reader {
     return fromNanoseconds(time);
   }
 
-  /** A list of texts; a single text is split at blanks, as in a Dockerfile's shell form without quotes. */
+  /** Reads a list of texts. A single text is split at spaces, and quotes have no effect. */
   words(name: string): readonly string[] {
     const value = this.fields[name];
     if (typeof value === 'string') return value.split(/\s+/).filter(Boolean);
@@ -162,13 +165,13 @@ class Reader {
     return value.map((one) => this.written(name, one));
   }
 
-  /** A single value as a text. */
+  /** Converts a scalar value to text. */
   written(name: string, value: unknown): string {
     if (value === null || typeof value === 'object') throw this.wrong(name, 'must have a text at each place');
     return String(value);
   }
 
-  /** A list of texts; a single text is one of them. */
+  /** Reads a list of texts. A single text becomes a list of one. */
   texts(name: string): readonly string[] {
     return typeof this.fields[name] === 'string' ? [this.text(name)] : this.words(name);
   }
@@ -187,7 +190,7 @@ class Reader {
     );
   }
 
-  /** `NAME=value` pairs, from a list or a mapping. */
+  /** Reads `NAME=value` pairs from a list or a mapping. */
   pairs(name: string): readonly string[] {
     if (Array.isArray(this.fields[name])) return this.words(name);
     return Object.entries(this.map(name)).map(([key, one]) => `${key}=${one}`);
@@ -205,7 +208,7 @@ class Reader {
     return value;
   }
 
-  /** `arm64` or `linux/arm64`. */
+  /** Reads platforms such as `arm64` or `linux/arm64`. */
   platforms(name: string): readonly Architecture[] {
     return this.words(name).map((text) => {
       const found = architectureOf(text.replace(/^linux\//, '').replace(/\/.*/, ''));
@@ -220,7 +223,7 @@ class Reader {
     return value;
   }
 
-  /** Names of variables that must have a value, or mappings with `any`, `log` and `exitCode`. */
+  /** Reads required variables: plain names, or mappings with `any`, `log` and `exitCode`. */
   requirements(name: string): readonly Requirement[] {
     const value = this.fields[name];
     return (Array.isArray(value) ? value : [value]).map((item) => {
@@ -237,7 +240,7 @@ class Reader {
     });
   }
 
-  /** Mappings with `variables`, `any`, `except`, `files`, `mounts` or `misspelt`, `log`, `exitCode`, and the first version that they are about. */
+  /** Reads rejected settings: mappings with the fields of `Refusal`. */
   refusals(name: string): readonly Refusal[] {
     const value = this.fields[name];
     return (Array.isArray(value) ? value : [value]).map((item) => {
@@ -296,7 +299,7 @@ function behaviourOf(fields: Fields, place: string): Partial<Behaviour> {
   const read = new Reader(fields, place, knownBehaviour);
   return {
     ...read.given('onTerm', read.onTerm, 'onTerm'),
-    // A variant may run for ever where the others end.
+    // `runsFor: null` lets a variant run forever although the image normally exits.
     ...(fields.runsFor === null ? { runsFor: undefined } : read.given('runsFor', read.duration, 'runsFor')),
     ...read.given('exitCode', read.number, 'exitCode'),
     ...read.given('termDelay', read.duration, 'termDelay'),
@@ -317,20 +320,20 @@ function behaviourOf(fields: Fields, place: string): Partial<Behaviour> {
   };
 }
 
-/** Its answers by path, and the page with its title for all other paths. */
+/** Returns an image's HTTP responses by path, with a page that has its title for all other paths. */
 function pagesOf(read: Reader): Pick<Behaviour, 'http'> {
   const { http } = read.given('answers', read.map, 'http');
   const { title } = read.given('title', read.text, 'title');
   if (title === undefined) return http ? { http } : {};
   const head = `<head>\n<meta charset="utf-8">\n<title>${title}</title>\n</head>`;
   const page = `<!DOCTYPE html>\n<html lang="en">\n${head}\n<body>\nThe simulation knows the title of this page alone.\n</body>\n</html>\n`;
-  // No application answers a call of its API with its first page.
+  // API paths must not get the title page, which no real application would return.
   const api =
     http?.['*'] ?? `The simulation doesn't know this part of the API of ${title}: nothing was read or changed\n`;
   return { http: { '*': page, '/api/*': api, ...http } };
 }
 
-/** Reads what is said of an image. Throws CatalogueError with the place that is wrong. */
+/** Parses an image's description. Throws a CatalogueError that names the invalid field. */
 export function readDescription(value: unknown, place: string, named?: string): Description {
   if (!isRecord(value)) throw new CatalogueError(`${place}: must be a mapping`);
   const read = new Reader(value, place, named === undefined ? known : known.filter((key) => key !== 'name'));

@@ -6,7 +6,7 @@ import monitoring from './monitoring.json';
 import systems from './systems.json';
 import web from './web.json';
 
-/** The entries that come with the product, as they stand in the files. They are read when somebody asks for them. */
+/** The built-in entries as raw JSON. Each is parsed on first use. */
 export const entries: ReadonlyMap<string, { readonly name: string }> = new Map(
   [...systems, ...web, ...demos, ...databases, ...monitoring, ...development, ...applications].map((entry) => [
     entry.name,
@@ -24,5 +24,5 @@ const behavioursOf = ({ behaviour = {}, variants = {} }: Entry): Named[] => [
 const behaviours = ([...entries.values()] as Entry[]).flatMap(behavioursOf);
 const namesOf = (field: keyof Named) => [...new Set(behaviours.flatMap((one) => one[field] ?? []))];
 
-/** The servers that the catalogue names. A user's description may name them, too. */
+/** The server names that the catalogue uses, which a user's description may use too. */
 export const serverNames = { site: namesOf('site'), server: namesOf('server') };

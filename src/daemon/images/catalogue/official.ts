@@ -1,4 +1,4 @@
-/** Docker Hub's official images, also those that get no updates. All its other images have an account in their names. */
+/** Docker Hub's official images, including deprecated ones. All other Hub images have an account in their names. */
 export const officialImages: ReadonlySet<string> = new Set(
   `adminer adoptopenjdk aerospike almalinux alpine alt amazoncorretto amazonlinux api-firewall arangodb archlinux
   azul-zulu backdrop bash bonita buildpack-deps busybox caddy cassandra celery centos chronograf cirros clearlinux

@@ -11,7 +11,7 @@ const webServer = (site: string): Behaviour => ({
 
 let redis: Behaviour | undefined;
 
-/** Alpine's package has the release 7.2. The catalogue is read when the first container has that package. */
+/** Returns the behaviour of Alpine's Redis package, release 7.2. It is read from the catalogue on first use. */
 function packagedRedis(): Behaviour {
   if (redis) return redis;
   const { behaviour } = new Catalogue().get('redis');
@@ -21,18 +21,18 @@ function packagedRedis(): Behaviour {
 
 const [nginx, apache] = [webServer('nginx'), webServer('httpd')];
 
-/** Servers that packages bring, by their programs. */
+/** The servers that packages install, by program name. */
 const installable = new Map<string, () => Behaviour>([
   ['nginx', () => nginx],
   ...['apache2', 'apachectl', 'apache2ctl', 'httpd'].map((name) => [name, () => apache] as const),
   ['redis-server', packagedRedis],
 ]);
 
-/** The server of a program that was installed in a running container. */
+/** Returns the behaviour of a server that was installed in a running container. */
 export const installedServer = (program: string, tools: ReadonlySet<string> | undefined): Behaviour | undefined =>
   tools?.has(program === 'httpd' ? 'apachectl' : program) ? installable.get(program)?.() : undefined;
 
-/** The servers among an image's programs. BusyBox has a small `httpd` as well, so Apache's needs another sign. */
+/** Returns the servers among an image's programs. BusyBox also has an `httpd`, so Apache needs further evidence. */
 export const installedServers = (tools: ReadonlySet<string>, mayHaveApache: boolean) =>
   [...installable]
     .filter(([name]) => (name === 'httpd' ? mayHaveApache || tools.has('apachectl') : tools.has(name)))

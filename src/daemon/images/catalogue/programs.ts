@@ -1,6 +1,6 @@
-// Facts about the programs of well-known images. They hold with and without guests.
+// Facts about the programs of well-known images, which apply with or without guests.
 
-/** Ports that clients ask when they are not told one. */
+/** The default ports of client programs and URL schemes. */
 export const usualPorts: Readonly<Record<string, number>> = {
   cqlsh: 9042,
   http: 80,
@@ -18,7 +18,10 @@ export const usualPorts: Readonly<Record<string, number>> = {
   'keydb-cli': 6379,
 };
 
-/** Ports of well-known servers, for an image that isn't described and whose command names one. Its usual command has the image's name. */
+/**
+ * The ports of well-known servers, for an unknown image whose command names such a server. Its default command is the
+ * image's name.
+ */
 export const ofServers: ReadonlyMap<string, number> = new Map(
   Object.entries({
     mariadb: 3306,
@@ -40,7 +43,7 @@ export const ofServers: ReadonlyMap<string, number> = new Map(
   }),
 );
 
-/** The line at which the entry script of an image runs its arguments, and whether bash reads that script. */
+/** The line number at which an image's entrypoint script runs its arguments, and whether it is a Bash script. */
 export const execLines: Readonly<Record<string, readonly [line: number, isBash?: true]>> = {
   mariadb: [720, true],
   mongo: [420, true],
@@ -49,7 +52,9 @@ export const execLines: Readonly<Record<string, readonly [line: number, isBash?:
   postgres: [377, true],
 };
 
-/** Programs that their makers' images have outside the system's folders. A variable of the image says that it is such an image. */
+/**
+ * The folders in which official images install their programs. A variable of the image identifies it as such an image.
+ */
 export const homes: readonly (readonly [variable: string, folder: string, programs: RegExp])[] = [
   ['GOLANG_VERSION', '/usr/local/go/bin', /^go(?:fmt)?$/],
   ['HTTPD_VERSION', '/usr/local/apache2/bin', /^(?:apachectl|htpasswd|httpd)$/],
@@ -61,48 +66,51 @@ export const homes: readonly (readonly [variable: string, folder: string, progra
   ['RUBY_VERSION', '/usr/local/bin', /^(?:bundle|gem|irb|rake|ruby)$/],
 ];
 
-/** These tools ask a server or read its data, and then end. */
+/** Matches the tools that query a server or read its data, and then exit. */
 export const client =
   /(?:^|[-_])(?:admin|aof|cli|client|dump|dumpall|export|import|rdb|restore|shell|tool)$|ctl$|^(?:bsondump|mariadb-(?:backup|binlog|check|upgrade)|mariabackup|mysql(?:binlog|check|_upgrade)|pgbench|reindexdb|cowsay|cqlsh|createdb|influx|mosquitto_\w+|nodetool)$/;
 
-/** Tools that have their server's name in front, do one piece of work, and end. */
+/** Matches a server's one-off helper tools, whose names start with the server's. */
 export const serverHelper =
   /^(?:(?:elasticsearch|kibana|logstash|opensearch)-(?:cert(?:gen|util)|encryption-keys|keystore|plugin|(?:re)?set(?:up)?-passwords?|users)|kafka-(?:acls|configs|consumer-groups|storage|topics)(?:\.sh)?|jenkins-plugin-cli|neo4j-admin)$/;
 
-/** Checks and clients with which scripts wait for a container's server. */
+/** Matches the checks and clients with which scripts wait for a container's server. */
 export const asksOwnServer =
   /health|^(?:clickhouse-client|cqlsh|cypher-shell|etcdctl|influx|kafka-topics(?:\.sh)?|nodetool|rpk|zkServer\.sh)$/;
 
-/** Tools of databases that would seem to have done their work. */
+/** Matches unsimulated database tools, which must not appear to have done their work. */
 export const ofDatabases =
   /^(?:bsondump|initdb|mariabackup|mariadb-(?:backup|binlog|check|upgrade)|mongo(?:stat|top)|mysql(?:binlog|check|sh|_upgrade)|pg_basebackup|pgbench|(?:redis|valkey|keydb)-(?:benchmark|check-aof|check-rdb)|reindexdb)$/;
 
-/** Commands that a loop repeats until a database answers. */
+/** Matches the commands that a loop repeats until a database answers. */
 export const waitsForServer =
   /^(?:\S*\/)?(?:pg_isready(?!.* (?:-V|--version|--help))|(?:mysqladmin|mariadb-admin|(?:redis|valkey|keydb)-cli)\b.* (?:ping|status))/i;
 
-/** Programs that come from the system's packages alone. Small images lack them, and many health checks fail for that. */
+/** Programs that come only from system packages. Small images lack them, which breaks many health checks. */
 export const ofSystem = /^(?:bash|curl|dig|ifconfig|ip|nc|netstat|nslookup|pgrep|ping|ps|ss|wget)$/;
 
-/** Languages whose command alone is a prompt. */
+/** Interpreters that open a prompt when run without arguments. */
 export const prompts = /^(?:irb|jshell|node|php|python3?)$/;
 
 /** Flags with which a server goes into the background by itself. */
 export const daemonizes =
   / (?:--daemonize(?! no)|--fork|-detached)\b|^\S*(?:php-fpm|gunicorn)\S* (?:.* )?(?:-D|--daemon)(?: |$)/;
 
-/** Docker Hub's images that add only a server to a system. Its files are in the folders of packages, except for entry scripts. */
+/**
+ * Matches Docker Hub's images that add only a server to a base system. Their files are in package folders, except for
+ * entrypoint scripts.
+ */
 export const plainServers =
   /^(?:docker\.io\/)?(?:library\/)?(caddy|haproxy|httpd|mariadb|memcached|mongo|mysql|nginx|postgres|redis)(?:[:@]|$)/;
 
-/** Second names of servers' programs. */
+/** Alternative names of server programs. */
 export const secondNames = new Map([['redis-server', 'redis-sentinel']]);
 
-/** The names that forks keep for their servers. */
+/** The original names that forks keep for their servers. */
 export const formerNames = new Map([['valkey-server', 'redis-server']]);
 
-/** Entry scripts refuse these variables together with their `_FILE` form. */
+/** Variables that entrypoint scripts reject if their `_FILE` form is set too. */
 export const exclusiveVariables = /^(?:MARIADB|MONGO|MYSQL|POSTGRES)_/;
 
-/** Proxies have their settings there. */
+/** Matches the configuration folders of proxies. */
 export const settingsFolders = /^\/(?:usr\/local\/)?etc\/(?:caddy|haproxy|nginx)(?:\/|$)/;

@@ -1,4 +1,4 @@
-// The tags of single images, and the differences that they stand for.
+// The tags of particular images, and the differences that they imply.
 
 import { namesDebian } from '../assumed-image';
 import type { ImageDefinition } from '../definition';
@@ -8,13 +8,13 @@ import { entries } from './entries';
 
 const general = new Set(['bash', 'curl', 'git', 'gpg', 'perl', 'wget']);
 
-/** Images whose own scripts need some of them, so that they have those with Alpine, too. */
+/** For each common tool, the images whose scripts need it, so that their Alpine variants have it too. */
 const needed: Readonly<Record<string, RegExp>> = {
   bash: /^(?:ghost|maven|postgis\/postgis|postgres|rabbitmq|timescale\/timescaledb|wordpress)$/,
   curl: /^(?:nextcloud|php|wordpress)$/,
 };
 
-/** Images of one name share their own programs; what else is there depends on the system below, which the tag names. */
+/** Adapts an image's base system and tools to its tag. All tags share the image's own programs. */
 export function adapted(image: ImageDefinition, name: string, tag: string): ImageDefinition {
   if (image.base === 'alpine' && namesDebian(tag)) return { ...image, base: 'debian' };
   if (image.base !== 'debian') return image;
@@ -23,7 +23,7 @@ export function adapted(image: ImageDefinition, name: string, tag: string): Imag
   const tools = image.tools?.filter(
     (tool) => !general.has(tool) || (!isAlpine && tool === 'bash') || needed[tool]?.test(name),
   );
-  // Compilers and their like are most of a large image, and these tags leave them out.
+  // Compilers and similar tools are most of a large image, and `alpine` and `slim` tags omit them.
   const size = Math.round(image.size * (image.size > 400_000_000 ? 0.14 : 0.3));
   return { ...image, size, base: isAlpine ? 'alpine' : 'debian', ...(tools && { tools }) };
 }
@@ -34,7 +34,7 @@ const ofScm = 'free gpg hg openssl pgrep pkill ps python3 scp ssh ssh-add ssh-ag
 
 const ofBuildpack = `${compilers} ${ofScm} autoconf automake autoreconf bzip2 convert file patch pg_config unzip xz`;
 
-/** Programs that the full images of languages have for builds. Most come from `buildpack-deps`. */
+/** The build tools in the full images of languages. Most come from `buildpack-deps`. */
 const buildTools = new Map([
   ['golang', `${compilers} ${ofScm}`],
   ['php', `${compilers} autoconf file openssl xz`],
@@ -46,11 +46,14 @@ export function withBuildTools(image: ImageDefinition, tag: string): ImageDefini
   return more ? { ...image, tools: [...new Set([...(image.tools ?? []), ...more.split(' ')])] } : image;
 }
 
-/** `16-alpine3.21` has the word `alpine`. */
+/** Returns true if a tag contains a word, as `16-alpine3.21` contains `alpine`. */
 export const hasWord = (tag: string, word: string) =>
   [...tag.split(/[-_]/), ...tag.split(/\.(?=[a-z])/)].some((part) => part.startsWith(word));
 
-/** An application's tag names its PHP apart from its own version: `wordpress:6.1-php7.4`. `described` has the usual PHP. */
+/**
+ * Sets the PHP version that an application's tag names, as in `wordpress:6.1-php7.4`. `described` has the default PHP
+ * version.
+ */
 export function withRuntime(image: ImageDefinition, described: ImageDefinition, tag: string): ImageDefinition {
   const isOfPhp = (pair: string) => pair.startsWith('PHP_VERSION=');
   const usual = described.env?.find(isOfPhp)?.split('=')[1];
@@ -69,7 +72,7 @@ export function withRuntime(image: ImageDefinition, described: ImageDefinition, 
   return { ...image, env, behaviour };
 }
 
-/** MySQL's images have Oracle Linux from 8.0.29 on. Others that are like them keep their own systems. */
+/** MySQL's images use Oracle Linux from 8.0.29 on. Images that are `like` MySQL keep their own systems. */
 export function withOwnSystem(image: ImageDefinition, tag = 'latest'): ImageDefinition {
   if (image.name !== 'mysql' || image.base !== 'debian' || namesDebian(tag) || isBefore(tag, '8.0.29')) return image;
   const isOlder = tag.includes('oraclelinux8') || isBefore(tag, '8.0.37') || /^8\.[1-3]\b/.test(tag);
@@ -77,7 +80,7 @@ export function withOwnSystem(image: ImageDefinition, tag = 'latest'): ImageDefi
   return { ...image, files, tools: [...(image.tools ?? []), 'microdnf'] };
 }
 
-/** Tags without a number that their makers no longer move, with the version that they stayed at. */
+/** Unversioned tags that are no longer updated, with their final versions. */
 const lastVersions = new Map<string, string>([
   ['mongo:bionic', '4.4'],
   ['mongo:xenial', '4.0'],
@@ -91,13 +94,16 @@ const lastVersions = new Map<string, string>([
   ),
 ]);
 
-/** A tag with the version that it stands for. Images of PostgreSQL's extensions name the server's as in `0.8.0-pg15`. */
+/**
+ * Resolves a tag to the version that it stands for. Images of PostgreSQL extensions name the server's version, as in
+ * `0.8.0-pg15`.
+ */
 export function meantTag(repository: string, given: string, like: string | undefined): string {
   const server = like?.startsWith('postgres:') && /(?<![a-z])pg(\d+(?:\.\d+)?)/i.exec(given)?.[1];
   return server ? `${server}-${given}` : (lastVersions.get(`${repository}:${given}`) ?? given);
 }
 
-/** Words in the tags of official images; all other tags name a version. */
+/** The words in the tags of official images. All other tags name a version. */
 export const tagWords = new Set(
   (
     'alpha alpine apache beta bionic bookworm builder bullseye buster centos cli cross current debian dev devel dind edge enterprise ' +
@@ -107,12 +113,15 @@ export const tagWords = new Set(
   ).split(' '),
 );
 
-/** Official images whose versions have names, and new ones come with new names. */
+/** Official images whose releases have code names, so new tag words keep appearing. */
 export const named = new Set(['debian', 'node', 'traefik', 'ubuntu']);
 
-/** Elastic's images are there by their version alone. */
+/** Matches Elastic's images, which have only version tags. */
 export const isElastic = /^(?:elasticsearch|kibana|logstash|docker\.elastic\.co\/.*)$/;
 
-/** Versions that images don't have whose first number has stood for many years, and those that have lost their points. */
+/**
+ * Matches versions that don't exist: a wrong major version where it hasn't changed for years, or a version without its
+ * dots.
+ */
 export const noVersion =
   /^(?:(?:nginx|busybox):(?!1\.)|httpd:(?!2\.)|alpine:(?![23]\.))\d+\.\d|^(?:httpd|mariadb|mongo|mysql|nginx|node|php|postgres|python|redis):\d{3}/;
