@@ -13,7 +13,7 @@ export const recordedImageNames: readonly string[] = [
   'vfarcic/docker-flow-proxy',
 ];
 
-/** How long before the cluster's start the first image was imported, and how long each import took. */
+/** The time between the first image's import and the cluster's start, and the duration of each import. */
 const before = 5 * minute;
 const each = 791_794;
 

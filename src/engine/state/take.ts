@@ -40,7 +40,7 @@ export interface SwarmPicture {
 export interface MachinePicture {
   readonly machine: Machine;
   readonly engine: StoredEngine;
-  /** How the machine's engine ended, if the machine runs without it. */
+  /** The way in which the machine's engine ended, if the machine runs without it. */
   readonly ended: 'stopped' | 'killed' | undefined;
   /** The number of the machine's swarm. */
   readonly swarm: number | undefined;
