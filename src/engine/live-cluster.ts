@@ -271,7 +271,10 @@ export class LiveCluster implements Keeper {
   async #look(at: string, node: string, request: EngineRequest): Promise<EngineResponse> {
     const moment = readMoment(at);
     if (!moment)
-      return refusal(400, `${momentHeader} must be an RFC 3339 time, and may have a number of entries after it`);
+      return refusal(
+        400,
+        `${momentHeader} must be an RFC 3339 time, optionally followed by a slash and a number of entries`,
+      );
     return this.past.request(moment, node, { ...request, still: true });
   }
 
@@ -372,7 +375,7 @@ export class LiveCluster implements Keeper {
     let id = '';
     await this.#alone(async () => {
       id = await this.branches.keep(this.whole, { from: to.t, until: this.cluster.sim.now });
-      await this.#return(to, 'the cluster goes on from an earlier moment');
+      await this.#return(to, 'the cluster continues from an earlier moment');
     });
     return id;
   }

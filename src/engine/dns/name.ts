@@ -101,7 +101,7 @@ export function labelsOf(text: string): readonly Uint8Array[] | undefined {
 /** Encodes a name in uncompressed wire format. Throws RangeError if the name is invalid. */
 export function nameBytes(text: string): Uint8Array {
   const labels = labelsOf(text);
-  if (!labels) throw new RangeError(`${text} is no domain name`);
+  if (!labels) throw new RangeError(`${text} is not a domain name`);
   const bytes = new Uint8Array(labels.reduce((sum, label) => sum + label.length + 1, 1));
   let at = 0;
   for (const label of labels) {

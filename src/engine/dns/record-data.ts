@@ -19,7 +19,7 @@ const none = new Uint8Array();
 /** Encodes a record's data from its presentation format. Throws RangeError if the data doesn't fit the type. */
 export function recordData(type: string, data: string): RecordData {
   const number = typeNumber(type);
-  if (number === undefined) throw new RangeError(`${type} is no record type`);
+  if (number === undefined) throw new RangeError(`${type} is not a record type`);
   const parts = data.trim().split(/\s+/);
   switch (type) {
     case 'NS':
@@ -61,16 +61,16 @@ function packed(type: 'A' | 'AAAA' | 'TXT' | 'CAA', data: string, parts: readonl
     switch (type) {
       case 'A':
         if (!/^\d{1,3}(\.\d{1,3}){3}$/.test(data) || data.split('.').some((part) => Number(part) > 255))
-          throw new Error('no address');
+          throw new Error('not an address');
         return body({ type, data });
       case 'AAAA':
-        if (!data.includes(':')) throw new Error('no address');
+        if (!data.includes(':')) throw new Error('not an address');
         return body({ type, data });
       case 'TXT':
         return body({ type, data: strings(data) });
       case 'CAA': {
         const [flags = '', tag = '', ...value] = parts;
-        if (!/^\d{1,3}$/.test(flags) || tag === '') throw new Error('flags, tag and value');
+        if (!/^\d{1,3}$/.test(flags) || tag === '') throw new Error('give flags, a tag and a value');
         // dns-packet's types list only a few CAA tags, but it encodes any tag.
         const known = tag as 'issue';
         return body({ type, data: { flags: Number(flags), tag: known, value: strings(value.join(' ')).join('') } });
@@ -124,6 +124,6 @@ function long(text: string): Uint8Array {
 
 function whole(text: string, most: number): number {
   const value = Number(text);
-  if (!/^\d+$/.test(text) || value > most) throw new RangeError(`${text} is no number from 0 to ${most}`);
+  if (!/^\d+$/.test(text) || value > most) throw new RangeError(`${text} is not a number from 0 to ${most}`);
   return value;
 }

@@ -69,7 +69,7 @@ export class Resolvers {
   /** Opens the resolver of a container, which need not exist yet. Throws 400, 409 and 501. */
   async open(request: LabOpenResolver): Promise<LabResolver> {
     const opener = this.#opener;
-    if (!opener) throw new EngineError(501, 'there are no sockets here to open a resolver on');
+    if (!opener) throw new EngineError(501, "can't open a resolver: sockets aren't available here");
     const address = readAddress(request.address ?? '127.0.0.1:0');
     const id = `resolver-${++this.#last}`;
     const answering = new Answering(this.#host, request.container);

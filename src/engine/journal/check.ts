@@ -96,14 +96,14 @@ export function entryFault(entry: JournalEntry | undefined, last: Micros): strin
       maybe(pruned, isCount) &&
       maybe(refused, (one) => isRecord(one) && isCount(one.status, 599) && maybe(one.message, isText)) &&
       maybe(headers, (all) => isRecord(all) && Object.values(all).every(isText));
-    return fits ? undefined : 'is a request of another form';
+    return fits ? undefined : 'is a malformed request';
   }
   if (isInput(entry)) {
     const fits = isCount(entry.of) && maybe(entry.input, isBase64) && maybe(entry.ids, areIds);
-    return fits ? undefined : 'is input of another form';
+    return fits ? undefined : 'is malformed input';
   }
-  if (isMade(entry)) return areIds(entry.made) ? undefined : 'has IDs of another form';
+  if (isMade(entry)) return areIds(entry.made) ? undefined : 'has malformed IDs';
   const { speed, paused } = entry;
   const fits = maybe(speed, (value) => Number.isFinite(value) && (value as number) >= 0);
-  return fits && maybe(paused, (value) => typeof value === 'boolean') ? undefined : 'is a time of another form';
+  return fits && maybe(paused, (value) => typeof value === 'boolean') ? undefined : 'has a malformed speed or pause';
 }

@@ -25,7 +25,7 @@ export function readHead(first: string | undefined, second?: string): { header?:
   const header = parsed(first) as Partial<JournalHeader> | undefined;
   const version = header?.swarmscope;
   if (typeof version === 'number' && version > journalVersion) {
-    const text = `it has form ${version}, of a later release of Swarmscope, and this one reads up to ${journalVersion}`;
+    const text = `it has format ${version}, from a later release of Swarmscope, and this release reads up to ${journalVersion}`;
     throw new ForeignJournal(`${text}: update Swarmscope to open it`);
   }
   if (!Number.isSafeInteger(version) || version! < 1 || typeof header?.config !== 'object' || header.config === null) {
@@ -36,7 +36,7 @@ export function readHead(first: string | undefined, second?: string): { header?:
   }
   const wrong = configFault(header.config);
   if (wrong) return { damage: `line 1 has no usable "${wrong}"` };
-  return headFits(header) ? { header: header as JournalHeader } : { damage: 'line 1 is a head of another form' };
+  return headFits(header) ? { header: header as JournalHeader } : { damage: 'line 1 is a malformed header' };
 }
 
 function headFits({ state, t, entries, requests, history }: Partial<JournalHeader>): boolean {

@@ -36,7 +36,7 @@ export const isBlobLine = (line: string): boolean => line.startsWith('{"blob":')
 export function readBlobLine(line: string): { readonly digest: string; readonly bytes: Uint8Array } {
   const { blob, is } = JSON.parse(line) as Partial<BlobLine>;
   if (typeof blob !== 'string' || !digestForm.test(blob) || typeof is !== 'string')
-    throw new Error('a large content has another form');
+    throw new Error('a line with a large content is malformed');
   return { digest: blob, bytes: fromBase64(is) };
 }
 

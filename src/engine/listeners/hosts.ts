@@ -15,7 +15,7 @@ export function checkSocketPath(path: string): void {
   const bytes = Buffer.byteLength(path);
   if (bytes > longestSocketPath)
     throw new Error(
-      `${path}: the path of a socket has at most ${longestSocketPath} bytes, and this one ${bytes}; choose a shorter one`,
+      `${path}: the path of a socket may have at most ${longestSocketPath} bytes, but this one has ${bytes}; choose a shorter one`,
     );
 }
 
@@ -40,7 +40,7 @@ export function parseListenAddress(text: string): ListenAddress {
   const [, given = '', digits = ''] = tcp;
   const host = given || 'localhost';
   if (!loopback.test(host)) {
-    throw new Error(`${text}: only loopback addresses are listened on, as tcp://127.0.0.1:${digits}`);
+    throw new Error(`${text}: only loopback addresses are allowed, such as tcp://127.0.0.1:${digits}`);
   }
   const port = Number(digits);
   if (port > 65_535) throw new Error(`${text}: no such port`);

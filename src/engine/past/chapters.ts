@@ -19,8 +19,8 @@ export interface Chapter {
 }
 
 const elsewhere =
-  'another release of Swarmscope recorded this moment: of it, only nodes, services, tasks and the networks of the swarm can be shown';
-const gone = 'what is needed to go back so far was deleted: only the newest part of the history is kept';
+  'another release of Swarmscope recorded this moment, so only nodes, services, tasks and the networks of the swarm can be shown';
+const gone = 'the records of this moment were deleted: only the newest part of the history is kept';
 
 /**
  * Returns the chapter that covers an earlier time, or the reason why none can show it. `kept` is ordered newest first.

@@ -28,11 +28,11 @@ import { Times } from './times';
 /** The wall milliseconds without a read after which the past is released. */
 const patience = 3 * (minute / 1_000);
 const tooLarge =
-  'there is no memory for a second cluster of this size, which an earlier moment takes: only nodes, services and tasks can be shown there. A smaller cluster shows everything';
+  'there is no memory for a second cluster of this size, which an earlier moment needs: only nodes, services and tasks can be shown there. A smaller cluster shows everything';
 const stuck =
-  'there is no memory for a second cluster of this size, which going back takes for a while. A smaller cluster can go back';
+  'there is no memory for a second cluster of this size, which going back needs for a while. A smaller cluster can go back';
 const unknown =
-  'the history of this cluster is not known, and there is no memory to read it: that takes a second cluster of this size. A smaller cluster can look back';
+  'the history of this cluster is not known, and there is no memory to read it: that needs a second cluster of this size. A smaller cluster can look back';
 /** The milliseconds that a timeline request waits for the history to be read. */
 const readingTime = 250;
 
@@ -121,7 +121,7 @@ export class Past {
     if (typeof course === 'string') return refusal(501, course);
     const there = placeIn(course.times, place.t, moment.entries);
     const found = await this.#with(there, signal, (replica) => this.#answer(replica, node, request), course);
-    return found?.answer ?? refusal(499, 'the question was taken back');
+    return found?.answer ?? refusal(499, 'the request was cancelled');
   }
 
   /** Returns the timeline. While the history is still being read, it returns the part known so far. */

@@ -47,7 +47,7 @@ const ofStore = /^\{"kind":"([a-z]+)","swarm":(\d+),/;
 /** Returns an error that names an unreadable record and the reason. */
 export function unreadable(number: number, record: StateRecord | string, error: unknown): Error {
   const kind = typeof record === 'string' ? /^\{"kind":"([^"]*)"/.exec(record)?.[1] : record?.kind;
-  return new Error(`record ${number} (${kind ?? 'of no kind'}) can't be read: ${messageOf(error)}`);
+  return new Error(`record ${number} (${kind ?? 'without a kind'}) can't be read: ${messageOf(error)}`);
 }
 
 /** The working state of a machine that is being restored. */

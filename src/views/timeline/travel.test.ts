@@ -133,7 +133,7 @@ describe('travelling in time', () => {
     session.moment = events[0]!.moment;
     const containers = session.client().lab.containers();
     session.moment = undefined;
-    await expect(containers).rejects.toThrow(/another moment|taken back/);
+    await expect(containers).rejects.toThrow(/another moment|was cancelled/);
   });
 
   it('a moment that nobody knows changes nothing', async () => {
