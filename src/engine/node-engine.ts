@@ -63,7 +63,7 @@ export class NodeEngine {
   /** Creates and restores the daemon of a stored machine. */
   #wake: (() => void) | undefined;
   /** The lazy snapshots of the machine that aren't taken yet. */
-  #undrawn: (() => void)[] = [];
+  #pendingSnapshots: (() => void)[] = [];
   #slowness = 1;
   #cut: boolean | undefined;
   readonly engineId: string;
@@ -141,18 +141,18 @@ export class NodeEngine {
     if (!wake) return;
     this.#wake = undefined;
     // Hold back the pending snapshots until the daemon is fully restored.
-    const undrawn = this.#undrawn;
-    this.#undrawn = [];
+    const pending = this.#pendingSnapshots;
+    this.#pendingSnapshots = [];
     wake();
-    this.#undrawn = undrawn;
+    this.#pendingSnapshots = pending;
   }
 
   /** Takes the pending snapshots. Call it before anything on the machine changes. */
   touch(): void {
-    if (this.#undrawn.length === 0) return;
-    const undrawn = this.#undrawn;
-    this.#undrawn = [];
-    for (const draw of undrawn) draw();
+    if (this.#pendingSnapshots.length === 0) return;
+    const pending = this.#pendingSnapshots;
+    this.#pendingSnapshots = [];
+    for (const draw of pending) draw();
   }
 
   /** Returns a lazy snapshot of the machine's current state. It is taken on first use, or before the next change. */
@@ -161,9 +161,9 @@ export class NodeEngine {
     const once = (): void => {
       drawn ??= { picture: draw() };
     };
-    this.#undrawn.push(once);
+    this.#pendingSnapshots.push(once);
     return () => {
-      this.#undrawn = this.#undrawn.filter((other) => other !== once);
+      this.#pendingSnapshots = this.#pendingSnapshots.filter((other) => other !== once);
       once();
       return drawn!.picture;
     };

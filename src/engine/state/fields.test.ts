@@ -21,7 +21,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   ],
   'engine/node-engine.ts NodeEngine': [
     'machine #daemon engineId oldEngineId membership locked unlockKey expired wasManager advertised moreAddresses hostname power',
-    'cluster membershipOffice #wake #undrawn #slowness #streams #cut',
+    'cluster membershipOffice #wake #pendingSnapshots #slowness #streams #cut',
   ],
   'engine/lab/faults.ts Faults': ['#faults #crashed #last', '#cluster'],
   'engine/lab/network-keys.ts NetworkKeys': ['#began #missing', '#sim #expired #timer'],
