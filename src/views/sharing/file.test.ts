@@ -29,7 +29,7 @@ describe('a shared swarm', () => {
     for (const [text, why] of [
       ['', 'the journal is empty'],
       ['<html>', 'line 1 is not the head of a journal'],
-      ['{"swarmscope":99,"config":{}}', 'form 99'],
+      ['{"swarmscope":99,"config":{}}', 'format 99'],
       [`${head}\n{"t":1`, 'line 2'],
     ] as const) {
       expect(() => fromFile(bytes(text)), text).toThrow(why);
