@@ -1,11 +1,11 @@
 import { joinBytes } from '../formats/octets';
 import { fromBase64, toBase64 } from '../sim/base64';
 
-/** A swarm in the fragment of an address: `#swarm=…`, and with `&at=…` an earlier moment of it. */
+/** Encodes a swarm in a URL fragment: `#swarm=…`, with `&at=…` for an earlier moment. */
 
-/** Longest fragment that is made: programs that pass links on cut longer ones. */
+/** The longest fragment that is generated, since other programs truncate longer links. */
 const longest = 30_000;
-/** Most that a fragment may unfold to, in bytes: few can become very many. */
+/** The limit for a decompressed fragment, in bytes: a small input can expand hugely. */
 const most = 4 * 2 ** 20;
 
 export interface LinkedSwarm {
@@ -13,7 +13,7 @@ export interface LinkedSwarm {
   readonly moment?: string;
 }
 
-/** The fragment for a swarm's file; undefined when it would be too long. */
+/** Returns the URL fragment for a swarm's file, or undefined if it would be too long. */
 export async function toLink(file: string, moment?: string): Promise<string | undefined> {
   const packed = await through(new TextEncoder().encode(file), new CompressionStream('deflate-raw'));
   const text = toBase64(packed).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
@@ -21,7 +21,7 @@ export async function toLink(file: string, moment?: string): Promise<string | un
   return link.length > longest ? undefined : link;
 }
 
-/** The swarm of a fragment, which may come from anybody; undefined when there is none in it. */
+/** Decodes the swarm in an untrusted URL fragment. Returns undefined if there is none. */
 export async function fromLink(link: string): Promise<LinkedSwarm | undefined> {
   const values = new URLSearchParams(link.replace(/^#/, ''));
   const text = values.get('swarm');
@@ -36,7 +36,6 @@ export async function fromLink(link: string): Promise<LinkedSwarm | undefined> {
   }
 }
 
-/** What comes out of a stream for some bytes. */
 async function through(bytes: Uint8Array, stream: CompressionStream | DecompressionStream): Promise<Uint8Array> {
   const reader = new Blob([bytes as Uint8Array<ArrayBuffer>]).stream().pipeThrough(stream).getReader();
   const chunks: Uint8Array[] = [];

@@ -2,15 +2,15 @@ import type { FromPage as FromDns, ToPage as ToDns } from '../views/dns/protocol
 import type { FromPage as FromTimeline, ToPage as ToTimeline } from '../views/timeline/protocol';
 import type { FromPage as FromTopology, ToPage as ToTopology } from '../views/topology/protocol';
 
-/** What the page and its worker say to each other. The worker has the swarm, the shells and all that is known of them. */
+/** Messages between the site's page and its worker, which runs the swarm and the shells. */
 
-/** The pictures, each in a frame of its own that speaks with the worker through a port. */
+/** The site's views. Each runs in an iframe with its own port to the worker. */
 export const pictures = ['topology', 'dns', 'timeline'] as const;
 export type Picture = (typeof pictures)[number];
 export type ToPicture = ToTopology | ToDns | ToTimeline;
 export type FromPicture = FromTopology | FromDns | FromTimeline;
 
-/** The browser's end of a channel, as far as the worker uses it. */
+/** The part of `MessagePort` that the worker uses. */
 export interface PicturePort {
   onmessage: ((event: { readonly data: unknown }) => void) | null;
   postMessage(message: ToPicture): void;
@@ -26,23 +26,23 @@ export interface Size {
 }
 
 export type ToWorker =
-  /** `link`: the fragment of the address, which may have a swarm in it. `journal`: the swarm that this tab had before. */
+  /** `link` is the URL fragment, which may hold a swarm. `journal` is this tab's swarm from before a reload. */
   | { readonly kind: 'begin'; readonly language: string; readonly link: string; readonly journal?: string }
   | { readonly kind: 'picture'; readonly picture: Picture; readonly port: PicturePort }
-  /** A terminal is there, or has another size. */
+  /** A terminal was opened or resized. */
   | { readonly kind: 'terminal'; readonly node: string; readonly size: Size }
   | { readonly kind: 'keys'; readonly node: string; readonly text: string }
-  /** Runs a command at the prompt, or writes it there without `enter`. */
+  /** Types a command at the prompt, and runs it if `enter` is true. */
   | { readonly kind: 'command'; readonly node: string; readonly text: string; readonly enter: boolean }
   | { readonly kind: 'share' }
   | { readonly kind: 'try'; readonly what: Try }
   | { readonly kind: 'open'; readonly file: Uint8Array }
   | { readonly kind: 'follow'; readonly link: string }
-  /** Starts a lesson; without one, ends it. */
+  /** Starts a lesson, or ends the current lesson if `id` is absent. */
   | { readonly kind: 'lesson'; readonly id?: string }
   | { readonly kind: 'forget histories' };
 
-/** A lesson as the page shows it. Texts are HTML, made of the lessons that the site brings. */
+/** A lesson for display. Its texts are HTML, rendered from the site's own Markdown. */
 export interface LessonPage {
   readonly id: string;
   readonly title: string;
@@ -63,14 +63,14 @@ export type FromWorker =
     }
   | { readonly kind: 'nodes'; readonly names: readonly string[] }
   | { readonly kind: 'output'; readonly node: string; readonly text: string }
-  /** A button of a picture means this command: the page shows the terminal, and gives it back. */
+  /** The command for a view's button. The page shows the terminal and sends the message back. */
   | { readonly kind: 'command'; readonly node: string; readonly text: string; readonly enter: boolean }
-  /** A swarm to pass on: as a fragment where it is small enough, and as a file. */
+  /** A swarm to share: as a file, and as a URL fragment if it is small enough. */
   | { readonly kind: 'shared'; readonly link?: string; readonly file: string }
   | { readonly kind: 'save'; readonly name: string; readonly type: string; readonly data: string | Uint8Array }
   | { readonly kind: 'lesson'; readonly lesson?: LessonPage }
   | { readonly kind: 'progress'; readonly done: number; readonly hint: boolean; readonly missing: string }
   | { readonly kind: 'confirm'; readonly question: string; readonly yes: ToWorker }
-  /** The journal of the swarm, for this tab when it is loaded again. */
+  /** The swarm's journal, which the tab stores for a reload. */
   | { readonly kind: 'keep'; readonly journal: string }
   | { readonly kind: 'told'; readonly message: string };

@@ -1,6 +1,6 @@
 import { t } from '../views/model/l10n';
 
-/** The texts of the site in the person's language; `{0}` and so on are filled on the page. */
+/** Returns the site's translated texts. The page fills in placeholders such as `{0}`. */
 export function siteStrings(): Record<string, string> {
   return {
     about: t('A simulated Docker Swarm in this tab: type docker commands and see what they do.'),

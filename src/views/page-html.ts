@@ -1,14 +1,13 @@
-/** What a page of a webview is told about where it stands. */
 export interface PageOptions {
-  /** Addresses of its script and style; with `nonce`, their texts. */
+  /** The URLs of the script and style sheet, or their content if `nonce` is set. */
   readonly script: string;
   readonly style: string;
   readonly cspSource: string;
-  /** Script and style stand in the page, and are let in by this word. */
+  /** The CSP nonce that allows the script and style to be inlined. */
   readonly nonce?: string;
 }
 
-/** A whole page around a body. Nothing but our own style and script is let in. */
+/** Wraps a body in an HTML page whose CSP allows only our own style and script. */
 export function pageHtml(title: string, body: string, { script, style, cspSource, nonce }: PageOptions): string {
   const word = nonce === undefined ? '' : ` 'nonce-${nonce}'`;
   return `<!DOCTYPE html>

@@ -7,69 +7,67 @@ import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportRes
 import { glanceHeader, momentHeader } from '../engine/past/moment';
 import { t } from './model/l10n';
 
-/** A cluster that is open, simulated or real. */
 export interface OpenCluster {
-  /** Names of the nodes that can be spoken to, the first one first. */
+  /** Returns the names of the nodes that take requests, starting with the default node. */
   nodeNames(): readonly string[];
-  /** The door of a node; without a name, of the first. */
+  /** Returns the transport to a node's API server, by default the first node's. */
   transportFor(node?: string): Transport;
-  /** What answers the Engine API for a node of a simulation, for those who listen in its place. */
+  /** Returns a simulated node's Engine API handler, for listeners that serve it on a socket. */
   engine?(node: string): RequestHandler;
-  /** The time of a simulation; a real cluster has the wall's. */
+  /** A simulation's clock. A real cluster uses wall time. */
   readonly clock?: SimulationClock;
-  /** It is a simulation, so it has a history and `/lab`. */
+  /** True for a simulation, which has a history and `/lab`. */
   readonly simulated?: boolean;
-  /** Another window has it: this one only looks. */
+  /** True if another window owns the cluster, and this window can only read it. */
   readonly guest?: boolean;
-  /** Takes it over from that window. */
+  /** Takes the cluster over from the window that owns it. */
   takeOver?(): Promise<void>;
-  /** Somebody else changes it: hears of that, and whether it is another history now. */
+  /** Subscribes to the owner's changes. The callback's argument is true if the history was replaced. */
   follow?(changed: (anew: boolean) => void): void;
-  /** Writes down how far time has come, where that is kept. */
+  /** Saves the simulation's current time, if the cluster is stored. */
   checkpoint?(): Promise<void>;
   close(): Promise<void>;
 }
 
 export interface Opening {
-  /** Forgets what was saved. */
+  /** True to discard the saved cluster. */
   readonly fresh: boolean;
-  /** Opens what was saved as it was before its last change. */
+  /** True to open the saved cluster as it was before its last change. */
   readonly undo?: boolean;
 }
 
 export interface ClientOptions {
-  /** Asks about the present, whatever moment is shown. */
+  /** True to query the present, even while an earlier moment is shown. */
   readonly present?: boolean;
-  /** Stays with the simulation while a real swarm is shown. */
+  /** True to use the simulation, even while a real swarm is shown. */
   readonly simulated?: boolean;
 }
 
-/** Opens a cluster. */
 export type Opener = (options: Opening) => Promise<OpenCluster>;
 
 /**
- * The one cluster that the faces look at: the simulation, opened when first needed and opened anew when it is started over,
- * or a real one as long as it is connected. Behind a real one the simulation lives on.
+ * Holds the cluster that all views show: the simulation, opened on demand and reopened on a restart, or a connected
+ * real swarm. The simulation keeps running behind a real swarm.
  */
 export class Session {
   readonly #opener: Opener;
-  /** Hears of each request about the simulation itself that went through: time, faults, reset have no events. */
+  /** Called after each completed `/lab` write, since clock changes, faults and resets have no events. */
   onLabChange: (path: string) => void = () => {};
   #opened: Promise<OpenCluster> | undefined;
   #simulated: OpenCluster | undefined;
   #real: OpenCluster | undefined;
   #closed = false;
   #moment: string | undefined;
-  /** Ends what is still being asked about the moment on show when another one takes its place. */
+  /** Aborts pending requests for the displayed moment when another moment replaces it. */
   #left = new AbortController();
-  /** Lists of the moment are wanted at once, as far as that can be. */
+  /** True to request only those lists of an earlier moment that are available at once. */
   glance = false;
 
   constructor(opener: Opener) {
     this.#opener = opener;
   }
 
-  /** The moment of the simulation's history that is on show, as the header names it; undefined for the present. */
+  /** Returns the displayed moment in the format of its header, or undefined for the present. */
   get moment(): string | undefined {
     return this.#moment;
   }
@@ -81,28 +79,27 @@ export class Session {
     this.#left = new AbortController();
   }
 
-  /** The current cluster; with `simulated`, never a real one. */
+  /** Returns the current cluster. With `simulated`, never returns a real swarm. */
   open(simulated = false): Promise<OpenCluster> {
     const other = this.#other(simulated);
     return other && !this.#closed ? Promise.resolve(other) : this.simulation();
   }
 
-  /** The cluster that takes the simulation's place for a client. */
+  /** Returns the cluster that replaces the simulation for a client, if any. */
   #other(simulated = false): OpenCluster | undefined {
     return simulated && !this.#real?.simulated ? undefined : this.#real;
   }
 
-  /** Whether a simulation has been opened. */
   get isOpen(): boolean {
     return this.#simulated !== undefined;
   }
 
-  /** Whether this window only looks at the simulation of another one. */
+  /** Returns true if this window only reads another window's simulation. */
   get guest(): boolean {
     return !this.#real && this.#simulated?.guest === true;
   }
 
-  /** The simulation, whether it is on show or not; a failed opening is tried again at the next call. */
+  /** Returns the simulation, whether it is shown or not. The next call retries a failed opening. */
   simulation(options: Opening = { fresh: false }): Promise<OpenCluster> {
     if (this.#closed) return Promise.reject(new Error('the swarm is closed'));
     return this.#opened ?? this.#begin(this.#opener(options));
@@ -122,7 +119,7 @@ export class Session {
     return opened;
   }
 
-  /** Closes the simulation and opens another one. Whoever asks meanwhile waits for that, and does not open the old one again. */
+  /** Closes the simulation and opens another. Concurrent callers wait for the new one instead of reopening the old. */
   #replace(options: Opening): Promise<OpenCluster> {
     if (this.#closed) return Promise.reject(new Error('the swarm is closed'));
     const before = this.#opened;
@@ -130,36 +127,35 @@ export class Session {
     return this.#begin(closed().then(() => this.#opener(options)));
   }
 
-  /** The time of the simulated cluster, for programs that live beside it. */
+  /** The simulated cluster's clock, for programs that run beside it. */
   readonly clock: SimulationClock = {
     now: () => ((this.#other(true) ?? this.#simulated)?.clock ?? wallTime).now(),
     sleep: async (milliseconds, signal) => ((await this.open(true)).clock ?? wallTime).sleep(milliseconds, signal),
   };
 
-  /** Puts another cluster on show, in place of an earlier one; undefined shows the simulation again. */
+  /** Shows another cluster and closes the previous one. With undefined, shows the simulation again. */
   async show(real: OpenCluster | undefined): Promise<void> {
     const before = this.#real;
     this.#real = real;
     await before?.close();
   }
 
-  /** Closes the simulation and opens a factory-new one. */
+  /** Closes the simulation and opens an empty one. */
   async startOver(): Promise<void> {
     await this.#replace({ fresh: true });
   }
 
-  /** Closes the simulation and opens it again, as another window left it, or as it was before its last change. */
+  /** Reopens the simulation as another window left it, or with `undo` as it was before its last change. */
   async reopen(undo = false): Promise<void> {
     await this.#replace({ fresh: false, undo });
     this.onLabChange('/lab/journal');
   }
 
-  /** Takes the simulation over from the window that has it. */
   async takeOver(): Promise<void> {
     await (await this.simulation()).takeOver?.();
   }
 
-  /** Writes down how far the simulation's time has come, if it is open. */
+  /** Saves the simulation's current time, if it is open. */
   async checkpoint(): Promise<void> {
     await (await this.#opened?.catch(() => undefined))?.checkpoint?.();
   }
@@ -170,15 +166,15 @@ export class Session {
     await (await this.#opened?.catch(() => undefined))?.close();
   }
 
-  /** A client of one node, or of whichever manager answers. It outlives a start over. */
+  /** Returns a client for one node, or for any manager that answers. It stays valid after `startOver`. */
   client(node?: string, options: ClientOptions = {}): EngineClient {
     const now = options.present ? () => undefined : () => this.#moment;
     return new EngineClient(new SessionTransport(this, node, now, options.simulated));
   }
 
   /**
-   * A client for one command. It stays with the cluster and the moment that are on show now: a command that still runs when somebody
-   * looks back, or connects to a real swarm, doesn't go on there.
+   * Returns a client bound to the current cluster and moment, so that a running command doesn't follow the user into
+   * the past or to a real swarm.
    */
   clientForCommand(node?: string, options: ClientOptions = {}): EngineClient {
     const [real, moment] = [this.#other(options.simulated), options.present ? undefined : this.#moment];
@@ -191,7 +187,7 @@ export class Session {
     return new EngineClient(new SessionTransport(this, node, check, options.simulated));
   }
 
-  /** What answers the Engine API for a node of the simulation at the moment on show. */
+  /** Returns a simulated node's Engine API handler, which answers for the displayed moment. */
   async engine(node: string): Promise<RequestHandler> {
     const engine = (await this.simulation()).engine?.(node);
     if (!engine) throw new Error('this swarm has no engines to listen for');
@@ -201,13 +197,13 @@ export class Session {
     };
   }
 
-  /** What ends a request that is about the moment on show. */
+  /** Returns a request's abort signal, which also fires when the user leaves the request's moment. */
   signalFor({ path, signal }: TransportRequest, moment: string | undefined): AbortSignal | undefined {
     if (moment !== this.#moment || this.#real || momentOf(moment, path) === undefined) return signal;
     return signal ? AbortSignal.any([signal, this.#left.signal]) : this.#left.signal;
   }
 
-  /** What a request says besides: who asks, and about which moment. Another engine is told neither. */
+  /** Returns the headers for the user agent and the moment. A real engine gets neither. */
   headersFor(
     request: TransportRequest,
     moment: string | undefined,
@@ -219,10 +215,10 @@ export class Session {
   }
 }
 
-/** How requests of this editor are called in the cluster's history. */
+/** The name of the editor's requests in the cluster's history. */
 const userAgent = 'Swarmscope';
 
-/** Events are always those of the present: who follows them goes on to do so. The history is the same wherever one looks from. */
+/** The paths that ignore the displayed moment: event streams follow the present, and the history is always the same. */
 const ofNoMoment = /^(\/v[\d.]+)?\/events|^\/lab\/(changes|timeline|branches)/;
 
 function momentOf(moment: string | undefined, path: string): Readonly<Record<string, string>> | undefined {
@@ -236,19 +232,19 @@ const noManager = (response: TransportResponse): boolean =>
 
 const swarmIn = ({ body }: TransportResponse) => (body as Partial<SystemInfo> | undefined)?.Swarm;
 
-/** Whether an answer is the `/info` of a node that manages no swarm. */
+/** Returns true if a response is the `/info` of a node that isn't a manager. */
 const isOfNoManager = (response: TransportResponse): boolean => swarmIn(response)?.ControlAvailable === false;
 
 const isUnlocked = (response: TransportResponse): boolean => swarmIn(response)?.LocalNodeState !== 'locked';
 
 /**
- * Speaks to the session's cluster. Without a fixed node, a node that is switched off is passed over: any other can answer
+ * The transport to the session's cluster. Without a fixed node, it skips powered-off nodes: any other node can answer
  * for the simulation, and any other manager for the swarm.
  */
 class SessionTransport implements Transport {
   readonly #session: Session;
   readonly #node: string | undefined;
-  /** The moment to ask about. Throws when nothing may be asked any more. */
+  /** Returns the moment to query. Throws if the client may send no more requests. */
   readonly #moment: () => string | undefined;
   readonly #simulated: boolean;
   /** The node that answered last. */
@@ -274,7 +270,7 @@ class SessionTransport implements Transport {
     if (path === '/info' && this.#current !== undefined && isOfNoManager(response)) {
       const cluster = await this.#session.open(this.#simulated);
       const other = (isUseless: typeof noManager) => this.#elsewhere(cluster, this.#current, whole, isUseless);
-      // A locked manager shows why none answers.
+      // Without an active manager, prefer a locked manager's answer, which shows the reason.
       return (await other(isOfNoManager)) ?? (isUnlocked(response) ? await other(isUnlocked) : undefined) ?? response;
     }
     if (path.startsWith('/lab/') && method !== 'GET' && path !== '/lab/dns' && path !== '/lab/http') {

@@ -3,21 +3,21 @@ import { ClusterModel } from './model/cluster-model';
 import type { Session } from './session';
 import { Travel } from './timeline/travel';
 
-/** The cluster on show, as its pages need it. */
+/** The current cluster, as the views need it. */
 export interface Shown {
   readonly client: EngineClient;
   readonly model: ClusterModel;
   readonly travel: Travel;
-  /** Name of a real cluster; undefined for a simulation. */
+  /** The name of a real swarm; undefined for a simulation. */
   readonly real?: string | undefined;
 }
 
-/** Follows the cluster of a session. `labChanged` hears what was done to the simulation itself, with the path of the request. */
+/** Creates the model and time travel for a session. `labChanged` receives the path of each `/lab` write. */
 export function showSession(session: Session, labChanged: (path: string) => void): Shown {
   const client = session.client();
   const model = new ClusterModel(client);
   session.onLabChange = (path) => {
-    // The simulation's terminals go on while a real swarm is shown.
+    // The simulation's terminals keep running while a real swarm is shown, and mustn't refresh its model.
     if (model.state === 'running' && !model.simulated) return labChanged(path);
     if (/^\/lab\/(fork|rewind|reset|journal|branches)/.test(path)) void model.anew().catch(() => model.touchAll());
     else model.touchAll();

@@ -1,4 +1,4 @@
-/** A picture in a frame of the site: stands in for what the editor gives its pages, and speaks with the worker. */
+/** Provides VS Code's webview API to a view in an iframe, and connects it to the worker. */
 import type { FromPicture, ToPicture } from '../protocol';
 import './theme.css';
 
@@ -11,13 +11,13 @@ function dress(): void {
 light.addEventListener('change', dress);
 dress();
 
-/** What the picture said before the worker's port was there. */
+/** Messages that the view sent before the worker's port arrived. */
 const held: FromPicture[] = [];
 let port: MessagePort | undefined;
 let state: unknown;
 
 window.addEventListener('message', (event) => {
-  // What the worker says is passed on from here, and has no source. Nobody else is heard.
+  // Only the worker's messages, re-dispatched below without a source, reach the view.
   if (event.source === null) return;
   event.stopImmediatePropagation();
   const [given] = event.ports;

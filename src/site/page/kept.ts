@@ -1,13 +1,13 @@
-/** The swarm of this tab, for when it is loaded again. It goes with the tab. */
+/** The storage key under which this tab's swarm survives a reload. */
 
 const key = 'swarmscope.swarm';
 
-/** Under the address that it began with: another link is another swarm. */
+/** Stores the journal with the current URL fragment, since another link means another swarm. */
 export function write(journal: string): void {
   try {
     sessionStorage.setItem(key, JSON.stringify({ link: location.hash, journal }));
   } catch {
-    // It is larger than a browser keeps, or nothing may be kept: an older one would be wrong.
+    // Storage is full or disabled. An older journal would be wrong, so remove it.
     sessionStorage.removeItem(key);
   }
 }

@@ -7,7 +7,7 @@ export interface LessonOptions {
   readonly end: () => void;
 }
 
-/** The lesson beside the terminal: its steps, of which the next one is open. */
+/** The lesson beside the terminal. Only its next step is expanded. */
 export class LessonPane {
   readonly #options: LessonOptions;
   readonly #pane = element('lesson');
@@ -27,7 +27,6 @@ export class LessonPane {
     this.#next.addEventListener('click', () => options.start(this.#following ?? ''));
   }
 
-  /** The lessons that there are. */
   list(lessons: readonly { readonly id: string; readonly title: string }[]): void {
     this.#choice.replaceChildren(
       new Option(say('noLesson'), ''),
@@ -35,7 +34,7 @@ export class LessonPane {
     );
   }
 
-  /** Shows a lesson from its beginning, or none. */
+  /** Shows a lesson from its beginning, or hides the pane. */
   show(lesson: LessonPage | undefined): void {
     this.#lesson = lesson;
     this.#done = -1;
@@ -93,7 +92,7 @@ export class LessonPane {
     return item;
   }
 
-  /** Lessons are a part of the site, so their HTML is ours. Lines to type get a button that types them. */
+  /** Inserts a lesson's HTML, which is trusted, and adds a Run button to each shell block. */
   #fill(place: HTMLElement, html: string): void {
     place.innerHTML = html;
     for (const code of place.querySelectorAll<HTMLElement>('pre > code')) {

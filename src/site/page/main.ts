@@ -1,4 +1,4 @@
-/** The page of the site: terminals, pictures and a lesson around the worker in which the swarm lives. */
+/** The site's page: terminals, views and a lesson. The swarm runs in a web worker. */
 import { element, say, speak } from '../../views/webview/dom';
 import type { FromWorker, Picture, PicturePort, ToWorker } from '../protocol';
 import { pictures, tries } from '../protocol';
@@ -17,7 +17,7 @@ const terminals = new Terminals({
   typed: (node, text) => send({ kind: 'keys', node, text }),
 });
 const lesson = new LessonPane({
-  // Lessons are written for the first node, which is a manager.
+  // Runs a command on the first node, the manager that lessons are written for.
   run(text) {
     const node = terminals.showFirst();
     send({ kind: 'command', node, text, enter: true });
@@ -31,7 +31,7 @@ const link = element<HTMLInputElement>('shared-link');
 const file = element<HTMLInputElement>('file');
 let text = '';
 
-/** Lets a picture speak with the worker. */
+/** Connects a view's iframe to the worker. */
 function connect(picture: Picture): void {
   const frame = element<HTMLIFrameElement>(picture);
   const join = (): void => {
@@ -101,7 +101,7 @@ function take(message: FromWorker): void {
   }
 }
 
-/** F6 goes from one part of the page to the next, out of the terminal and the frames as well. */
+/** Moves the focus to the next part of the page (F6), even from a terminal or iframe. */
 function leave(from: Element | null, step: number): void {
   const parts = ['lessons', 'lesson', 'shell', ...pictures].map((id) => element(id)).filter(({ hidden }) => !hidden);
   const at = parts.findIndex((part) => part === from || part.contains(from));
@@ -122,11 +122,11 @@ function showPanel(id: string | null): void {
 
 let isKept = false;
 
-/** Keeps the site for times without a network, once the first picture is there: before that it would only be in the way. */
+/** Registers the service worker for offline use, late enough not to slow the first paint. */
 function keepOffline(): void {
   if (isKept || !('serviceWorker' in navigator)) return;
   isKept = true;
-  // Without HTTPS there is none.
+  // Registration fails without HTTPS.
   setTimeout(() => navigator.serviceWorker.register('offline.js').catch(() => {}), 3_000);
 }
 
@@ -137,7 +137,7 @@ worker.onerror = ({ message }) => {
 send({ kind: 'begin', language: navigator.language, link: location.hash, ...kept.read() });
 for (const picture of pictures) connect(picture);
 for (const tab of panelTabs) tab.addEventListener('click', () => showPanel(tab.getAttribute('aria-controls')));
-// A link to an earlier moment needs the way back to the present.
+// A link to an earlier moment opens the timeline, which leads back to the present.
 if (location.hash.includes('&at=')) showPanel('timeline');
 
 addEventListener('hashchange', () => send({ kind: 'follow', link: location.hash }));
@@ -160,7 +160,7 @@ file.addEventListener('change', async () => {
 });
 element('copy').addEventListener('click', async () => {
   link.select();
-  // Without HTTPS browsers leave the copying to the person.
+  // Without HTTPS the clipboard API is missing, and the user copies the link by hand.
   if (!navigator.clipboard) return;
   await navigator.clipboard.writeText(link.value);
   element('copied').textContent = say('copied');

@@ -1,6 +1,6 @@
-/** The service worker: keeps the files of the site, so that it works without a network from the second visit on. */
+/** The service worker. It caches the site's files, so that later visits work offline. */
 
-/** The files, and a mark that differs when one of them does; the build puts both in. */
+/** The build inserts the site's files, and a mark that changes with their content. */
 declare const SITE_FILES: readonly string[];
 declare const SITE_MARK: string;
 

@@ -30,7 +30,7 @@ function theme(): ITheme {
   };
 }
 
-/** The terminals: a tab for each node, whose screen is made when it is first shown. */
+/** A terminal tab for each node. Its screen is created when it is first shown. */
 export class Terminals {
   readonly #options: TerminalsOptions;
   readonly #tabs = element('tabs');
@@ -47,7 +47,6 @@ export class Terminals {
     new ResizeObserver(() => this.#fit()).observe(this.#screens);
   }
 
-  /** The nodes that there are now. */
   nodes(names: readonly string[]): void {
     const tabs = names.map((node, index) => {
       const known = this.#tabs.querySelector<HTMLButtonElement>(`[data-node="${CSS.escape(node)}"]`);
@@ -66,7 +65,6 @@ export class Terminals {
     if (first !== undefined && !names.includes(this.#current)) this.show(first);
   }
 
-  /** Puts a node's terminal in front. */
   show(node: string): void {
     this.#current = node;
     for (const tab of this.#tabs.querySelectorAll<HTMLButtonElement>('button')) {
@@ -85,7 +83,7 @@ export class Terminals {
     this.#open.get(this.#current)?.terminal.focus();
   }
 
-  /** Puts the first node's terminal in front; gives its name. */
+  /** Shows the first node's terminal, and returns the node's name. */
   showFirst(): string {
     const { node = '' } = this.#tabs.querySelector('button')?.dataset ?? {};
     this.show(node);
@@ -132,7 +130,7 @@ export class Terminals {
     terminal.open(panel);
     terminal.onData((text) => this.#options.typed(node, text));
     terminal.onResize(({ cols: columns, rows }) => this.#options.opened(node, { columns, rows }));
-    // F6 leaves the terminal, in which all other keys are the shell's.
+    // F6 leaves the terminal. All other keys go to the shell.
     terminal.attachCustomKeyEventHandler(({ key }) => key !== 'F6');
     const screen = { tab, panel, terminal, fit };
     this.#open.set(node, screen);

@@ -5,7 +5,7 @@ import { openFormer } from '../../engine/listeners/former/open-former.web';
 import { nodeTimers, wallClock } from '../../engine/listeners/host-timers';
 import type { OpenCluster } from '../../views/session';
 
-/** A new swarm of three nodes in this worker. */
+/** Opens a new simulated swarm of three nodes in this worker. */
 export async function openCluster(): Promise<OpenCluster> {
   const simulation = await makeSimulation({
     config: { profile: newestProfile },

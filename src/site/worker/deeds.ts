@@ -5,16 +5,16 @@ import type { RowObject } from '../../views/model/rows';
 import { byName } from '../../views/model/rows';
 import type { Try } from '../protocol';
 
-/** What a button or a drop of the topology means as a command, so that people see how it is typed. */
+/** The docker command for a button or drop in the topology, shown so that users learn to type it. */
 export interface Deed {
   readonly text: string;
-  /** Without it, the person writes the end of the command. */
+  /** False if the user must complete the command. */
   readonly enter: boolean;
-  /** The node whose engine has to be asked; any manager without it. */
+  /** The node to run the command on. The default is any manager. */
   readonly node?: string;
 }
 
-/** Names and IDs come quoted: those of a swarm from a link can be anything. */
+/** Builds a command. Names and IDs must be quoted, because a swarm from a link is untrusted. */
 type Write = (object: RowObject) => Deed;
 
 const whole = (text: string, node?: string): Deed => ({ text, enter: true, ...(node !== undefined && { node }) });
@@ -40,24 +40,22 @@ const deeds: Readonly<Record<string, Write>> = {
   drainNode: availability('drain'),
 };
 
-/** Puts a service on a further network. */
 export function joinNetwork(service: RowObject, network: RowObject): Deed {
   return whole(`docker service update --network-add ${shellQuoted(network.name)} ${shellQuoted(service.name)}`);
 }
 
-/** Creates an overlay network, and puts services on it. */
 export function joinNewNetwork(name: string, services: readonly RowObject[]): Deed {
   const joins = services.map((service) => joinNetwork(service, { type: 'network', id: name, name }).text);
   return whole([`docker network create --driver overlay ${shellQuoted(name)}`, ...joins].join(' && '));
 }
 
-/** The command of a button for first visitors. It fits the swarm as it is now, which may be empty or come from a link. */
+/** Returns a demo button's command for the current swarm, which may be empty or come from a link. */
 export function deedToTry(what: Try, { services, nodes }: ClusterState): Deed {
   if (what === 'list') return whole('docker service ls');
   if (what === 'drain') {
     const active = nodes.values().filter(({ Spec }) => Spec.Availability === 'active');
     const name = active.map(hostname).sort(byName).at(-1) ?? 'swarm-1';
-    // The user decides about the last node, without which no task runs.
+    // Draining the last active node stops all tasks, so the user must press Enter.
     return { text: `docker node update --availability drain ${shellQuoted(name)}`, enter: active.length > 1 };
   }
   const [largest] = services
@@ -73,15 +71,13 @@ export function deedToTry(what: Try, { services, nodes }: ClusterState): Deed {
   );
 }
 
-/** The command for a button; undefined for one that is no command here. */
+/** Returns the command for a button, or undefined if it has none. */
 export function deedFor(action: string, object: RowObject): Deed | undefined {
   return Object.hasOwn(deeds, action) ? deeds[action]!(object) : undefined;
 }
 
-/** Buttons that can be offered. */
 export const isOffered = (action: string): boolean => Object.hasOwn(deeds, action) || power(action) !== undefined;
 
-/** What a button does to a machine itself. */
 export function power(action: string): 'on' | 'off' | undefined {
   return action === 'powerOnNode' ? 'on' : action === 'powerOffNode' ? 'off' : undefined;
 }

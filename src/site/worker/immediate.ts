@@ -1,4 +1,4 @@
-/** `setImmediate` for browsers, where the bundler puts it in: the next turn of the event loop, without a timer's pause. */
+/** `setImmediate` for browsers, injected by the bundler. It avoids the minimum delay of `setTimeout`. */
 
 interface BrowserPort {
   onmessage: (() => void) | null;

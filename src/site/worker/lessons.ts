@@ -9,18 +9,18 @@ import type { FromWorker, LessonPage } from '../protocol';
 
 const html = (markdown: string): string => marked.parse(markdown, { async: false });
 
-/** The lessons of the site, and the one that somebody follows. */
+/** Runs the site's lessons, one at a time. */
 export class Lessons {
   readonly #shown: Shown;
   readonly #say: (message: FromWorker) => void;
   readonly #texts: ReadonlyMap<string, string>;
   #progress: LessonProgress | undefined;
-  /** The swarm on show is that of a lesson, or is about to be. */
+  /** True if the current swarm belongs to a lesson, or is about to. */
   isOpen = false;
-  /** The person's own swarm, among the histories that are kept while there is a lesson. */
+  /** The history branch that holds the user's own swarm during a lesson. */
   #own: string | undefined;
 
-  /** `texts`: Markdown by the lesson's ID. */
+  /** `texts` maps a lesson's ID to its Markdown. */
   constructor(shown: Shown, texts: Readonly<Record<string, string>>, say: (message: FromWorker) => void) {
     this.#shown = shown;
     this.#say = say;
@@ -48,7 +48,7 @@ export class Lessons {
     this.#tell(progress);
   }
 
-  /** Ends the lesson: the person's own swarm is there again. */
+  /** Ends the lesson, and restores the user's own swarm. */
   async end(): Promise<void> {
     this.#progress?.stop();
     this.#progress = undefined;

@@ -1,4 +1,4 @@
-/** The worker of the site: the simulated swarm, its shells, and all that pictures and lessons know of it. */
+/** The site's web worker. It runs the simulated swarm, its shells, the views' hosts and the lessons. */
 import type { FrozenModule } from '../../engine/listeners/former/frozen';
 import { packed } from '../../engine/listeners/former/frozen';
 import type { LibraryFactory } from '../../unix/library/library';
@@ -18,35 +18,34 @@ import { Lessons } from './lessons';
 import { Pictures } from './pictures';
 import { Terminals } from './terminals';
 
-/** The worker's own scope, as far as it is used. */
+/** The part of the worker's global scope that is used here. */
 declare const self: {
   onmessage: ((event: { readonly data: ToWorker }) => void) | null;
   postMessage(message: FromWorker): void;
   importScripts(file: string): void;
-  /** What the file of the shell library leaves here. */
+  /** Set by loading `just-bash.js`. */
   shellLibrary?: LibraryFactory;
-  /** Text with the interpreters of other languages. */
+  /** The source of the language interpreters, set by loading `interpreters.js`. */
   interpreters?: string;
   formerProgram?: FrozenModule;
 };
 
-/** Version of the release, which the build puts in. */
+/** The release's version, inserted by the build. */
 declare const SWARMSCOPE_VERSION: string;
 
-/** What the build puts beside the program. */
+/** The format of `content.json`, which the build writes. */
 interface Content {
   readonly lessons: Readonly<Record<string, string>>;
-  /** Files of the person's home, by their paths there. */
+  /** The files of the user's home folder, by relative path. */
   readonly files: Readonly<Record<string, string>>;
 }
 
-/** The same in another language. */
 interface Translation {
   readonly strings: Readonly<Record<string, string>>;
   readonly lessons: Content['lessons'];
 }
 
-/** Wall milliseconds between a change and what is kept of it. */
+/** The delay between a change and saving the journal, in wall milliseconds. */
 const keeping = 1_000;
 
 const say = (message: FromWorker): void => self.postMessage(message);
@@ -60,7 +59,7 @@ packed.load = () => {
 
 provideShellLibrary(() => {
   self.importScripts('just-bash.js');
-  // Few swarms have applications that need them.
+  // The interpreters load on demand, since few swarms need them.
   return Object.assign(self.shellLibrary!, {
     interpreters() {
       self.importScripts('interpreters.js');
@@ -79,7 +78,7 @@ class Site {
   readonly #terminals: Terminals;
   readonly #lessons: Lessons;
   #nodes = '';
-  /** The example is being deployed. */
+  /** Resolves when the example is deployed. */
   #example: Promise<void> | undefined;
   #keeping: ReturnType<typeof setTimeout> | undefined;
 
@@ -88,7 +87,7 @@ class Site {
     this.#terminals = new Terminals(session, new Map(Object.entries(files)), (node, text) =>
       say({ kind: 'output', node, text }),
     );
-    // Steps are ticked for what the swarm is now, whatever moment is on show.
+    // Lessons check the present swarm, even while an earlier moment is shown.
     const present = session.client(undefined, { present: true });
     this.#lessons = new Lessons({ ...this.#shown, client: present }, lessons, say);
     this.#pictures = new Pictures({
@@ -113,7 +112,7 @@ class Site {
     else this.#example = this.#runExample().catch(failed);
   }
 
-  /** Deploys the example in the terminal, skips the wait for its images, and asks the DNS for its web app. */
+  /** Deploys the example in the terminal, skips the image pulls, and looks up its web app in the DNS panel. */
   async #runExample(): Promise<void> {
     const { client, model } = this.#shown;
     await (await this.#terminals.first).run('docker stack deploy -d -c examples/demo.yml demo');
@@ -123,7 +122,7 @@ class Site {
     await this.#pictures.dns.open({ service: 'go-demo' });
   }
 
-  /** Keeps the person's own swarm for the tab; that of a lesson begins anew with the lesson. */
+  /** Schedules saving the user's swarm for a reload. A lesson's swarm isn't saved. */
   #keepSoon(): void {
     this.#keeping ??= setTimeout(async () => {
       this.#keeping = undefined;
@@ -170,7 +169,7 @@ class Site {
     }
   }
 
-  /** Opens what a link has in it: a swarm at a moment, or a lesson. */
+  /** Opens the swarm, moment or lesson that a link names. */
   async #follow(link: string): Promise<void> {
     const lesson = new URLSearchParams(link.replace(/^#/, '')).get('lesson');
     if (lesson !== null) await this.#lessons.start(lesson);
@@ -180,7 +179,7 @@ class Site {
     if (linked.moment !== undefined) await this.#shown.travel.goTo(linked.moment);
   }
 
-  /** Shows the swarm of a file; the one before is kept among the histories. */
+  /** Loads a swarm from a file, and keeps the previous swarm as a history branch. */
   async #load(file: Uint8Array): Promise<void> {
     const { lines } = fromFile(file);
     this.#shown.travel.forget();
@@ -195,7 +194,7 @@ class Site {
     say({ kind: 'shared', file, ...(link !== undefined && { link }) });
   }
 
-  /** Types a command in the terminal of a node that can do it. */
+  /** Types a command in the terminal of its node, or of a reachable manager. */
   #type({ text, enter, node }: Deed): void {
     const { nodes } = this.#shown.model.objects;
     const manager = nodes.values().find(({ ManagerStatus }) => ManagerStatus?.Reachability === 'reachable');

@@ -12,10 +12,9 @@ import type { Picture, PicturePort } from '../protocol';
 import type { Deed } from './deeds';
 import { deedFor, isOffered, joinNetwork, joinNewNetwork, power } from './deeds';
 
-/** What the pictures ask for that is done elsewhere. */
 export interface PicturesOptions {
   readonly shown: Shown;
-  /** Types a command for the person. */
+  /** Types a command in a terminal. */
   readonly type: (deed: Deed) => void;
   readonly save: (name: string, type: string, data: string | Uint8Array) => void;
   readonly share: () => void;
@@ -23,7 +22,7 @@ export interface PicturesOptions {
   readonly failed: (error: unknown) => void;
 }
 
-/** The topology, the DNS panel and the timeline. */
+/** The hosts of the topology, the DNS panel and the timeline. */
 export class Pictures {
   readonly #options: PicturesOptions;
   readonly dns: DnsHost;
@@ -37,13 +36,13 @@ export class Pictures {
     options.shown.model.onDidChange(() => this.dns.changed());
   }
 
-  /** Something was done to the simulation itself. */
+  /** Updates the views after a `/lab` request changed the simulation. */
   changed(path?: string): void {
     this.dns.changed(path);
     this.#timeline?.soon();
   }
 
-  /** A frame with a picture is there. */
+  /** Connects a view's iframe to its host. */
   open(picture: Picture, port: PicturePort): void {
     const { failed } = this.#options;
     if (picture === 'topology') {
@@ -67,7 +66,7 @@ export class Pictures {
     }
   }
 
-  /** Its fixes type their commands, as the topology's buttons do. */
+  /** Creates the DNS host. Its fixes type their commands in a terminal. */
   #openDns(): DnsHost {
     const { shown, type } = this.#options;
     const memory = new Map<string, unknown>();

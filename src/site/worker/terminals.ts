@@ -19,7 +19,7 @@ import type { Size } from '../protocol';
 const home = '/root';
 const folders = [home, '/tmp'];
 
-/** A shell for each node, with that machine's files. All share `folders`, which live as long as the page. */
+/** A shell for each node, with that machine's files. All shells share `folders` until the page closes. */
 export class Terminals {
   readonly #session: Session;
   readonly #write: (node: string, text: string) => void;
@@ -32,7 +32,6 @@ export class Terminals {
     this.#opened = resolve;
   });
 
-  /** `files`: those that are in the home folder from the start. */
   constructor(session: Session, files: ReadonlyMap<string, string>, write: (node: string, text: string) => void) {
     this.#session = session;
     this.#write = write;
@@ -42,13 +41,13 @@ export class Terminals {
       if (!disk.isFolder(folder)) disk.makeFolder(folder);
       disk.write(path, text);
     }
-    // Containers of the first node can mount them.
+    // Lets containers on the first node mount the shared folders.
     this.#userFiles = new UserFiles(disk, folders, async (method, path, body) =>
       session.client('swarm-1', { present: true }).transport.request({ method, path, body }),
     );
   }
 
-  /** A terminal is there, or has another size. */
+  /** Starts a node's shell, or resizes it. */
   open(node: string, size: Size): void {
     const shell = this.#shells.get(node);
     if (shell) {
@@ -64,7 +63,7 @@ export class Terminals {
     this.#shells.get(node)?.type(text);
   }
 
-  /** Runs a command once the shell is free, or writes it at the prompt. */
+  /** Runs a command once the shell is idle. If `enter` is false, only types it. */
   command(node: string, text: string, enter: boolean): void {
     const shell = this.#shells.get(node);
     if (enter) void shell?.run(text);
@@ -81,7 +80,7 @@ export class Terminals {
       place: () => node,
       write: (text) => this.#write(node, text),
       complete: (text, at, running) => complete(text, at, running, machine),
-      // There is nowhere to go from here: the next shell begins.
+      // A tab can't be closed, so exiting its shell starts a new shell.
       ended: () => this.#begin(node, size),
     });
     this.#shells.set(node, shell);

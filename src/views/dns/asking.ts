@@ -25,11 +25,11 @@ import type { Answer, Asker, Everywhere, NodeAnswer, Question } from './protocol
 
 type Lab = EngineClient['lab'];
 
-/** Answers the panel's questions: a simulation, or the copy of a real swarm, which sends no requests. */
+/** The source of the DNS panel's answers: a simulation, or a real swarm's copy, which has no `http`. */
 export type Resolver = Pick<Lab, 'containers' | 'dns' | 'lookUp'> &
   Partial<Pick<Lab, 'http'>> & {
     clock(): Promise<{ readonly now: string; readonly paused: boolean; readonly speed: number }>;
-    /** Name of the real swarm. */
+    /** The name of the real swarm, if the answers come from its copy. */
     readonly real?: string;
   };
 
@@ -47,24 +47,24 @@ export const replyOf = ({ rcode, answers }: Pick<LabDnsLookup, 'rcode' | 'answer
 });
 
 export function viewpointOf(asker: Asker, { resolver, directory }: AskOptions): Viewpoint {
-  // A copy knows no more than the managers' lists.
+  // A real swarm's copy knows only the managers' lists, so a lookup would add nothing.
   const lookUp = async (name: string, type: string) =>
     resolver.real ? [] : (await resolver.lookUp({ from: asker.id, name, type })).answers.map(({ data }) => data);
   return { asker, directory, lookUp, isExpected: resolver.real !== undefined };
 }
 
-/** A reply as one text, with the owner beside each address. */
+/** Formats a DNS reply, with the owner beside each address. */
 export async function ownedText(reply: Reply, view: Viewpoint): Promise<string> {
   const targets = await targetsOf(reply.answers.map(({ data }) => data).filter(isAddress), view);
   return targets.map(({ address, owner }) => `${address} (${owner})`).join(', ') || answerText(reply);
 }
 
-/** The clock's other work and the user's clicks come between two bundles of questions. */
+/** Lets timers and clicks run between batches of DNS queries. */
 const giveWay = () => new Promise((resolve) => setTimeout(resolve, 0));
 
 export type Asked = Answer & { readonly replies: readonly DnsReply[] };
 
-/** Asks through the door as often as the question says; stops early, with what is known, when aborted. */
+/** Sends a DNS query `question.times` times. If aborted, returns the replies so far. */
 export async function askDns(
   question: Question,
   asker: Asker,
@@ -118,7 +118,7 @@ export async function askDns(
   };
 }
 
-/** The answer about a service that no running task can ask for. */
+/** Returns the answer for a service that shares no network with a running task. */
 export function unasked(question: Question, service: Service, directory: Directory): Answer {
   const sentence = t('No running task shares a network with {0}, so none can ask for it.', service.Spec.Name);
   const cause = whyNoTask(service, directory);
@@ -130,7 +130,7 @@ function keptText({ until }: KeptReply, now: Micros): string {
   return Number.isFinite(until) ? t('for {0} s', Math.ceil((until - now) / second)) : t('forever');
 }
 
-/** The client does not even ask: it has an answer, right or wrong. */
+/** Builds the answer from the client's cache, which may be stale, without a new query. */
 async function fromCache(
   resolver: Resolver,
   question: Question,
@@ -173,7 +173,7 @@ async function fromCache(
   };
 }
 
-/** The same question from one task of each service, and from each container that isn't a task. */
+/** Sends the query from one task of each service, and from each standalone container. */
 export function askEveryService(question: Question, options: AskOptions): Promise<Everywhere> {
   const { directory } = options;
   const askers = new Map<string, Asker | undefined>(directory.services.map(({ Spec }) => [Spec.Name, undefined]));
@@ -184,7 +184,7 @@ export function askEveryService(question: Question, options: AskOptions): Promis
   return askEach('service', question, askers, options);
 }
 
-/** The same question from every node, with the time at which each one learned its answer. */
+/** Sends the query from every node, and reports when each node learned its answer. */
 export function askEveryNode(question: Question, asker: Asker, options: AskOptions): Promise<Everywhere> {
   const { state, askers } = options.directory;
   const nodes = [...state.nodes.values().map(hostname), ...askers.map(({ node }) => node)];

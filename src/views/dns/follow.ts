@@ -1,4 +1,4 @@
-/** Keeps the answer or the table in front current while the simulation changes. */
+/** Keeps the displayed DNS answer or table current while the simulation changes. */
 import { messageOf } from '../../api/errors';
 import { t } from '../model/l10n';
 import type { AskOptions } from './asking';
@@ -12,24 +12,23 @@ import type { Answer, Asker, Everywhere, NodeAnswer, Question } from './protocol
 import { NameWatch } from './watch';
 
 export interface Follower {
-  /** The swarm has changed. */
+  /** Signals that the swarm has changed. */
   touch(): void;
   stop(): void;
 }
 
 export interface FollowOptions<Shown> {
-  /** Lists the containers again. */
   readonly options: (signal: AbortSignal) => Promise<AskOptions>;
-  /** The least wall time between two looks, in milliseconds. */
+  /** The minimum wall time between two polls, in milliseconds. */
   readonly rest: number;
-  /** Gets the current answer after each look, and the reason if it can't be renewed. */
+  /** Receives the current answer after each poll, and the reason if it can't be renewed. */
   readonly show: (shown: Shown, halted?: string) => void;
 }
 
-/** Asks again only when a lookup shows a change, since a question may send a request or fill a client's cache. */
+/** Repeats a query only when a lookup shows a change, since a query may send a request or fill a client's cache. */
 export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOptions<Answer>): Follower {
   const { question } = answer;
-  // A lookup knows nothing about ports and caches, so its first result can be compared only in part.
+  // A lookup ignores ports and caches, so only some fields of its first result are comparable.
   const parts = question.port === undefined && question.cache === 'none' ? undefined : ['targets', 'behind', 'address'];
   let seen: string | undefined;
   const serviceIn = ({ directory }: AskOptions) => directory.state.services.get(answer.service ?? '');
@@ -64,7 +63,7 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
   );
 }
 
-/** Asks again after each change, since any row may be affected. */
+/** Rebuilds the table after each change of the swarm, since any row may be affected. */
 export function followTable(table: Everywhere, container: string, how: FollowOptions<Everywhere>): Follower {
   const { question, by } = table;
   const summary = ({ answer, finding }: NodeAnswer) =>
@@ -96,7 +95,7 @@ function goneText(container: string, { directory }: AskOptions): string {
     : t('{0} is gone, so this answer no longer follows the swarm.', name);
 }
 
-/** A watch knows when to look, also for gossip that is on its way. `renew` returns the reason if it can't renew the answer. */
+/** Calls `renew` whenever a `NameWatch` polls, which covers late gossip. `renew` returns the reason if it fails. */
 function follow<Shown>(
   question: Question,
   { options, rest, show }: FollowOptions<Shown>,

@@ -24,7 +24,7 @@ const historyKey = 'swarmscope.dns.history';
 const askerKey = 'swarmscope.dns.asker';
 const historyLength = 50;
 
-/** The place in which the panel stands: the editor or the site. */
+/** The services that the editor or the site provides to the DNS panel. */
 export interface DnsPlace {
   readonly visible: boolean;
   readonly readOnly: boolean;
@@ -32,38 +32,37 @@ export interface DnsPlace {
   readonly memory: { get(key: string): unknown; update(key: string, value: unknown): unknown };
   /** Set while a real swarm is shown. */
   readonly real?: RealSwarm;
-  /** Opens the cluster if it isn't open yet. */
   start(): Promise<void>;
   post(message: ToPage): void;
-  /** Hands a command to the user, for a terminal of that node. */
+  /** Passes a command to the user, to run in a terminal of `node`. */
   copy(command: string, node?: string): Promise<void>;
-  /** Puts a service on a network. False when the user declines. */
+  /** Connects a service to a network. Returns false if the user declines. */
   connect(service: RowObject, network: RowObject): Promise<boolean>;
-  /** Creates an overlay network, and puts the services on it. False when the user declines. */
+  /** Creates an overlay network and connects the services. Returns false if the user declines. */
   createNetwork(name: string, services: readonly RowObject[]): Promise<boolean>;
   createService(): unknown;
   run(command: string, service: RowObject): Promise<unknown>;
 }
 
-/** The DNS panel behind its page: it asks, keeps the history and watches a name. */
+/** The back end of the DNS panel. It sends queries, keeps their history and watches a name. */
 export class DnsHost {
   readonly #shown: Pick<Shown, 'client' | 'model'>;
   readonly #place: DnsPlace;
   readonly #caches = new ClientCaches();
   #history: readonly Answer[];
   #askers: readonly Asker[] = [];
-  /** The container that the page asks from. */
+  /** The container that the panel sends its queries from. */
   #asking: LastAsker | undefined;
   #running: AbortController | undefined;
   #refresh: ReturnType<typeof setTimeout> | undefined;
   #everywhere: Everywhere | undefined;
   #watch: NameWatch | undefined;
-  /** The place in the history of the answer in front. */
+  /** The history index of the displayed answer. */
   #front = 0;
   #follower: Follower | undefined;
   #halted: string | undefined;
   #resolvers: readonly OpenResolver[] = [];
-  /** Messages that need the next state before them. */
+  /** Messages to post after the next state message. */
   #pending: ToPage[] = [];
 
   constructor(shown: Pick<Shown, 'client' | 'model'>, place: DnsPlace) {
@@ -72,9 +71,9 @@ export class DnsHost {
     this.#history = (place.memory.get(historyKey) as Answer[] | undefined) ?? [];
   }
 
-  /** The cluster has changed; `path` is that of a request to the simulation itself. */
+  /** Handles a change of the cluster. `path` is the `/lab` request that caused it, if any. */
   changed(path = ''): void {
-    // No client remembers an answer of another history.
+    // Cached answers don't carry over to another history.
     if (/^\/lab\/(reset|rewind|journal|fork|branches|moment)/.test(path)) this.#caches.clear();
     this.#watch?.touch();
     if (this.#place.visible) this.#follower?.touch();
@@ -82,7 +81,7 @@ export class DnsHost {
     this.#refreshSoon();
   }
 
-  /** Ends all work on the cluster, before another one is shown. */
+  /** Cancels all queries and watches before another cluster is shown. */
   leave(): void {
     clearTimeout(this.#refresh);
     this.#refresh = undefined;
@@ -92,7 +91,7 @@ export class DnsHost {
     this.#asking = undefined;
   }
 
-  /** Answers for the row of a service or a container at once. Without a row, it only readies the form. */
+  /** Runs a query for a service or container. Without either, only focuses the form. */
   async open({ service, container }: { readonly service?: string; readonly container?: string }): Promise<void> {
     try {
       if (container !== undefined) await this.#busy((options) => this.#askFrom(container, options));
@@ -104,7 +103,7 @@ export class DnsHost {
     await this.#sendState();
   }
 
-  /** Asks and shows the answer. Throws what the engine refuses. */
+  /** Runs a query and shows the answer. Throws if the engine refuses it. */
   async ask(question: Question): Promise<Asked> {
     const answer = await this.#ask(question, await this.#options());
     await this.#sendState();
@@ -181,7 +180,7 @@ export class DnsHost {
     }
   }
 
-  /** Does one piece of work at a time, with progress and a way to cancel it. */
+  /** Aborts the running job and runs `work`, with progress and cancellation. */
   async #busy(work: (options: AskOptions) => Promise<unknown>): Promise<void> {
     this.#running?.abort();
     const running = new AbortController();
@@ -197,7 +196,7 @@ export class DnsHost {
     }
   }
 
-  /** Lists the containers again, for the next question. */
+  /** Lists the running containers again, for the next query. */
   async #options(signal?: AbortSignal): Promise<AskOptions> {
     await this.#place.start();
     const { real } = this.#place;
@@ -208,7 +207,7 @@ export class DnsHost {
     return { resolver, signal, directory: new Directory(this.#shown.model.objects, this.#askers) };
   }
 
-  /** A container by its ID, the start of that, its name, its task's ID, `service.slot` or its service. */
+  /** Finds a container by ID, ID prefix, name, task ID, `service.slot` or service name. */
   #asker(from: string): Asker {
     if (from === '')
       throw new Error(t('No container is running. Create a service, or start a container with docker run.'));
@@ -233,7 +232,7 @@ export class DnsHost {
     return answer;
   }
 
-  /** Asks for a service's name, alias or tasks from a task that shares a network with it. */
+  /** Looks up a service's name, alias or tasks from a task that shares a network with it. */
   async #askNear(name: string, options: AskOptions): Promise<void> {
     const { directory } = options;
     const wanted = name.replace(/^tasks\./, '');
@@ -253,9 +252,9 @@ export class DnsHost {
       });
   }
 
-  /** Asks from a container: a task for the name of its service, another container for its own. */
+  /** Runs a query from a container: for its service's name, or else for its own name. */
   async #askFrom(container: string, options: AskOptions): Promise<void> {
-    // A row names its task by the container, and a real swarm's tasks ask by their own IDs.
+    // A row identifies a task by its container, but a real swarm's queries need the task's ID.
     const task = options.directory.state.tasks
       .values()
       .find(({ Status }) => Status.ContainerStatus?.ContainerID === container);
@@ -282,7 +281,7 @@ export class DnsHost {
     this.#everywhere = undefined;
   }
 
-  /** Lets the table or the answer in front follow the simulation. */
+  /** Keeps the displayed table or answer in sync with the simulation. */
   #follow(): Follower | undefined {
     if (this.#place.real) return undefined;
     const how = { options: (signal: AbortSignal) => this.#options(signal), rest: this.#askers.length / 10 };
@@ -338,7 +337,6 @@ export class DnsHost {
     await this.#place.memory.update(historyKey, history);
   }
 
-  /** The answers of the current cluster. */
   get #answers(): Answer[] {
     return this.#history.filter(({ expectedOn }) => expectedOn === this.#place.real?.name);
   }
@@ -368,12 +366,12 @@ export class DnsHost {
       const { Id, Name } = await client.networks.inspect(fix.network);
       if (!(await this.#place.connect(services[0]!, { type: 'network', id: Id, name: Name }))) return;
     }
-    // An answer follows the simulation by itself. On a real swarm, a watch shows the name as the fix takes effect.
+    // On a real swarm, answers don't update themselves, so a watch shows when the fix takes effect.
     const answer = this.#answers[this.#front];
     if (this.#place.real && answer?.asker && !this.#everywhere) this.#startWatch(answer.question, answer.asker);
   }
 
-  /** For a terminal: of the resolver that is open to this machine, or by way of the container. */
+  /** Copies a `dig` command: for the container's open resolver, or else with `docker exec`. */
   async #copyDig(question: Question): Promise<void> {
     const open = (await this.#openResolvers()).find(({ answering }) => answering?.id === question.from);
     if (open) return this.#place.copy(digCommand(open.address, question));
@@ -385,12 +383,12 @@ export class DnsHost {
     return this.#place.opensResolvers ? this.#shown.client.lab.resolvers() : [];
   }
 
-  /** Watches a name in place of an earlier one. When the container ends, another task of its service goes on asking. */
+  /** Watches a name, replacing an earlier watch. If the container ends, another task of its service takes over. */
   #startWatch(question: Question, container: string): void {
     this.#unwatch();
     this.#watch = new NameWatch(question, {
       changed: () => this.#refreshSoon(),
-      // Each look lists all containers, and copies a real swarm.
+      // Each poll lists all containers and copies a real swarm, so space the polls out.
       rest: (this.#place.real ? 2_000 : 0) + this.#askers.length / 10,
       look: async () => {
         const options = await this.#options();
@@ -406,7 +404,7 @@ export class DnsHost {
     this.#watch = undefined;
   }
 
-  /** The container that asks, and a message when that is another one than before. */
+  /** Selects the container to query from, with a message for the user if it changed. */
   #choose(): { readonly selected: string; readonly told?: string } {
     const next = successorOf((this.#place.memory.get(askerKey) as LastAsker | undefined) ?? this.#asking, this.#askers);
     if (!next) return { selected: '' };
@@ -490,7 +488,7 @@ export class DnsHost {
 
 const plainQuestion = (from: string, name: string): Question => ({ from, name, type: 'A', times: 1, cache: 'none' });
 
-/** A command line for real dig on this machine: `address` is `127.0.0.1:PORT`. */
+/** Builds a command line for the real `dig`. `address` is `127.0.0.1:PORT`. */
 function digCommand(address: string, question: { readonly name: string; readonly type: string }): string {
   const [host, port] = address.split(':');
   return `dig @${host} -p ${port} ${digArguments(question)}`;

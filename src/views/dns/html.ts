@@ -12,7 +12,7 @@ const caches: readonly (readonly [ClientCache, string])[] = [
   ['ttl', 'cacheTtl'],
 ];
 
-/** The page of the DNS panel. Texts come later, by message: nothing of the cluster is ever part of the markup. */
+/** Returns the DNS panel's HTML. Texts arrive by message, so no cluster data enters the markup. */
 export function dnsHtml(options: PageOptions): string {
   const body = `<form id="form" aria-labelledby="question-title">
 <h1 id="question-title" data-text="question">DNS question</h1>

@@ -2,26 +2,25 @@ import type { ClientCache } from './model/client-cache';
 import { clientCaches } from './model/client-cache';
 import { isAddress, readTyped } from './model/typed';
 
-/** Messages between the DNS panel's page and the extension. Both sides treat what comes as hostile. */
+/** Messages between the DNS panel's webview and its host. Both sides treat messages as untrusted. */
 
 export const recordTypes = ['A', 'AAAA', 'PTR', 'MX', 'SRV', 'TXT', 'ANY'] as const;
 const mostAsks = 1_000;
 
-/** A question as a person puts it. */
+/** A DNS query as the user enters it. */
 export interface Question {
-  /** Container ID of who asks. */
+  /** The ID of the container that sends the query. */
   readonly from: string;
   readonly name: string;
-  /** The port and path, where the user typed `web:80` or a URL. */
+  /** The port and path, if the user typed `web:80` or a URL. */
   readonly port?: number;
   readonly path?: string;
   readonly type: string;
   readonly times: number;
-  /** What the client that asks does with answers. */
   readonly cache: ClientCache;
 }
 
-/** Someone who can ask. */
+/** A running container that can send DNS queries. */
 export interface Asker {
   readonly id: string;
   readonly name: string;
@@ -29,18 +28,17 @@ export interface Asker {
   readonly networks: readonly string[];
 }
 
-/** An address with its owner. */
 export interface Target {
   readonly address: string;
   readonly kind: 'vip' | 'task' | 'container' | 'gone' | 'unknown';
   readonly owner: string;
   readonly node?: string;
-  /** The network of a virtual address, and the tasks that it leads to. */
+  /** A VIP's network, and the tasks behind the VIP. */
   readonly network?: string;
   readonly behind?: readonly Target[];
 }
 
-/** A button below a cause. Services and networks are named by their IDs. */
+/** A button that fixes a cause. Services and networks are given by ID. */
 export type Fix = { readonly label: string } & (
   | { readonly kind: 'ask'; readonly change: Partial<Question> }
   | { readonly kind: 'connect'; readonly service: string; readonly network: string }
@@ -57,14 +55,14 @@ export interface Cause {
   readonly text: string;
   readonly advice?: string;
   readonly fixes?: readonly Fix[];
-  /** It is worth knowing, and nothing fails. */
+  /** True if the cause is only informative, and nothing fails. */
   readonly isNote?: boolean;
 }
 
-/** An answer as people read it. */
+/** A DNS answer, explained for the user. */
 export interface Finding {
   readonly name: string;
-  /** The container that asked, with its node. */
+  /** The container that sent the query, with its node. */
   readonly from: string;
   readonly sentence: string;
   readonly isGood: boolean;
@@ -76,38 +74,38 @@ export interface TraceLine {
   readonly title: string;
   readonly detail: string;
   readonly outcome: 'step' | 'hit' | 'miss';
-  /** Where this happens: the container, the engine of its node, outside. A heading stands where it changes. */
+  /** The place of the step: the container, its node's engine, or outside. Each change of place gets a heading. */
   readonly place?: string;
 }
 
-/** The answer that one node or service gets to a question that all of them ask. */
+/** A row of an `AnswerTable`: the answer that one node or service got. */
 export interface NodeAnswer {
   /** The node or service that the row stands for. */
   readonly node: string;
   readonly finding?: Finding;
-  /** Name of the container that asked; empty where none could. */
+  /** The name of the container that sent the query; empty if there was none. */
   readonly asker: string;
   readonly answer: string;
   readonly learned: string;
-  /** Most nodes say something else. */
+  /** True if most nodes got another answer. */
   readonly differs: boolean;
-  /** The answer has changed since the user asked. */
+  /** True if the answer has changed since the user asked. */
   readonly isChanged?: boolean;
 }
 
-/** The same question from every node or from every service. */
+/** The answers to one DNS query from every node or every service. */
 export interface Everywhere {
   readonly by: 'node' | 'service';
   readonly question: Question;
   readonly at: string;
-  /** Wall time in milliseconds. */
+  /** The wall time of the answers, in milliseconds. */
   readonly answeredAt: number;
   readonly answers: readonly NodeAnswer[];
 }
 
-/** A line each time the answer changed. */
+/** A log line of a watched name, added when its answer changes. */
 export interface WatchLine {
-  /** Time of the cluster, hours to seconds. */
+  /** The cluster's time, as `hh:mm:ss`. */
   readonly at: string;
   readonly text: string;
   readonly bad: boolean;
@@ -117,53 +115,51 @@ export interface WatchLine {
 
 export interface Watched {
   readonly question: Question;
-  /** The present answer. */
   readonly finding?: Finding;
   readonly lines: readonly WatchLine[];
 }
 
-/** A container's resolver that real programs can ask. */
+/** A container's DNS resolver that is open to real programs. */
 export interface OpenResolver {
   readonly id: string;
   readonly container: string;
-  /** Ready for a terminal. */
+  /** The `dig` command that queries the resolver. */
   readonly command: string;
 }
 
-/** How often each answer came when the same question was asked several times. */
+/** The counts of the answers to a repeated DNS query. */
 export interface Distribution {
   readonly asked: number;
-  /** Per address: how often it came first, and in how many answers it was at all. */
+  /** For each address, the number of answers that had it first, and that had it at all. */
   readonly addresses: readonly { readonly address: string; readonly first: number; readonly present: number }[];
-  /** Replies without any address, by what they were: NXDOMAIN, silence, ... */
+  /** The counts of replies without an address, by outcome, such as NXDOMAIN. */
   readonly others: readonly { readonly outcome: string; readonly count: number }[];
 }
 
-/** An answered question, as kept in the history. */
+/** An answered DNS query, as stored in the panel's history. */
 export interface Answer {
   readonly question: Question;
-  /** Name of the container that asked; empty where none could. */
+  /** The name of the container that sent the query; empty if there was none. */
   readonly asker: string;
-  /** ID of the service whose row the user asked on. Any task that shares a network with it may ask. */
+  /** The ID of the service whose row started the query. Any task that shares a network with it may repeat the query. */
   readonly service?: string;
-  /** Wall time in milliseconds. Answers that earlier releases stored don't have it. */
+  /** The wall time of the answer, in milliseconds. Earlier releases didn't store it. */
   readonly answeredAt?: number;
-  /** The result when the user asked, once the answer has followed the swarm. */
+  /** The original result, set once the answer was updated to follow the swarm. */
   readonly first?: { readonly result: string; readonly ends: readonly Target[] };
-  /** Answers that earlier releases stored don't have it. */
+  /** Absent in answers that earlier releases stored. */
   readonly finding?: Finding;
-  /** The real swarm from whose copy the answer comes. */
+  /** The name of the real swarm whose copy gave the answer. */
   readonly expectedOn?: string;
-  /** The real swarm's own answer, and how it compares. */
+  /** The real swarm's own answer, and its comparison with the expected answer. */
   readonly real?: { readonly finding: Finding; readonly verdict: Cause; readonly text: string };
   /** The first reply as dig prints it. */
   readonly text: string;
   readonly trace: readonly TraceLine[];
   readonly outcome: string;
   readonly distribution?: Distribution;
-  /** What the client's cache had to do with it. */
   readonly note?: string;
-  /** The client goes on with an answer that is no longer right. */
+  /** True if the client still uses an outdated answer from its cache. */
   readonly stale?: boolean;
 }
 
@@ -174,27 +170,26 @@ export type ToPage =
       readonly selected: string;
       readonly names: readonly string[];
       readonly history: readonly (Answer & { readonly result: string })[];
-      /** The reason why the answer in front doesn't follow the simulation at the moment. */
+      /** The reason why the displayed answer currently doesn't follow the simulation. */
       readonly halted?: string;
-      /** Whether a question is still being asked. */
+      /** True while a query is running. */
       readonly busy: boolean;
       readonly everywhere?: Everywhere;
       readonly watch?: Watched;
-      /** Name of the current real swarm; empty for a simulation. */
+      /** The name of the current real swarm; empty for a simulation. */
       readonly real: string;
       readonly readOnly: boolean;
-      /** Whether a resolver can be opened to programs of this machine. */
+      /** True if a container's resolver can be opened to programs on this machine. */
       readonly opensResolvers: boolean;
       readonly resolvers: readonly OpenResolver[];
       readonly strings: Readonly<Record<string, string>>;
     }
   | { readonly kind: 'busy'; readonly done: number; readonly of: number }
-  /** Brings the newest answer of this kind to the front. */
+  /** Displays the newest result of this kind. */
   | { readonly kind: 'show'; readonly what: 'answer' | 'everywhere' | 'watch' }
-  /** Said aloud and shown beside the buttons. */
+  /** A status message, shown beside the buttons and announced by screen readers. */
   | { readonly kind: 'told'; readonly message: string }
   | { readonly kind: 'failed'; readonly message: string }
-  /** Fills the form. */
   | { readonly kind: 'fill'; readonly from?: string; readonly name?: string; readonly type?: string };
 
 const aboutQuestion = ['ask', 'askForReal', 'everyNode', 'everyService', 'watch', 'copyDig', 'openResolver'] as const;
@@ -206,7 +201,7 @@ export type FromPage =
   /** The user pressed the button of a fix. The host runs only fixes that it has offered. */
   | { readonly kind: 'fix'; readonly label: string }
   | { readonly kind: 'unwatch' }
-  /** The user brought this answer of the history to the front. */
+  /** The user selected this answer in the history. */
   | { readonly kind: 'front'; readonly index: number }
   /** Asks for a service's name from a task that shares a network with it. */
   | { readonly kind: 'askNear'; readonly name: string }
@@ -219,7 +214,7 @@ function isText(value: unknown, longest: number): value is string {
   return typeof value === 'string' && value.length <= longest;
 }
 
-/** Reads a message of the page; undefined for anything that is not one. */
+/** Validates a message from the webview. Returns undefined if it is invalid. */
 export function readFromPage(message: unknown): FromPage | undefined {
   if (typeof message !== 'object' || message === null) return undefined;
   const { kind, from, question, id, label, index, name } = message as Record<string, unknown>;
@@ -238,7 +233,7 @@ export function readFromPage(message: unknown): FromPage | undefined {
   return undefined;
 }
 
-/** Reads a question from a page, a command's argument or stored history; undefined when it is none. */
+/** Validates a query from the webview, a command or the stored history. Returns undefined if it is invalid. */
 export function readQuestion(value: unknown): Question | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const { from, name, type = 'A', times = 1, cache = 'none' } = value as Record<string, unknown>;

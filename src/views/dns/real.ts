@@ -12,16 +12,16 @@ import type { Reply, Viewpoint } from './model/finding';
 import { findingOf } from './model/finding';
 import type { Answer, Asker, Cause } from './protocol';
 
-/** A real swarm, as the panel needs it. */
+/** The DNS panel's access to a real swarm. */
 export interface RealSwarm {
   readonly name: string;
-  /** Answers from a copy of the swarm as it is now; a task that doesn't run has none. It only reads the swarm. */
+  /** Answers queries from a fresh copy of the swarm, which is only read. A task that isn't running gets no answer. */
   expect(questions: readonly DnsQuestion[], signal?: AbortSignal): Promise<(LabDnsResponse | undefined)[]>;
-  /** Asks on the swarm itself. Undefined when the user declines. */
+  /** Runs a query on the real swarm. Returns undefined if the user declines. */
   ask(question: DnsQuestion, signal?: AbortSignal): Promise<RealAnswer | undefined>;
 }
 
-/** Lets the running tasks of a real swarm ask its copy. Questions of one turn share a copy. */
+/** Returns a resolver that answers a real swarm's tasks from its copy. Queries of one tick share a copy. */
 export function expectedResolver(real: RealSwarm, model: ClusterModel, signal?: AbortSignal): Resolver {
   let batch: { readonly questions: DnsQuestion[]; readonly answers: ReturnType<RealSwarm['expect']> } | undefined;
   const dns: Resolver['dns'] = async ({ from, name, type }) => {
@@ -45,7 +45,7 @@ export function expectedResolver(real: RealSwarm, model: ClusterModel, signal?: 
       const { reply, troubles } = await dns(request);
       return { rcode: reply.rcode, answers: reply.answers, troubles, now: model.now() };
     },
-    // The answer changes only with the swarm's objects, so a watch needs no timer.
+    // Reports a paused clock: answers change only with the swarm's objects, so a watch needs no timer.
     clock: async () => ({ now: model.now(), paused: true, speed: 1 }),
     containers: async () =>
       model.objects.tasks
@@ -62,7 +62,7 @@ export function expectedResolver(real: RealSwarm, model: ClusterModel, signal?: 
   };
 }
 
-/** Leaves out what only the copy has: its sockets, the times of its gossip, and its DNS servers outside the swarm. */
+/** Removes the details that only the copy has: its sockets, gossip times and outside DNS servers. */
 function withoutGuesses({ reply, trace, troubles }: LabDnsResponse): LabDnsResponse {
   const isOwn = trace.some(({ hop }) => hop === 'resolver') && !trace.some(({ hop }) => hop === 'forward');
   const kept = ['ask', 'resolver', 'candidate', 'network', 'record', ...(isOwn ? ['answer'] : [])];
@@ -77,13 +77,12 @@ function withoutGuesses({ reply, trace, troubles }: LabDnsResponse): LabDnsRespo
   };
 }
 
-/** The real answer beside the expected one. */
 export async function compared(expected: Asked, got: RealAnswer, view: Viewpoint): Promise<Answer['real']> {
   const { name, type } = expected.question;
   const answers = got.answers.map((data) => ({ name, type, ttl: 0, data }));
   const reply = replyOf({ rcode: got.rcode as DnsRcode, answers });
   const found = await findingOf(expected.question, { reply }, { ...view, isExpected: false });
-  // The job has seen addresses, not the tasks behind a virtual one.
+  // The job on the real swarm saw only addresses, not the tasks behind a VIP.
   const targets = found.targets.map(({ behind: _, ...target }) => target);
   const addresses = targets.map(({ address, owner }) => `${address} (${owner})`).join(', ');
   const hasVip = found.targets.some(({ behind }) => behind);
@@ -98,7 +97,7 @@ function verdictOf(expected: DnsReply, real: Reply, { node }: Asker): Cause {
   if (expected.answers.length === 0)
     return { text: t('The copy doesn’t know this name, so it can’t confirm the answer.'), isNote: true };
   const known = new Set(expected.answers.map(({ data }) => data));
-  // A message over UDP has 512 bytes, and a record takes its name and 16 more.
+  // A DNS message over UDP holds 512 bytes, and a record takes its name plus 16 bytes.
   const isFull = (real.answers.length + 2) * (expected.question.name.length + 16) > 512;
   if (isFull && real.answers.length > 0 && real.answers.every(({ data }) => known.has(data)))
     return { text: t('These addresses are expected. The rest wasn’t checked: UDP cuts long answers.'), isNote: true };

@@ -1,6 +1,5 @@
 import { t } from '../model/l10n';
 
-/** The page's texts in the person's language. */
 export function pageStrings(): Record<string, string> {
   return {
     question: t('DNS question'),

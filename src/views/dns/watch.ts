@@ -13,22 +13,22 @@ import { findingOf } from './model/finding';
 import { endsOf, missingIn } from './model/targets';
 import type { Finding, Question, Target, WatchLine } from './protocol';
 
-/** When to look, in wall milliseconds: soon after something happened, then slower while news is under way. */
+/** Polling delays in wall milliseconds: short after a change, then longer while gossip is pending. */
 const pace = { debounce: 60, fastest: 200, slowest: 5_000, atMost: 2 ** 30 } as const;
-/** Virtual time after which news that is still under way is no longer waited for: what holds it up is a fault. */
+/** The virtual time after which a watch stops waiting for gossip, which a fault must be blocking. */
 const patience = 60 * second;
 const mostLines = 200;
 
 export interface WatchOptions {
-  /** The container that asks now: the first one, or its successor. Undefined while there is none. */
+  /** Returns the container to query from: the original or its successor, if there is one. */
   readonly look: () => Promise<{ readonly resolver: Resolver; readonly view: Viewpoint } | undefined>;
-  /** The least wall time between two looks, in milliseconds. */
+  /** The minimum wall time between two polls, in milliseconds. */
   readonly rest: number;
-  /** Called after each look. The next look waits for it. */
+  /** Called after each poll. The next poll waits for it. */
   readonly changed: () => void | Promise<void>;
 }
 
-/** An answer in a few words. The line lists the addresses that came and went below it. */
+/** Summarizes a DNS answer in a few words. Added and removed addresses are listed separately. */
 function briefText(finding: Finding): string {
   const { length } = endsOf(finding);
   const vips = finding.targets.filter(({ behind }) => behind).map(({ address, owner }) => `${address} (${owner})`);
@@ -37,8 +37,8 @@ function briefText(finding: Finding): string {
 }
 
 /**
- * Looks at what a container would be answered whenever something happened that may change it, and once more when the
- * gossip says that news will be there. While nothing happens it does nothing; and looking leaves no mark.
+ * Polls a container's DNS answer after each change of the cluster, and again when gossip is due. It is idle otherwise,
+ * and its lookups change no state.
  */
 export class NameWatch {
   readonly question: Question;
@@ -60,7 +60,7 @@ export class NameWatch {
     this.touch();
   }
 
-  /** The newest first. */
+  /** Returns the log lines, newest first. */
   get lines(): readonly WatchLine[] {
     return this.#lines;
   }
@@ -69,7 +69,7 @@ export class NameWatch {
     return this.#finding;
   }
 
-  /** Something happened in the cluster. */
+  /** Schedules a poll after a change of the cluster. */
   touch(): void {
     this.#wait = pace.fastest;
     this.#since = 0;
@@ -94,7 +94,7 @@ export class NameWatch {
     );
   }
 
-  /** One look at a time; what happens meanwhile is looked at after it. */
+  /** Runs one poll at a time. A change during a poll triggers another poll. */
   async #look(): Promise<void> {
     if (this.#looking) {
       this.#again = true;
@@ -105,7 +105,7 @@ export class NameWatch {
       const delay = await this.#once();
       if (delay !== undefined && !this.#timer) this.#plan(delay);
     } catch (error) {
-      // A container that ended during the look has its successor at the next one.
+      // The container ended during the poll. The next poll uses its successor.
       if (error instanceof EngineApiError && error.status === 404 && this.#finding) {
         this.#finding = undefined;
         this.#plan(pace.fastest);
@@ -121,7 +121,7 @@ export class NameWatch {
     }
   }
 
-  /** Looks and notes; gives how long until it is worth another look. */
+  /** Polls and logs the answer. Returns the delay until the next poll, if one is needed. */
   async #once(): Promise<number | undefined> {
     const { name, type, cache } = this.question;
     const look = await this.#options.look();
@@ -137,7 +137,7 @@ export class NameWatch {
     this.#since ||= now;
     const reply = replyOf(found) as DnsReply;
     const truth = answerText(reply);
-    // A client with a cache goes on with what it has, however wrong it became.
+    // A caching client keeps using its answer, even if that is now wrong.
     const key = cacheKey(cache, { ...request, from: this.question.from });
     let kept = this.#caches.get(key, now);
     if (!kept) {
@@ -183,7 +183,7 @@ export class NameWatch {
     const [added, removed] = [missingIn(this.#ends, ends), missingIn(ends, this.#ends)];
     if (text !== this.#lines[0]?.text || bad !== this.#lines[0].bad || added.length + removed.length > 0)
       this.#lines = [{ at: at && moment(at).slice(11), text, bad, added, removed }, ...this.#lines].slice(0, mostLines);
-    // A task that goes keeps the name under which it came.
+    // A removed task is logged under the name that it had when it was added.
     this.#ends = [...missingIn(removed, this.#ends), ...added];
     this.#finding = finding;
   }

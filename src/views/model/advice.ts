@@ -1,6 +1,6 @@
 import { t } from './l10n';
 
-/** What can be done about a refusal: a sentence, and a command that does it. */
+/** Advice after an engine error: a sentence, and optionally a command that follows it. */
 export interface Advice {
   readonly text: string;
   readonly command?: { readonly title: string; readonly id: string };
@@ -9,11 +9,11 @@ export interface Advice {
 interface Rule {
   readonly match: RegExp;
   readonly advice: () => Advice;
-  /** In place of it where the engine is a real one: nobody can power its nodes on from here. */
+  /** The advice for a real swarm, whose nodes the editor can't power on. */
   readonly onReal?: () => Advice;
 }
 
-/** Docker's texts, and what a person does next. The first match counts. */
+/** Docker's error messages, each with the next step. The first match wins. */
 const rules: readonly Rule[] = [
   {
     match: /update out of sequence/,
@@ -92,7 +92,6 @@ const rules: readonly Rule[] = [
   },
 ];
 
-/** The next step after a message of the engine, if one is known. */
 export function adviceFor(message: string, isReal = false): Advice | undefined {
   const rule = rules.find(({ match }) => match.test(message));
   return (isReal && rule?.onReal ? rule.onReal : rule?.advice)?.();

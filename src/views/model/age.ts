@@ -2,8 +2,8 @@ import { minute, parseTimestamp } from '../../sim';
 import { t } from './l10n';
 
 /**
- * How long ago a moment was, in whole minutes at the finest, so that a row changes at most once a minute. `now` is the
- * cluster's time, which is virtual for a simulation.
+ * Formats an age in minutes or larger units, so that a row changes at most once a minute. `now` is the cluster's time,
+ * which is virtual for a simulation.
  */
 export function age(from: string, now: string): string {
   const minutes = Math.floor((parseTimestamp(now) - parseTimestamp(from)) / minute);
@@ -14,7 +14,7 @@ export function age(from: string, now: string): string {
   return t('{0} d', Math.floor(hours / 24));
 }
 
-/** A time of the cluster for people: date and second, without the digits after it. */
+/** Formats a timestamp as date and time, without fractions of a second. */
 export function moment(time: string): string {
   return time.replace('T', ' ').replace(/(\.\d+)?Z$/, '');
 }

@@ -4,13 +4,12 @@ import type { EngineClient } from '../../client/engine-client';
 import type { ClusterState } from './cluster-state';
 import { t } from './l10n';
 
-/** What to do about an image that no one described. */
 export const assumedImageAdvice = (): string =>
   t(
     'The simulation doesn’t know this image, and assumes that it works. Describe it with x-swarmscope in the stack file.',
   );
 
-/** Which images of the services a simulation only assumes to work. Each is asked about once. */
+/** Tracks the images that the simulation doesn't know and assumes to work. Requests each image once. */
 export class AssumedImages {
   readonly #client: EngineClient;
   readonly #objects: ClusterState;
@@ -24,12 +23,12 @@ export class AssumedImages {
     this.#found = found;
   }
 
-  /** Whether the image of a container is only assumed to work. A service that describes it carries a label. */
+  /** Returns true if a container's image is only assumed to work. An image described by a label isn't assumed. */
   has({ Image = '', Labels }: ContainerSpec = {}): boolean {
     return !Labels?.[descriptionLabel] && this.#assumed.get(Image) === true;
   }
 
-  /** These services have changed. */
+  /** Looks up the images of changed services. */
   async look(services: Iterable<string>): Promise<void> {
     const users = new Map<string, Set<string>>();
     for (const id of services) {

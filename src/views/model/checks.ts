@@ -11,14 +11,14 @@ import { t } from './l10n';
 import { splitList } from './units';
 
 /**
- * What can be known to be refused before the engine is asked, in the engine's words (API-25, API-26, ALLOC-18, SCHED-31).
- * Each check gives the message, or nothing. The engine has the last word: what it refuses beyond this is shown as it says it.
+ * Validates a form field before the engine does, and returns the engine's message or undefined (API-25, API-26,
+ * ALLOC-18, SCHED-31). The engine may still refuse more, and its message is then shown.
  */
 export type Check = (text: string) => string | undefined;
 
 const SERVICE_NAME = /^[a-zA-Z0-9]([a-zA-Z0-9-_]*[A-Za-z0-9])?$/;
 
-/** API-26; an empty name lets the engine make one up. */
+/** Checks a service name (API-26). For an empty name, the engine generates one. */
 export function checkServiceName(taken: readonly string[]): Check {
   const lower = new Map(taken.map((name) => [name.toLowerCase(), name]));
   return (text) => {
@@ -30,7 +30,7 @@ export function checkServiceName(taken: readonly string[]): Check {
   };
 }
 
-/** Overlay names obey the DNS rule too; other drivers take more. */
+/** Checks a network name by the DNS rule of overlay networks. Other drivers accept more. */
 export function checkNetworkName(taken: readonly string[]): Check {
   const names = new Set(taken);
   return (text) => {
@@ -42,17 +42,16 @@ export function checkNetworkName(taken: readonly string[]): Check {
   };
 }
 
-/** A share from 0 to 1. */
 export const checkRatio: Check = (text) =>
   /^(0|1|0?\.\d+|[01]\.\d*)$/.test(text) && Number(text) <= 1 ? undefined : t('Enter a number from 0 to 1.');
 
-/** The name of a service's image (API-25). */
+/** Checks a service's image reference (API-25). */
 export const checkImage: Check = (text) => {
   if (text === '') return 'ContainerSpec: image reference must be provided';
   return isImageReference(text) ? undefined : `ContainerSpec: ${goQuote(text)} is not a valid repository/tag`;
 };
 
-/** A whole number that is not negative; `least` and `most` narrow it. */
+/** Checks for a non-negative integer from `least` to `most`. */
 export function checkCount(least = 0, most = Number.MAX_SAFE_INTEGER): Check {
   return (text) => {
     if (/^-\d+$/.test(text)) return 'Number of replicas must be non-negative';
@@ -62,13 +61,13 @@ export function checkCount(least = 0, most = Number.MAX_SAFE_INTEGER): Check {
   };
 }
 
-/** TALK-9: a subnet without a prefix length is refused in the engine's words. Empty lets the engine choose. */
+/** Checks that a subnet has a prefix length (TALK-9). If it is empty, the engine chooses one. */
 export const checkSubnet: Check = (text) => {
   if (text === '' || parsePrefix(text)) return undefined;
   return `Invalid subnet ${text} : invalid CIDR address: ${text}`;
 };
 
-/** The subnet that a text most likely means, where it lacks the prefix length or names a host in the subnet. */
+/** Suggests a subnet for a text that lacks the prefix length or names a host address. */
 export function meantSubnet(text: string): string | undefined {
   const [address = '', length] = text.replace(/\/$/, '').split('/');
   const isFour = ipaddr.IPv4.isValidFourPartDecimal(address);
@@ -78,7 +77,7 @@ export function meantSubnet(text: string): string | undefined {
   return length !== undefined && first === ipaddr.parse(address).toString() ? undefined : `${first}/${bits}`;
 }
 
-/** A gateway must lie in the subnet; empty lets the engine take the first address. */
+/** Checks that a gateway is in the subnet. If it is empty, the engine takes the first address. */
 export function checkGateway(subnet: string): Check {
   return (text) => {
     if (text === '') return undefined;
@@ -90,10 +89,7 @@ export function checkGateway(subnet: string): Check {
   };
 }
 
-/**
- * What one of the docker command's own readers makes of a text goes on to `judge`, which may have something against it;
- * a text that cannot be read is refused in the reader's words.
- */
+/** Builds a check from one of the docker command's parsers. Returns the parser's error, or the result of `judge`. */
 function readable<T>(read: (text: string) => T, judge?: (value: T) => string | undefined): Check {
   return (text) => {
     try {
@@ -105,10 +101,10 @@ function readable<T>(read: (text: string) => T, judge?: (value: T) => string | u
   };
 }
 
-/** One `key==value` or `key!=value` (SCHED-30, SCHED-31), several separated by commas. */
+/** Checks comma-separated constraints, each `key==value` or `key!=value` (SCHED-30, SCHED-31). */
 export const checkConstraints: Check = readable((text) => parseConstraints(splitList(text)));
 
-/** Variables `NAME=value`, separated by blanks, quoted as in a shell. */
+/** Checks `NAME=value` variables, separated by spaces and quoted as in a shell. */
 export const checkEnv: Check = readable(splitWords, (words) => {
   const bad = words.find((word) => word.startsWith('='));
   return bad === undefined ? undefined : `invalid environment variable: ${bad}`;
@@ -121,25 +117,25 @@ export const checkLabels: Check = readable(splitWords, (words) => {
 
 export const checkWords: Check = readable(splitWords);
 
-/** `negative` is what is said of a duration below 0. */
+/** `negative` is the error message for a duration below 0. */
 export function checkDuration(negative: string): Check {
   const check = readable(parseDuration, (time) => (time < 0 ? negative : undefined));
   return (text) => (text === '' ? undefined : check(text));
 }
 
-/** Memory that a task can have (SCHED-60). */
+/** Checks a task's memory limit or reservation (SCHED-60). */
 export const checkMemory: Check = readable(
   (text) => (text === '' ? 0 : parseSize(text)),
   (bytes) => (bytes !== 0 && bytes < 4 * 2 ** 20 ? `invalid memory value ${bytes}: Must be at least 4MiB` : undefined),
 );
 
-/** CPUs that a task can have (SCHED-60). */
+/** Checks a task's CPU limit or reservation (SCHED-60). */
 export const checkCpus: Check = readable(
   (text) => (text === '' ? 0 : parseCpus(text)),
   (nano) => (nano !== 0 && nano < 1e6 ? `invalid cpu value ${nano / 1e9}: Must be at least 0.001` : undefined),
 );
 
-/** Ports in ingress mode need a virtual address (ALLOC-32). */
+/** Checks that no port is in ingress mode with DNSRR, since ingress needs a VIP (ALLOC-32). */
 export function checkEndpoint(mode: string, ports: readonly PortConfig[]): string | undefined {
   return mode === 'dnsrr' && ports.some((port) => port.PublishMode !== 'host')
     ? "EndpointSpec: port published with ingress mode can't be used with dnsrr mode"

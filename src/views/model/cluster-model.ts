@@ -13,33 +13,38 @@ import { Stale, some } from './stale';
 import { TaskListing } from './task-listing';
 import { WaitReasons } from './wait-reasons';
 
-/** How often things are looked at, in wall milliseconds. */
+/** Refresh delays, in wall milliseconds. */
 const pace = {
-  /** Events that come together are answered by one refresh. */
+  /** Events within this time share one refresh. */
   debounce: 40,
-  /** However much happens, looks begin this far apart. */
+  /** The minimum time between the starts of two refreshes. */
   apart: 250,
-  /** Tasks of a real swarm have no events: how often those on their way are looked at, and how long after the last change. */
+  /**
+   * The polling interval for a real swarm's unsettled tasks, which have no events, and how long it applies after a
+   * change.
+   */
   lively: 700,
   patience: 9_000,
-  /** The same when nothing has changed for longer. */
+  /** The polling interval for unsettled tasks that haven't changed for a while. */
   slow: 4_000,
-  /** A settled real swarm. */
+  /** The polling interval for a settled real swarm. */
   idle: 15_000,
-  /** After a stream broke or a listing was refused; and when that happens again. */
+  /** The retry delays after a broken stream or refused listing: for the first failure, and for repeated failures. */
   again: 250,
   reconnect: 1_000,
 };
 
-/** An engine that makes no docker_gwbridge, as on Windows, is not asked for it for ever. */
+/** Limits the polls for docker_gwbridge, which some engines never create, as on Windows. */
 const mostBridgeLooks = 10;
 
 export type ModelState = 'stopped' | 'starting' | 'running' | 'failed';
 
 /**
- * A live picture of the cluster for the faces. It listens to the engine's events and lists again only what they name. A
- * simulation also tells which tasks changed, so nothing else is asked there. Of a real swarm the tasks that are on their way
- * are looked at, slower when nothing changes. Not here: anything about how it is shown.
+ * The cluster's live state, for all views. It subscribes to the engine's events, and lists again only the objects that
+ * they name.
+ *
+ * A simulation also reports changed tasks, so it needs no polling. On a real swarm, the model polls unsettled tasks,
+ * less often while nothing changes.
  */
 export class ClusterModel {
   readonly objects = new ClusterState();
@@ -56,27 +61,27 @@ export class ClusterModel {
   #stale = new Stale();
   readonly #next = new NextLook(() => this.#look());
   readonly #tasks: TaskListing;
-  /** Why tasks wait, where the engine's own lists do not say. */
+  /** The reasons why tasks wait, where the engine's lists give none. */
   readonly waits: WaitReasons;
   readonly assumed: AssumedImages;
   readonly health: Health = new Health(this, (services) => this.#emit({ ...noChange(), services }));
   readonly data: DataListing;
-  /** When a look last found something new. */
+  /** The time at which a refresh last found a change. */
   #changedAt = 0;
   readonly #unsure = new Set<string>();
   #bridgeLooks = 0;
-  /** Listings that were refused since one was not. */
+  /** The number of consecutive refused listings. */
   #refused = 0;
-  /** Something happened in the present while an earlier moment was shown. */
+  /** True if the present changed while an earlier moment was shown. */
   #missed = false;
   #refreshing: Promise<void> | undefined;
-  /** Called when all but the tasks of a large cluster is there. */
+  /** Called once everything except a large cluster's tasks is listed. */
   #opened = (): void => {};
   #abort: AbortController | undefined;
   #requests = 0;
-  /** Only what the managers' store has is listed: all else of the moment on show is not known yet. */
+  /** True if only the managers' store is listed, because the rest of the displayed moment isn't known yet. */
   #glancing = false;
-  /** Objects that were forgotten, and not told of yet. */
+  /** Removed objects that listeners haven't been notified of yet. */
   #gone: Change = noChange();
 
   constructor(client: EngineClient) {
@@ -99,22 +104,20 @@ export class ClusterModel {
     return this.#state;
   }
 
-  /** Why the model could not start. */
+  /** Returns the reason why the model couldn't start. */
   get failure(): string {
     return this.#failure;
   }
 
-  /** `LocalNodeState` of the node at the other end (API-80), `worker`, or `off` when all simulated machines are. */
+  /** Returns the connected node's `LocalNodeState` (API-80), `worker`, or `off` if all simulated machines are off. */
   get swarm(): string {
     return this.#swarm;
   }
 
-  /** Name of the node at the other end. */
   get nodeName(): string {
     return this.#name;
   }
 
-  /** Whether the other end is a simulation. */
   get simulated(): boolean {
     return this.#clock !== undefined;
   }
@@ -123,17 +126,16 @@ export class ClusterModel {
     return this.#clock;
   }
 
-  /** Number of refreshes so far: a measure of work done. */
   get refreshes(): number {
     return this.#requests;
   }
 
-  /** Whether the model waits for an event and has no look planned. */
+  /** Returns true if no refresh is running or scheduled. */
   get isResting(): boolean {
     return this.#state === 'running' && !this.#refreshing && !this.#next.isPlanned;
   }
 
-  /** The cluster's present: virtual for a simulation. */
+  /** Returns the cluster's current time, which is virtual for a simulation. */
   now(): string {
     const clock = this.#clock;
     if (!clock) return new Date(Date.now() + this.#skew).toISOString();
@@ -142,13 +144,13 @@ export class ClusterModel {
     return new Date(parseTimestamp(clock.now) / 1_000 + passed).toISOString();
   }
 
-  /** Calls the listener after each refresh that changed something; returns how to stop that. */
+  /** Calls the listener after each refresh that changed something. Returns the unsubscribe function. */
   onDidChange(listener: (change: Change) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** Another cluster is being opened: until `start` there is nothing to see. */
+  /** Clears the model while another cluster is being opened, until `start`. */
   opening(): void {
     this.stop();
     this.#state = 'starting';
@@ -156,8 +158,8 @@ export class ClusterModel {
   }
 
   /**
-   * Lists everything and begins to follow; the tasks of a large cluster come later, as changes. Rejects with the engine's
-   * refusal; then `state` is `failed`.
+   * Lists everything and subscribes to events. A large cluster's tasks arrive later, as changes. If the engine refuses,
+   * rejects and sets `state` to `failed`.
    */
   async start(): Promise<void> {
     this.opening();
@@ -193,7 +195,7 @@ export class ClusterModel {
     }
   }
 
-  /** There is no cluster to follow, and why. */
+  /** Stops the model, and records why the cluster can't be followed. */
   fail(error: unknown): void {
     this.stop();
     this.#state = 'failed';
@@ -212,7 +214,6 @@ export class ClusterModel {
     this.#clear();
   }
 
-  /** Lists everything again at once; resolves when that is done. */
   async refresh(): Promise<void> {
     this.#glancing = false;
     if (!this.#abort) return;
@@ -220,14 +221,19 @@ export class ClusterModel {
     await this.#refresh();
   }
 
-  /** Another history is on show, in which the same ID and version may be another object: nothing is compared. */
+  /**
+   * Discards all objects and lists them again, since in another history the same ID and version may be another object.
+   */
   async anew(): Promise<void> {
     this.#clear();
     await this.refresh();
     this.#emit({ ...noChange(), clock: true });
   }
 
-  /** Lists nodes, services, tasks and the swarm's networks, and nothing else before the next `refresh`: what can be told of an earlier moment at once. */
+  /**
+   * Lists only nodes, services, tasks and swarm networks until the next `refresh`. For an earlier moment, these are
+   * available at once.
+   */
   async glance(): Promise<void> {
     if (!this.#abort || this.#swarm !== 'active') return;
     this.#stale = Stale.everything();
@@ -235,7 +241,7 @@ export class ClusterModel {
     await this.#refresh();
   }
 
-  /** Tasks of a service (or of all) may have changed: the engine's own signal, or the end of a command. */
+  /** Marks one service or all services as stale, after a signal from the engine or the end of a command. */
   touch(serviceID?: string): void {
     if (!this.#abort) return;
     if (serviceID === undefined) {
@@ -245,19 +251,19 @@ export class ClusterModel {
     this.#soon();
   }
 
-  /** Something may have changed that no event tells: soon everything is listed again. */
+  /** Schedules a full refresh, for changes that have no event. */
   touchAll(): void {
     if (!this.#abort) return;
     this.#stale = Stale.everything();
     this.#soon();
   }
 
-  /** Asks the faces to draw again, although no object has changed. */
+  /** Makes the views redraw, although no object has changed. */
   redraw(): void {
     this.#emit({ ...noChange(), clock: true });
   }
 
-  /** The clock was paused, set going, or given another speed. */
+  /** Records that the clock was paused, resumed or given another speed. */
   setClock(clock: LabClock): void {
     this.#clock = clock;
     this.#clockReadAt = Date.now();
@@ -265,7 +271,7 @@ export class ClusterModel {
     this.touch();
   }
 
-  /** Hears what a stream tells, and opens it again when it breaks. `take` marks what is stale, if anything is. */
+  /** Reads a stream, and reopens it when it breaks. `take` marks stale objects, and returns true if there are any. */
   async #follow<T>(
     abort: AbortController,
     open: (signal: AbortSignal) => AsyncIterable<T>,
@@ -277,13 +283,13 @@ export class ClusterModel {
       try {
         for await (const told of open(signal)) {
           if (signal.aborted) return;
-          // An earlier moment does not change.
+          // An earlier moment doesn't change, so only note the missed event.
           if (this.#clock?.present) this.#missed = true;
           else if (take(told)) this.#soon();
         }
       } catch (error) {
         if (error instanceof EngineApiError && error.status === 404) return; // A real engine has no such stream.
-        // It broke: what was missed is listed again below.
+        // The stream broke. The full refresh below recovers missed events.
       }
       const wait = Date.now() - began > pace.reconnect ? pace.again : pace.reconnect;
       do await new Promise((done) => setTimeout(done, wait));
@@ -295,12 +301,12 @@ export class ClusterModel {
   }
 
   #soon(): void {
-    // Of a swarm that is new to this node nothing is known yet.
+    // The node may just have joined a swarm, so list everything.
     if (this.#swarm !== 'active') this.#stale = Stale.everything();
     this.#next.planSoon(pace.debounce);
   }
 
-  /** A refresh that nobody waits for. A real engine that went away is lost; a refusal may pass, and is tried again. */
+  /** Starts a refresh without waiting. An unreachable real engine fails the model, and a refusal is retried. */
   #look(): void {
     this.#refresh().catch((error: unknown) => this.#lost(error));
   }
@@ -308,12 +314,12 @@ export class ClusterModel {
   #lost(error: unknown): void {
     if (this.#state === 'running' && !this.#clock && !(error instanceof EngineApiError)) this.fail(error);
     else if (this.#abort) {
-      this.#stale = Stale.everything(); // what was to be listed still is
+      this.#stale = Stale.everything(); // The failed refresh left its objects stale.
       this.#next.planSoon(this.#refused++ === 0 ? pace.again : pace.reconnect);
     }
   }
 
-  /** One refresh at a time; what became stale meanwhile is refreshed after it. */
+  /** Runs one refresh at a time. Objects that become stale meanwhile are refreshed afterwards. */
   async #refresh(): Promise<void> {
     while (this.#refreshing) await this.#refreshing.catch(() => {});
     const abort = this.#abort;
@@ -329,7 +335,7 @@ export class ClusterModel {
   async #list(abort: AbortController): Promise<void> {
     const stale = this.#stale;
     this.#stale = new Stale();
-    // A simulation names the services whose tasks changed.
+    // Only a real swarm needs guessing: a simulation names the services whose tasks changed.
     if (!this.#clock) stale.spread(this.objects);
     this.#requests++;
     this.#next.rest(pace.apart);
@@ -381,7 +387,7 @@ export class ClusterModel {
       const scope = staleServices === 'all' ? undefined : staleServices;
       for (const { id, before, after } of this.objects.services.replace(services, scope)) {
         change.services.add(id);
-        // A service whose counts changed without an event has tasks that changed.
+        // If a service's counts changed without an event, its tasks changed too.
         if (staleTasks !== 'all' && !staleTasks.has(id) && after) this.#stale.addTasksOf(id);
         for (const vip of [...(before?.Endpoint.VirtualIPs ?? []), ...(after?.Endpoint.VirtualIPs ?? [])]) {
           change.networks.add(vip.NetworkID);
@@ -417,7 +423,10 @@ export class ClusterModel {
     this.#planNext();
   }
 
-  /** What a look found changed is looked at until it does not change: counts and tasks are not of the same moment. */
+  /**
+   * Tracks changed services. A real swarm's are polled until stable, since counts and tasks are listed at different
+   * times.
+   */
   #note(changed: ReadonlySet<string>, looked: ReadonlySet<string> | 'all'): void {
     if (this.#clock) {
       if (!this.#clock.present) this.waits.look(changed);
@@ -430,20 +439,20 @@ export class ClusterModel {
     if (changed.size > 0) this.#changedAt = Date.now();
   }
 
-  /** At a glance only those of the swarm are known; a node's own stay as they were. */
+  /** Lists the networks. In lists-only mode, only swarm networks are known, so local networks are kept. */
   async #listNetworks(): Promise<readonly NetworkResource[]> {
     if (!this.#glancing) return this.#client.networks.list();
     const own = this.objects.networks.values().filter(({ Scope }) => Scope !== 'swarm');
     return [...(await this.#client.networks.list({ scope: ['swarm'] })), ...own];
   }
 
-  /** Whether no engine can answer because every simulated machine is switched off. */
+  /** Returns true if every simulated machine is powered off. */
   async #allOff(): Promise<boolean> {
     const machines = await this.#client.lab.nodes().catch(() => []);
     return machines.length > 0 && machines.every((machine) => machine.power === 'off');
   }
 
-  /** Nothing can be listed, and nothing happens, before a machine is switched on: that is told. */
+  /** Empties the model and notifies listeners, since nothing can be listed until a machine is powered on. */
   async #showAllOff(abort: AbortController): Promise<void> {
     const clock = await this.#client.lab.clock().catch(() => undefined);
     if (abort.signal.aborted) return;
@@ -465,7 +474,7 @@ export class ClusterModel {
     change.clock = true;
   }
 
-  /** Decides whether and when to look again. */
+  /** Schedules the next refresh, if one is needed. */
   #planNext(): void {
     if (this.#missed && !this.#clock?.present) this.#stale = Stale.everything();
     if (!this.#stale.isEmpty) {
@@ -473,7 +482,7 @@ export class ClusterModel {
       return;
     }
     const bridge = this.#lacksBridge && !this.#clock?.paused;
-    // A simulation tells of every other change.
+    // A simulation reports every other change, so it needs no polling.
     if (this.#clock && !bridge) return;
     const settling = this.#clock ? [] : settlingServices(this.objects);
     const unsure = [...this.#unsure];
@@ -485,18 +494,20 @@ export class ClusterModel {
       for (const id of unsure) this.#stale.addService(id);
       for (const id of settling) this.#stale.watched.add(id);
       if (restless || bridge) return;
-      this.#stale.services = 'all'; // the counts; tasks follow where they differ
+      this.#stale.services = 'all'; // List the counts. Tasks follow where the counts differ.
       this.#stale.nodes = true;
     });
   }
 
-  /** Engines make docker_gwbridge a moment after they join a swarm, and no event tells of that. */
+  /**
+   * Returns true while docker_gwbridge is missing. Engines create it shortly after joining a swarm, without an event.
+   */
   get #lacksBridge(): boolean {
     if (this.#swarm !== 'active' || this.#clock?.present || this.#bridgeLooks > mostBridgeLooks) return false;
     return !this.objects.networks.values().some(({ Name }) => Name === 'docker_gwbridge');
   }
 
-  /** Forgets all objects; that they are gone is told with the next change. */
+  /** Removes all objects. The next change reports them as gone. */
   #clear(): void {
     const { nodes, services, networks, tasks } = this.objects;
     for (const { ID } of nodes.values()) this.#gone.nodes.add(ID);
@@ -509,7 +520,7 @@ export class ClusterModel {
     this.health.clear();
   }
 
-  /** Passes a change on if there is anything in it, and says whether there was. */
+  /** Emits a change unless it is empty. Returns true if it was emitted. */
   #tell(change: Change): boolean {
     if (isEmpty(change)) return false;
     this.health.touch(change.services);

@@ -45,7 +45,7 @@ describe('what is known of tasks together', () => {
     cluster.addService('db', 1, 1);
     const other = new ClusterState();
     other.replaceTasks([...cluster.tasks]);
-    // One changes its node, one goes, two come: the first slots of `web` have other tasks than before.
+    // One task changes its node, one goes and two come, so the first slots of `web` have other tasks.
     cluster.change(cluster.tasks, cluster.tasks[0]!.ID, { NodeID: 'id-swarm-2' });
     cluster.tasks.pop();
     cluster.addTask('web', 3, 'swarm-2', 'running');
@@ -65,7 +65,7 @@ describe('what is known of tasks together', () => {
       );
     expect(ids(state)).toEqual(ids(other));
     expect(ids(state).map(({ length }) => length)).toEqual([1, 2]);
-    // Of one service only: all its tasks are replaced by others, and its group with them.
+    // Replaces all tasks of one service, and with them its group.
     cluster.tasks.splice(0, cluster.tasks.length, ...cluster.tasks.filter(({ ServiceID }) => ServiceID === 'id-db'));
     cluster.addTask('web', 9, 'swarm-1', 'running');
     const web = cluster.tasks.filter(({ ServiceID }) => ServiceID === 'id-web');

@@ -4,13 +4,13 @@ import { ObjectTable } from './object-table';
 import type { TaskCounts } from './task-group';
 import { TaskGroup } from './task-group';
 
-/** IDs of what one refresh changed. A task counts for its service and for the nodes it was or is on. */
+/** The IDs of the objects that one refresh changed. A task also counts for its service and its old and new nodes. */
 export interface Change {
   readonly nodes: Set<string>;
   readonly services: Set<string>;
   readonly networks: Set<string>;
   readonly tasks: Set<string>;
-  /** Only the cluster's time or its running, pausing and speed. */
+  /** True if the cluster's clock changed: its time, pause state or speed. */
   clock: boolean;
 }
 
@@ -26,9 +26,9 @@ const sameVersion = (a: { Version: { Index: number } }, b: { Version: { Index: n
   a.Version.Index === b.Version.Index;
 const sameText = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
 
-/** What is known of the cluster: the listings of the Engine API, with tasks also by service and by node. */
+/** The cluster's objects as the Engine API lists them, with tasks indexed by service and node. */
 export class ClusterState {
-  /** Who manages is known to raft: that changes no version. */
+  /** `ManagerStatus` comes from raft and changes without a new version, so it is compared too. */
   readonly nodes = new ObjectTable<Node>(
     (node) => node.ID,
     (a, b) => sameVersion(a, b) && sameText(a.ManagerStatus, b.ManagerStatus),
@@ -39,7 +39,7 @@ export class ClusterState {
   );
   readonly networks = new ObjectTable<NetworkResource>((network) => network.Id, sameText);
   readonly tasks = new ObjectTable<Task>((task) => task.ID, sameVersion);
-  /** Containers of the node at the other end that are no tasks. Their status in words changes all the time and is left out. */
+  /** The connected node's standalone containers. Their status text changes constantly, so it isn't compared. */
   readonly containers = new ObjectTable<ContainerSummary>(
     (container) => container.Id,
     (a, b) => a.State === b.State && sameText([a.Names, a.NetworkSettings], [b.Names, b.NetworkSettings]),
@@ -55,29 +55,27 @@ export class ClusterState {
     return [...(this.#byNode.get(id) ?? [])];
   }
 
-  /** How many tasks a service has, and how they are. */
   countOfService(id: string): TaskCounts {
     return this.#byService.get(id) ?? noTasks;
   }
 
-  /** How many tasks are on a node, and how they are. */
   countOfNode(id: string): TaskCounts {
     return this.#byNode.get(id) ?? noTasks;
   }
 
-  /** Of all services that have tasks, whether they are known or gone. */
+  /** Returns the IDs of all services that have tasks, including removed services. */
   serviceIDsOfTasks(): Iterable<string> {
     return this.#byService.keys();
   }
 
-  /** Whether a service's count of running tasks is that of its tasks, which are listed a moment later. */
+  /** Returns true if a service's running count matches its tasks, which are listed slightly later. */
   isOfOneMoment(service: string): boolean {
     const counted = this.services.get(service)?.ServiceStatus?.RunningTasks;
     const running = this.tasksOfService(service).filter(({ Status }) => Status.State === 'running').length;
     return counted === undefined || counted === running;
   }
 
-  /** Which of the services have other tasks in a listing of all their tasks. */
+  /** Returns the services whose known tasks differ from a full listing of their tasks. */
   withOtherTasks(listing: readonly Task[], services: Iterable<string>): Set<string> {
     const missing = new Map([...services].map((id) => [id, this.countOfService(id).all]));
     const others = new Set<string>();
@@ -91,14 +89,14 @@ export class ClusterState {
     return others;
   }
 
-  /** Takes over a listing of all tasks, or of those of some services. */
+  /** Replaces all tasks, or the tasks of some services, with a listing. */
   replaceTasks(listing: readonly Task[], services?: Iterable<string>): Change {
     const change = noChange();
     for (const _ of this.replacingTasks(change, listing, services));
     return change;
   }
 
-  /** As `replaceTasks`, in steps of about so many tasks; notes in `change` what is others by now. */
+  /** Works like `replaceTasks`, but yields after about `atOnce` tasks, and collects the differences in `change`. */
   *replacingTasks(
     change: Change,
     listing: readonly Task[],
@@ -130,7 +128,7 @@ export class ClusterState {
   }
 }
 
-/** A task counts for its service, its node and its networks. */
+/** Marks a task's service, node and networks as changed. */
 function noteTask(change: Change, { ServiceID, NodeID, NetworksAttachments = [] }: Task): void {
   if (ServiceID) change.services.add(ServiceID);
   if (NodeID) change.nodes.add(NodeID);
@@ -155,7 +153,6 @@ function leave(index: Map<string, TaskGroup>, key: string | undefined, task: Tas
 
 const noTasks: TaskCounts = new TaskGroup();
 
-/** The IDs of all tasks of some groups. */
 function tasksIn(groups: readonly TaskGroup[]): Scope {
   return {
     size: groups.reduce((sum, { all }) => sum + all, 0),

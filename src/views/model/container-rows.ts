@@ -4,7 +4,7 @@ import { t } from './l10n';
 import type { Row } from './rows';
 import { colors, describe } from './rows';
 
-/** The container of a running task, under the row of the task. */
+/** Returns the row of a running task's container. */
 export function taskContainers(model: ClusterModel, row: Row): Row[] {
   const task = model.objects.tasks.get(row.object?.id ?? '');
   const { containerID, node } = row.object ?? {};
@@ -13,7 +13,7 @@ export function taskContainers(model: ClusterModel, row: Row): Row[] {
     {
       id: `${row.id}/container:${containerID}`,
       kind: 'container',
-      // The name that the engine gives it (API-112): the task's, then its ID.
+      // The engine names the container after the task, followed by the task's ID (API-112).
       object: {
         type: 'container',
         id: containerID,
@@ -30,7 +30,7 @@ export function taskContainers(model: ClusterModel, row: Row): Row[] {
   ];
 }
 
-/** A container that is no task, under its node. */
+/** Returns the row of a standalone container, under its node. */
 export function containerRow(under: string, container: ContainerSummary, node: string): Row {
   const name = (container.Names[0] ?? container.Id.slice(0, 12)).replace(/^\//, '');
   const running = container.State === 'running';

@@ -11,17 +11,17 @@ export interface DataObject extends RowObject {
   readonly driver?: string;
 }
 
-/** Events that come together are answered by one listing; wall milliseconds. */
+/** Events within this many wall milliseconds share one listing. */
 const debounce = 200;
 
 /** The swarm's secrets and configs, and the volumes of the connected node. Nothing is listed before the first `read`. */
 export class DataListing {
-  /** The engine's refusals of the last listing. */
+  /** The engine's errors from the last listing. */
   failures: Partial<Record<DataType, string>> = {};
   #objects: readonly DataObject[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
   #begun = 0;
-  /** Listings up to this one are out of date. */
+  /** Listings with a number up to this value are outdated. */
   #taken = 0;
 
   constructor(
@@ -53,7 +53,7 @@ export class DataListing {
     this.changed();
   }
 
-  /** Some of the objects may have changed. */
+  /** Schedules a new listing, because objects may have changed. */
   touch(): void {
     if (this.#begun === 0) return;
     this.#timer ??= setTimeout(() => {

@@ -8,7 +8,7 @@ import type { DataType, Row, RowSource } from './rows';
 import { byName, colors, describe } from './rows';
 import { serviceRow, serviceTooltip } from './service-rows';
 
-/** The services that use an object, each with the paths in its containers. */
+/** The services that use a secret, config or volume, each with its paths in the containers. */
 type Users = Map<Service, string[]>;
 
 function usesOf({ Spec }: Service, type: DataType): [name: string, path: string][] {

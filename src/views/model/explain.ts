@@ -3,7 +3,7 @@ import { moment } from './age';
 import { t } from './l10n';
 import { cell, escapeMarkdown } from './markdown';
 
-/** Why a task is where it is, or nowhere, as a Markdown page: the verdict, every node against every filter, remedies. */
+/** Renders a task's placement as Markdown: the verdict, each node's filter results, and remedies. */
 export function explanationPage(name: string, explanation: TaskExplanation, isReal = false): string {
   const chosen = explanation.nodes.find((node) => node.nodeID === explanation.chosen?.nodeID);
   return [
@@ -53,7 +53,7 @@ function remedies({ remedies: list }: TaskExplanation): string {
   return `## ${t('Solutions')}\n\n${list.map((remedy) => `- ${escapeMarkdown(remedy)}`).join('\n')}`;
 }
 
-/** Filters that were switched on for some node, as columns. */
+/** Renders a table of nodes, with a column for each filter that was enabled for any node. */
 function filterTable({ nodes }: TaskExplanation): string {
   const filters = [...new Set(nodes.flatMap((node) => node.verdicts.filter((v) => v.enabled).map((v) => v.filter)))];
   const header = [t('Node'), ...filters];

@@ -8,29 +8,32 @@ import { observationOf, quickStateOf } from './health';
 import { t } from './l10n';
 import { describe } from './rows';
 
-/** How often the command line looks (API-110), in wall milliseconds. */
+/** The docker command's polling interval (API-110), in wall milliseconds. */
 const LOOK = 200;
-/** The wait ends after so long without a further task that runs; milliseconds of the cluster. */
+/** The wait ends when no further task starts running for this long, in cluster milliseconds. */
 const stalled = 10 * 60_000;
 
 export interface FollowOptions {
-  /** Ends when all tasks run for the first time, without the seconds that verify them. */
+  /** True to stop when all tasks first run, without the verification period. */
   readonly untilRunning?: boolean;
-  /** Milliseconds of the cluster for which the remaining services may be sick: one may just wait for another. */
+  /** The cluster milliseconds for which the remaining services may be sick, since one may be waiting for another. */
   readonly patience: number;
   readonly signal?: AbortSignal;
   readonly report?: (text: string) => void;
 }
 
 export interface Ending {
-  /** `left`: the signal aborted. `unknown`: the services are neither ready nor sick, and make no progress. */
+  /**
+   * `left` means that the signal aborted. `unknown` means that the services are neither ready nor sick, and make no
+   * progress.
+   */
   readonly outcome: 'ready' | 'rolled back' | 'failed' | 'unknown' | 'removed' | 'left';
   /** The reason why the services aren't ready. */
   readonly text?: string;
   readonly service?: Service;
 }
 
-/** Follows changed services until they are ready or can't get there, with the same few questions however many there are. */
+/** Polls changed services until they are ready or fail. The number of requests doesn't grow with the services. */
 export async function followServices(
   client: EngineClient,
   model: ClusterModel,
@@ -101,7 +104,7 @@ function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>)
   return { outcome: 'failed', text: sentences.join(' ').trim(), service };
 }
 
-/** The services are well, but may not do what the user has asked for. */
+/** Returns the result for healthy services, which may still have been rolled back or run nowhere. */
 function success(services: readonly Followed[]): Ending {
   const failures = services.flatMap((followed) =>
     followed.state.findings

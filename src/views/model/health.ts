@@ -6,12 +6,12 @@ import { isLive } from '../../diagnosis/slots';
 import { say } from '../../formats/message';
 import type { ClusterState } from './cluster-state';
 
-/** Some findings come and go with time alone: how often they are looked at, and for how long at once; wall milliseconds. */
+/** The interval for rechecking findings that depend on time, and the longest slice of work, in wall milliseconds. */
 const pace = { again: 3_000, slice: 8 };
-/** A service with more tasks is judged by some of its slots that have trouble. */
+/** A service with more tasks than this is diagnosed from a sample of its troubled slots. */
 const mostTasks = 2_000;
 
-/** The model's objects as the diagnosis reads them. */
+/** Converts the model's objects to the input of the diagnosis. */
 export function observationOf({ nodes, services, networks, tasks }: ClusterState, now: number): Observation {
   let all: Task[] | undefined;
   return {
@@ -26,7 +26,7 @@ export function observationOf({ nodes, services, networks, tasks }: ClusterState
   };
 }
 
-/** The state of a service. A very large one is judged by a sample of its slots, so that the editor doesn't stall. */
+/** Diagnoses a service. For a very large service it samples the slots, so that the editor doesn't stall. */
 export function quickStateOf(service: Service, tasks: readonly Task[] | undefined, swarm: Observation): ServiceState {
   const wanted = service.Spec.Mode?.Replicated?.Replicas;
   if (!tasks || tasks.length <= mostTasks || wanted === undefined) return stateOf(service, tasks, swarm);
@@ -48,7 +48,7 @@ function troubled(tasks: readonly Task[]): Task[] {
   return tasks.filter((task) => slots.has(slotOf(task)));
 }
 
-/** The states of the current cluster's services. Only services that changed, or that aren't at rest, are diagnosed again. */
+/** Caches the states of the cluster's services. Only changed or unsettled services are diagnosed again. */
 export class Health {
   readonly #states = new Map<string, ServiceState>();
   readonly #due = new Set<string>();
@@ -60,14 +60,14 @@ export class Health {
     private readonly changed: (services: Set<string>) => void,
   ) {}
 
-  /** Undefined when the service doesn't exist. */
+  /** Returns a service's state, or undefined if the service doesn't exist. */
   stateOf(id: string): ServiceState | undefined {
     const { objects } = this.model;
     const service = objects.services.get(id);
     return service && (this.#states.get(id) ?? quickStateOf(service, objects.tasksOfService(id), this.#observe()));
   }
 
-  /** The worst error or warning of a service. */
+  /** Returns the worst error or warning of a service. */
   of(id: string): ServiceFinding | undefined {
     return this.#states.get(id)?.findings.find(({ severity }) => severity !== 'note');
   }
@@ -76,12 +76,11 @@ export class Health {
     return [...this.#states.keys()].filter((id) => this.of(id)).length;
   }
 
-  /** These services have changed. */
   touch(services: Iterable<string>): void {
     for (const id of services) this.#due.add(id);
   }
 
-  /** Diagnoses them, once their tasks are listed too. */
+  /** Diagnoses the changed and unsettled services. Call it after their tasks are listed. */
   look(): void {
     this.touch(this.#restless);
     this.#work();

@@ -1,7 +1,7 @@
 import type { LabHttpResponse } from '../../api';
 import { t } from './l10n';
 
-/** The end of an HTTP request in a few words. */
+/** Describes the outcome of an HTTP request in a few words. */
 export function outcomeText({ outcome, status = 0, raw, broken, isOfBalancer }: LabHttpResponse): string {
   if (broken) return broken === 'reset' ? t('the connection was reset') : t('connected, but no answer arrives');
   switch (outcome) {

@@ -6,7 +6,10 @@ import { pageTexts } from '../../stack/checks';
 const root = path.resolve(import.meta.dirname, '../../..');
 const read = (file: string): Record<string, string> => JSON.parse(fs.readFileSync(path.join(root, file), 'utf8'));
 
-/** Messages in the source: the literal first arguments of `t(...)`, and of `say(...)` in what is said about stack files. */
+/**
+ * Collects the source's messages: the literal first arguments of `t(...)`, and of `say(...)` in the code for stack
+ * files.
+ */
 function messages(): Set<string> {
   return new Set([
     ...literals('src/views', 't'),

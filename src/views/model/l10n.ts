@@ -1,4 +1,4 @@
-/** Fills `{0}`, `{1}` ... of a message and, once VS Code gave its translator, says it in the user's language. */
+/** Translates a message, if a translator is installed, and fills in `{0}`, `{1}` and so on. */
 export type Translate = (message: string, ...values: (string | number | boolean)[]) => string;
 
 export const fill: Translate = (message, ...values) =>
@@ -6,13 +6,13 @@ export const fill: Translate = (message, ...values) =>
 
 let translate: Translate = fill;
 
-/** Called once by the extension's entry; without it messages stay English. */
+/** Installs the translator, once at startup. Without it, messages stay in English. */
 export function useTranslator(translator: Translate): void {
   translate = translator;
 }
 
 /**
- * A text for people, in their language. The message must be a literal: the test of the translations reads it in the
- * source. Docker's own words (states, errors, progress lines) are not passed through here: they stay as Docker says them.
+ * Translates a text for the user. The message must be a literal, because a test finds it in the source. Docker's own
+ * states, errors and progress lines aren't translated.
  */
 export const t: Translate = (message, ...values) => translate(message, ...values);

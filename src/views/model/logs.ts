@@ -16,7 +16,7 @@ export function splitLine(line: string): { readonly time?: string; readonly task
   return { ...(time && { time: `${time}Z` }), ...(taskID && { taskID }), text: rest.slice(details.length) };
 }
 
-/** Explains a log that has no lines. */
+/** Explains why a log has no lines. */
 export function whyNoLog(model: ClusterModel, type: 'service' | 'task', id: string): string {
   const { objects } = model;
   const tasks = type === 'service' ? objects.tasksOfService(id) : [objects.tasks.get(id) ?? []].flat();

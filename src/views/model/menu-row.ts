@@ -2,10 +2,7 @@ import type { Row, RowObject } from './rows';
 
 const types = ['node', 'service', 'task', 'network', 'container'] as const;
 
-/**
- * The context of a webview's menu for a thing that trees have a row for: what `when` clauses look at, as in the trees, and
- * what commands are called with.
- */
+/** Returns a row's context for a webview's menu: the same `when` keys and command argument as in the trees. */
 export function menuContext({ context, object }: Row): string {
   return JSON.stringify({
     preventDefaultContextMenuItems: true,
@@ -16,7 +13,7 @@ export function menuContext({ context, object }: Row): string {
   });
 }
 
-/** The thing that a webview's menu was opened on, from what its command was called with; undefined for anything else. */
+/** Returns the object that a webview's menu was opened on, or undefined if the argument isn't from such a menu. */
 export function readMenuRow(argument: unknown): RowObject | undefined {
   if (typeof argument !== 'object' || argument === null || !('webview' in argument) || !('row' in argument))
     return undefined;

@@ -11,7 +11,7 @@ import { serviceRow, serviceTooltip } from './service-rows';
 import { isHistory } from './task-group';
 import { nodeName, sortTasks, taskRow, taskTooltip } from './task-rows';
 
-/** The tree of networks: driver, subnet, encryption; attached services with their VIPs, containers with addresses. */
+/** The tree of networks, with attached services and their VIPs, and containers and their addresses. */
 export class NetworkRows implements RowSource {
   readonly #model: ClusterModel;
 
@@ -26,7 +26,6 @@ export class NetworkRows implements RowSource {
     return local > 0 ? [...rows, this.#localGroup(local)] : rows;
   }
 
-  /** The row of one network. */
   row(id: string): Row | undefined {
     const network = this.#model.objects.networks.get(id);
     return network && this.#network(network);
@@ -47,7 +46,7 @@ export class NetworkRows implements RowSource {
   }
 
   tooltip(row: Row): string {
-    // A narrow view cuts the addresses and names of a member off.
+    // Repeat the addresses and names in the tooltip, since a narrow view truncates them.
     const member = escapeMarkdown(t('Addresses and names on this network: {0}', row.description));
     if (row.kind === 'task') return `${taskTooltip(this.#model, row.object?.id ?? '')}\n\n${member}`;
     if (row.kind === 'service') return `${serviceTooltip(this.#model, row.object?.id ?? '')}\n\n${member}`;
@@ -106,7 +105,7 @@ export class NetworkRows implements RowSource {
     };
   }
 
-  /** Services with an address on the network, by VIP or by their tasks. */
+  /** Returns the services that have an address on the network, as a VIP or through tasks. */
   #attached(network: NetworkResource): Service[] {
     return this.#model.objects.services
       .values()
@@ -186,7 +185,7 @@ export class NetworkRows implements RowSource {
       .sort((a, b) => byName(a.name, b.name));
   }
 
-  /** Containers of this node that are no tasks. */
+  /** Returns the rows of the connected node's standalone containers on a network. */
   #containers(parent: Row, network: NetworkResource): Row[] {
     return this.#endpoints(network).map(({ id, name, address, names }) => ({
       id: `${parent.id}/container:${id}`,
@@ -201,13 +200,13 @@ export class NetworkRows implements RowSource {
   }
 }
 
-/** A service's aliases on a network, and its own names. */
+/** Returns a service's DNS names on a network, including aliases. */
 function namesOf({ Spec }: Service, { Id }: NetworkResource): string[] {
   const aliases = (Spec.TaskTemplate.Networks ?? Spec.Networks)?.find(({ Target }) => Target === Id)?.Aliases ?? [];
   return [...aliases, Spec.Name, `tasks.${Spec.Name}`];
 }
 
-/** The routing mesh and an engine's built-in networks have no DNS. */
+/** Joins DNS names. Returns undefined for ingress and the built-in networks, which have no DNS. */
 function answersTo(network: NetworkResource | undefined, names: readonly string[]): string | undefined {
   if (!network || network.Ingress || ['bridge', 'host', 'none'].includes(network.Name)) return undefined;
   return [...new Set(names)].filter(Boolean).join(', ');

@@ -2,7 +2,6 @@ import type { NetworkResource, Service } from '../../api';
 import { splitWords } from '../../formats/words';
 import { t } from './l10n';
 
-/** An image to start with, and its purpose. */
 interface Suggestion {
   readonly image: string;
   readonly purpose: () => string;
@@ -19,7 +18,7 @@ const wellKnown: readonly Suggestion[] = [
   { image: 'alpine sleep infinity', purpose: () => t('container to look around in') },
 ];
 
-/** One way to create the service: its name, its image, and the arguments that follow the image. */
+/** A candidate for a new service: its name, its image, and the arguments after the image. */
 export interface NewService {
   readonly name: string;
   readonly image: string;
@@ -27,7 +26,7 @@ export interface NewService {
   readonly purpose?: string;
 }
 
-/** `postgres:16` and `library/postgres` make a service `postgres`; a taken name gets a number. */
+/** Derives a service name from an image: `library/postgres:16` becomes `postgres`. A taken name gets a number. */
 function nameFor(image: string, taken: ReadonlySet<string>): string {
   const base = (image.split('@')[0]!.split('/').at(-1) ?? '').replace(/:.*$/, '').replace(/[^a-zA-Z0-9_-]/g, '-');
   let name = base;
@@ -36,7 +35,7 @@ function nameFor(image: string, taken: ReadonlySet<string>): string {
 }
 
 /**
- * The services that a text can mean: `web` is a name and takes any image, `web nginx:1.27` has its image, and
+ * Returns the services that a text can mean: `web` is a name with any image, `web nginx:1.27` has its image, and
  * `my/image:2` is an image that names the service. Words after the image are its arguments.
  */
 export function newServices(text: string, services: readonly Service[]): NewService[] {
@@ -45,7 +44,7 @@ export function newServices(text: string, services: readonly Service[]): NewServ
   try {
     words = splitWords(text);
   } catch {
-    return []; // a quote is still open
+    return []; // The text has an unclosed quote.
   }
   const [first, second, ...args] = words;
   if (second !== undefined) return [{ name: first!, image: second, args }];
@@ -68,7 +67,7 @@ export function newServices(text: string, services: readonly Service[]): NewServ
 const shellImages =
   /^(?:docker\.io\/)?(?:library\/)?(?:alpine|busybox|ubuntu|debian|centos|fedora|(?:alma|amazon|arch|oracle|rocky)linux|bash|python|node|ruby|perl|golang|rust|nicolaka\/netshoot)(?:[:@]|$)/;
 
-/** For an image that exits at once, first the same service with `sleep infinity`. */
+/** For an image that exits at once, offers the same service with `sleep infinity` first. */
 export function withSleep(service: NewService): NewService[] {
   if (service.args.length > 0 || !shellImages.test(service.image)) return [service];
   return [
@@ -77,7 +76,7 @@ export function withSleep(service: NewService): NewService[] {
   ];
 }
 
-/** The network where most services are, so that they find the new one; the newest when none has any. */
+/** Returns the network with the most services, so that they can find a new service. The newest network wins a tie. */
 export function commonNetwork(
   networks: readonly NetworkResource[],
   services: readonly Service[],

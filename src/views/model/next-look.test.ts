@@ -8,7 +8,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** A look whose times are noted, in milliseconds from now on. */
+/** Creates a timer that records when it fires, in milliseconds from now. */
 function looking() {
   const began = Date.now();
   const times: number[] = [];

@@ -1,4 +1,4 @@
-/** The one look that is planned: an earlier one takes its place, a later one does not. Times in wall milliseconds. */
+/** The timer of the next refresh. The earliest request wins. Times are in wall milliseconds. */
 export class NextLook {
   readonly #look: () => void;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -13,7 +13,7 @@ export class NextLook {
     return this.#due !== Number.POSITIVE_INFINITY;
   }
 
-  /** Looks after a delay, unless that happens earlier anyway; `before` is done right before. */
+  /** Schedules a refresh unless an earlier one is due. `before` runs just before the refresh. */
   plan(delay: number, before: () => void = () => {}): void {
     if (Date.now() + delay >= this.#due) return;
     clearTimeout(this.#timer);
@@ -28,12 +28,12 @@ export class NextLook {
     );
   }
 
-  /** The same for what events tell: not before the rest is over. */
+  /** Schedules a refresh for an event, no earlier than the end of the throttle period. */
   planSoon(delay: number): void {
     this.plan(Math.max(delay, this.#restUntil - Date.now()));
   }
 
-  /** After much work the thread is left to others for a while. */
+  /** Delays event-driven refreshes for a while, to free the thread after heavy work. */
   rest(milliseconds: number): void {
     this.#restUntil = Date.now() + milliseconds;
   }

@@ -25,7 +25,6 @@ export class NodeRows implements RowSource {
       .map((node) => this.#node(node));
   }
 
-  /** The row of one node. */
   row(id: string): Row | undefined {
     const node = this.#model.objects.nodes.get(id);
     return node && this.#node(node);
@@ -83,7 +82,7 @@ export class NodeRows implements RowSource {
       kind: 'node',
       object: { type: 'node', id: node.ID, name: hostname(node) },
       label: hostname(node),
-      // What is unusual comes first, and the usual is left out: the end is cut off in a narrow side bar.
+      // Show only unusual states, and show them first, since a narrow side bar truncates the end.
       description: describe(
         node.Status.State !== 'ready' && capitalized(node.Status.State),
         Availability !== 'active' && capitalized(Availability),
@@ -97,7 +96,7 @@ export class NodeRows implements RowSource {
     };
   }
 
-  /** Containers on a node that are no tasks; only those of the node at the other end are known. */
+  /** Returns a node's standalone containers. They are known only for the connected node. */
   #containers(node: string): ContainerSummary[] {
     return node === this.#model.nodeName ? this.#model.objects.containers.values() : [];
   }
@@ -107,13 +106,12 @@ export function hostname(node: Node): string {
   return node.Description.Hostname || node.ID;
 }
 
-/** Tasks of a service together, services by name. */
 function sortByService(model: ClusterModel, tasks: Parameters<typeof sortTasks>[1]) {
   const name = (id: string | undefined) => model.objects.services.get(id ?? '')?.Spec.Name ?? id ?? '';
   return sortTasks(model, tasks).sort((a, b) => byName(name(a.ServiceID), name(b.ServiceID)));
 }
 
-/** The folded row of what is over, at the end of its parent. */
+/** Returns the collapsed row of ended tasks, which comes last under its parent. */
 export function historyRow(parent: Row, count: number): Row {
   return {
     id: `${parent.id}/history`,
@@ -127,7 +125,7 @@ export function historyRow(parent: Row, count: number): Row {
   };
 }
 
-/** An image without its digest and its registry. */
+/** Strips the digest and the registry from an image reference. */
 export function shortImage(image: string): string {
   return image.replace(/@.*$/, '').replace(/^(docker\.io\/library|localhost|[^/]*[.:][^/]*)\//, '');
 }

@@ -1,16 +1,16 @@
-/** IDs with their number, such as a set. */
+/** A sized collection of IDs, such as a set. */
 export interface Scope extends Iterable<string> {
   readonly size: number;
 }
 
-/** An object that came, changed or went. */
+/** An object that was added, changed or removed. */
 export interface Replaced<T> {
   readonly id: string;
   readonly before?: T;
   readonly after?: T;
 }
 
-/** Objects of one kind by ID, with the answer to: which of them did a new listing change? */
+/** Stores objects of one kind by ID, and reports which objects a new listing changed. */
 export class ObjectTable<T> {
   readonly #objects = new Map<string, T>();
   readonly #id: (object: T) => string;
@@ -34,14 +34,14 @@ export class ObjectTable<T> {
   }
 
   /**
-   * Takes over a listing of the objects that `scope` speaks of (all of them without it): what is in the scope but not in
-   * the listing is gone. Unchanged objects keep their identity. Returns old and new version of each changed object.
+   * Replaces the objects in `scope` (by default all) with a listing, and removes the unlisted ones. Unchanged objects
+   * keep their identity. Returns the old and new version of each changed object.
    */
   replace(listing: readonly T[], scope?: Scope): Replaced<T>[] {
     return [...this.replacing(listing, scope)].flat();
   }
 
-  /** As `replace`, for long listings: in steps of about so many objects, between which others may have their turn. */
+  /** Works like `replace`, but yields after about `atOnce` objects, so that other work can run. */
   *replacing(listing: readonly T[], scope?: Scope, atOnce = Number.POSITIVE_INFINITY): Generator<Replaced<T>[], void> {
     const known = scope?.size ?? this.#objects.size;
     let changes: Replaced<T>[] = [];

@@ -1,6 +1,6 @@
 import { t } from './l10n';
 
-/** Docker's refusals that forms meet, each with the mistake and its fix in plain words. */
+/** Docker's error messages that forms can cause, each with a plain explanation and fix. */
 const rules: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
   [
     /ingress mode can't be used with dnsrr/,
@@ -47,7 +47,7 @@ const rules: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
   ],
 ];
 
-/** A refusal as a form shows it. Programs get Docker's own text. */
+/** Rewords an engine error for a form. Programs get Docker's own text. */
 export function plainWords(refusal: string): string {
   const text = refusal.replace(/^(?:Error response from daemon: )?(?:rpc error: code = \w+ desc = )?/, '');
   for (const [pattern, words] of rules) {

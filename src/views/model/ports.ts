@@ -4,8 +4,8 @@ import type { Parsed } from './units';
 import { splitList } from './units';
 
 /**
- * Reads ports as `--publish` takes them, in both forms, several separated by commas or blanks. `@host` behind a short form
- * publishes on the node only.
+ * Parses ports in either syntax of `--publish`, separated by commas or spaces. `@host` after the short syntax selects
+ * host mode.
  */
 export function parsePortList(text: string): Parsed<PortConfig[]> {
   const ports: PortConfig[] = [];
@@ -31,7 +31,10 @@ export function parsePortList(text: string): Parsed<PortConfig[]> {
   return { value: ports };
 }
 
-/** Short forms, and long ones such as `published=80,target=80`, which have commas of their own: a key comes once in each. */
+/**
+ * Splits a port list into entries. The long syntax (`published=80,target=80`) has its own commas, so a repeated key
+ * starts a new entry.
+ */
 function entriesOf(text: string): string[] {
   const entries: string[] = [];
   let keys: string[] = [];
@@ -57,7 +60,7 @@ export function formatPorts(ports: readonly PortConfig[]): string {
     .join(', ');
 }
 
-/** As in the PORTS column of `docker service ls` (API-113), one port at a time. */
+/** Formats ports like the PORTS column of `docker service ls` (API-113), but without ranges. */
 export function portColumn(ports: readonly PortConfig[]): string {
   return ports
     .filter((port) => port.PublishMode !== 'host')

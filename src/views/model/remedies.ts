@@ -4,12 +4,12 @@ import { t } from './l10n';
 
 /** A button beside a finding. It runs one of the editor's commands. */
 export interface Remedy {
-  /** Without `swarmscope.` in front. */
+  /** The command's ID, without the prefix `swarmscope.`. */
   readonly command: string;
   readonly label: string;
 }
 
-/** The editor's commands that do what a finding's docker command does, and the log that shows the cause. */
+/** Returns the editor commands that match a finding's docker command, and the command that shows its log. */
 export function remediesOf(
   { command = '', task, mayRollBack }: Pick<Finding, 'command' | 'task' | 'mayRollBack'>,
   service?: Service,

@@ -1,8 +1,8 @@
 import type { Row, RowObject, RowSource } from './rows';
 
-/** What VS Code holds on to: one object a row as long as the row is there, with the row's present form. */
+/** A tree item as VS Code holds it. The object stays the same while its row exists, and `row` is updated. */
 export class TreeElement {
-  /** IDs of the children once they were asked for. */
+  /** The IDs of the children, once VS Code has requested them. */
   children: string[] | undefined;
 
   constructor(
@@ -10,26 +10,26 @@ export class TreeElement {
     readonly parent: TreeElement | undefined,
   ) {}
 
-  /** The container of a task, for faces that ask from it. */
+  /** Returns a task's container ID, for views that send queries from it. */
   get containerID(): string | undefined {
     return this.row.object?.containerID;
   }
 
-  /** The name of a service, for faces that ask for it. */
+  /** Returns a service's name, for views that look it up. */
   get serviceName(): string | undefined {
     return this.row.object?.type === 'service' ? this.row.object.name : undefined;
   }
 }
 
-/** The selected rows from the arguments of a tree's command; none if the command's own row isn't among them. */
+/** Returns the selected rows from a tree command's arguments, or none if the clicked row isn't selected. */
 export function selectedRows(argument: unknown, selection: unknown): Row[] {
   if (!Array.isArray(selection) || !selection.includes(argument)) return [];
   return selection.flatMap((element) => (element instanceof TreeElement ? element.row : []));
 }
 
 /**
- * The rows that were handed out, and which of them changed since. Only rows under what was unfolded are made, and a
- * refresh names the least: a row whose own form changed, or the parent of rows that came, went or moved.
+ * Tracks the rows that VS Code has requested, and finds those that changed. Only expanded rows get children. A refresh
+ * reports as little as possible: changed rows, and the parents of added, removed or moved rows.
  */
 export class RowTree {
   readonly #source: RowSource;
@@ -54,12 +54,11 @@ export class RowTree {
     return this.#source.tooltip(element.row);
   }
 
-  /** An element that was handed out, by the ID of its row. */
   get(id: string): TreeElement | undefined {
     return this.#elements.get(id);
   }
 
-  /** Compares what was handed out with the present; `'all'` when the roots themselves came, went or moved. */
+  /** Returns the elements that changed, or `'all'` if root rows were added, removed or moved. */
   refresh(): TreeElement[] | 'all' {
     if (!this.#roots) return [];
     const changed: TreeElement[] = [];
@@ -67,10 +66,10 @@ export class RowTree {
     return changed;
   }
 
-  /** Takes over new forms of rows; false when it is not the same rows in the same order. */
+  /** Updates elements from new rows. Returns false if the rows or their order differ. */
   #compare(ids: readonly string[], rows: readonly Row[], changed: TreeElement[]): boolean {
     if (ids.length !== rows.length || rows.some((row, i) => row.id !== ids[i])) return false;
-    // VS Code aligns siblings by whether any of them can be unfolded, and looks at that when it draws them all.
+    // VS Code aligns siblings by whether any is expandable, and checks that only when it redraws them all.
     if (rows.some((row) => (this.#elements.get(row.id)?.row.folding === 'none') !== (row.folding === 'none')))
       return false;
     for (const row of rows) {
@@ -81,7 +80,7 @@ export class RowTree {
       const below: TreeElement[] = [];
       const sameChildren = !element.children || this.#compare(element.children, this.#source.children(row), below);
       if (!same || !sameChildren) changed.push(element);
-      // Refreshing a row makes VS Code ask for its children again, so that what is below need not be named.
+      // Refreshing a row makes VS Code request its children again, so they needn't be reported.
       if (same && sameChildren) changed.push(...below);
     }
     return true;

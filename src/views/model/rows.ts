@@ -1,16 +1,16 @@
-/** What a tree shows, as plain data: rows are compared, so they hold texts and no objects. */
+/** The rows of the trees, as plain data. Rows are compared, so they hold texts instead of API objects. */
 
 export type DataType = 'secret' | 'config' | 'volume';
 export type ObjectType = 'node' | 'service' | 'task' | 'network' | 'container' | DataType;
 
-/** What a row stands for; commands take it from there. */
+/** The Docker object behind a row, which commands act on. */
 export interface RowObject {
   readonly type: ObjectType;
   readonly id: string;
   readonly name: string;
-  /** Container of a running task. */
+  /** The container of a running task. */
   readonly containerID?: string;
-  /** Host name of the node that the container is on. */
+  /** The host name of the container's node. */
   readonly node?: string;
 }
 
@@ -21,25 +21,25 @@ export interface RowIcon {
 }
 
 export interface Row {
-  /** The same as long as the thing lives: selection and what is unfolded hang on it. */
+  /** An ID that is stable for the object's life. Selection and expansion depend on it. */
   readonly id: string;
   readonly kind: ObjectType | 'history' | 'group' | 'fact';
   readonly object?: RowObject;
   readonly label: string;
   readonly description: string;
   readonly icon: RowIcon;
-  /** Words for the `viewItem` of menus, between blanks. */
+  /** Space-delimited words for the `viewItem` of menus. */
   readonly context: string;
   readonly folding: 'none' | 'folded' | 'unfolded';
 }
 
-/** One tree: its rows, made from the cluster's objects. */
+/** Builds the rows of one tree from the cluster's objects. */
 export interface RowSource {
   /** Reads objects that the model lists only on demand. */
   prepare?(): Promise<void>;
   roots(): Row[];
   children(row: Row): Row[];
-  /** Markdown, made when it is looked at. */
+  /** Returns a row's tooltip as Markdown. It is called on hover. */
   tooltip(row: Row): string;
 }
 
@@ -51,11 +51,11 @@ export const colors = {
   off: 'disabledForeground',
 } as const;
 
-/** Compares names as people do: `web.2` before `web.10`. */
+/** Compares names in natural order: `web.2` before `web.10`. */
 const collator = new Intl.Collator('en', { numeric: true });
 export const byName = (a: string, b: string): number => collator.compare(a, b);
 
-/** Joins the parts of a description that are there. */
+/** Joins the non-empty parts of a description. */
 export function describe(...parts: (string | undefined | false)[]): string {
   return parts.filter((part) => part).join(' · ');
 }

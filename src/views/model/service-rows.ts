@@ -14,7 +14,7 @@ import { byName, colors, describe } from './rows';
 import { isHistory } from './task-group';
 import { nodeName, sortTasks, taskRow, taskTooltip } from './task-rows';
 
-/** A flat list of services, each with its tasks. Tasks that have ended are folded away. */
+/** A flat list of services, each with its tasks. Ended tasks are collapsed. */
 export class ServiceRows implements RowSource {
   readonly #model: ClusterModel;
 
@@ -47,7 +47,7 @@ export class ServiceRows implements RowSource {
   }
 }
 
-/** The MODE column (API-113). */
+/** Returns the MODE column of `docker service ls` (API-113). */
 export function modeOf(service: Service): 'replicated' | 'global' | 'replicated job' | 'global job' {
   const mode = service.Spec.Mode;
   if (mode?.Global) return 'global';
@@ -57,16 +57,18 @@ export function modeOf(service: Service): 'replicated' | 'global' | 'replicated 
 
 export const byServiceName = (a: Service, b: Service): number => byName(a.Spec.Name, b.Spec.Name);
 
-/** Whether a service has an error or a warning, as the badge counts them. */
+/** Returns true if a service has an error or a warning. The badge counts these services. */
 export const isSick = ({ health }: ClusterModel, { ID }: Service): boolean => health.of(ID) !== undefined;
 
-/** All services by name, the sick ones first. */
+/** Returns all services sorted by name, sick services first. */
 export const sickFirst = (model: ClusterModel): Service[] =>
   model.objects.services
     .values()
     .sort((a, b) => Number(isSick(model, b)) - Number(isSick(model, a)) || byServiceName(a, b));
 
-/** The tasks that run on ready nodes. The engine's own count includes those of dead nodes, and leaves out failing nodes. */
+/**
+ * Counts a service's tasks on ready nodes. The engine's own count includes dead nodes' tasks, and omits failing nodes.
+ */
 export function countsOf(
   { health }: ClusterModel,
   { ID, ServiceStatus }: Service,
@@ -75,20 +77,23 @@ export function countsOf(
   return health.stateOf(ID) ?? { running: RunningTasks, completed: CompletedTasks, wanted: DesiredTasks };
 }
 
-/** `2/3`, or `0/1 (1 completed)`. */
+/** Formats a service's replicas as `2/3` or `0/1 (1 completed)`. */
 export function replicasOf(model: ClusterModel, service: Service): string {
   const { running, completed, wanted } = countsOf(model, service);
   return completed > 0 ? t('{0}/{1} ({2} completed)', running, wanted, completed) : `${running}/${wanted}`;
 }
 
-/** The ports of the routing mesh, then those of the nodes. */
+/** Formats a service's ports: ingress ports first, then host ports. */
 export function portsOf({ Endpoint, Spec }: Service): string {
   const ports = Endpoint.Ports ?? Spec.EndpointSpec?.Ports ?? [];
   const onHosts = ports.filter(({ PublishMode }) => PublishMode === 'host');
   return [portColumn(ports), formatPorts(onHosts)].filter(Boolean).join(', ');
 }
 
-/** A narrow view cuts the description off, so it starts with the count and the trouble. `note` follows the count. */
+/**
+ * Returns a service's row. A narrow view truncates the description, so the count and the problem (or `note`) come
+ * first.
+ */
 export function serviceRow(model: ClusterModel, service: Service, note?: string): Row {
   const mode = modeOf(service);
   const words = [
@@ -116,7 +121,7 @@ export function serviceRow(model: ClusterModel, service: Service, note?: string)
   };
 }
 
-/** The trouble or the update of a service, in a few words. An ordinary start has none: the count and the icon show it. */
+/** Summarizes a service's problem or update. A normal start has no text, since the count and icon show it. */
 export function reasonOf({ health }: ClusterModel, service: Service): string | undefined {
   const state = health.stateOf(service.ID);
   const isStarting = state?.kind === 'changing' && !isUpdating(service);
@@ -124,7 +129,7 @@ export function reasonOf({ health }: ClusterModel, service: Service): string | u
   return reason && inWords(reason, t);
 }
 
-/** The answer that other services get for its name. The routing mesh has no names. */
+/** Describes what a service's name resolves to. Skips the ingress network, which has no DNS. */
 function endpointText({ objects }: ClusterModel, { Spec, Endpoint }: Service): string | undefined {
   if (Spec.EndpointSpec?.Mode === 'dnsrr') return t('DNS round robin');
   const own = (Endpoint.VirtualIPs ?? []).filter(
@@ -143,7 +148,7 @@ export function serviceIcon(model: ClusterModel, service: Service): RowIcon {
     return { name: service.UpdateStatus?.State.endsWith('paused') ? 'debug-pause' : 'error', color: colors.bad };
   if (isUpdating(service)) return { name: 'sync', color: colors.busy };
   if (model.health.of(service.ID)) return { name: 'warning', color: colors.warn };
-  // A narrow view cuts the description off.
+  // The icon shows the endpoint mode, since a narrow view truncates the description.
   const name = service.Spec.EndpointSpec?.Mode === 'dnsrr' ? 'list-unordered' : 'layers';
   if (state?.kind === 'changing') return { name, color: colors.busy };
   return { name, color: state?.kind === 'well' && state.wanted > 0 ? colors.good : colors.off };
@@ -153,7 +158,6 @@ export function networkName(model: ClusterModel, id: string): string {
   return model.objects.networks.get(id)?.Name ?? id;
 }
 
-/** Everything about a service in a few lines. */
 export function serviceTooltip(model: ClusterModel, id: string): string {
   const service = model.objects.services.get(id);
   if (!service) return '';

@@ -4,7 +4,7 @@ import { describe } from './rows';
 import { portsOf } from './service-rows';
 import { isHistory } from './task-group';
 
-/** The image, ports and addresses of a service, by which people search for it. */
+/** Returns the searchable text of a service: its image, ports and addresses. */
 export function searchText({ objects }: ClusterModel, service: Service): string {
   const ofTasks = objects
     .tasksOfService(service.ID)
@@ -18,7 +18,7 @@ export function searchText({ objects }: ClusterModel, service: Service): string 
   );
 }
 
-/** Whether each word of a text is in a service's name or its `searchText`. */
+/** Returns true if every word of `text` is in a service's name or its `searchText`. */
 export function matchesText(model: ClusterModel, service: Service, text: string): boolean {
   const words = text.toLowerCase().match(/\S+/g);
   if (!words) return true;

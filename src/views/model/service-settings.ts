@@ -23,26 +23,28 @@ import { joinWords, parsePairs, splitList } from './units';
 
 export type SettingGroup = 'service' | 'data' | 'network' | 'health' | 'placement' | 'update' | 'restart';
 
-/** One setting of a service: how it reads as text, whether a text will do, and the spec with the text in it. */
+/** A setting of a service, with functions that read it as text, validate a text, and write it to the spec. */
 export interface Setting {
-  /** As in the form that commands take: `{ env: 'A=1' }`. */
+  /** The setting's key in a command's argument, such as `{ env: 'A=1' }`. */
   readonly key: string;
-  /** Named after the option of `docker service update`, so that people find it there and in their stack file. */
+  /**
+   * The title, named after the option of `docker service update`, so that users recognize it there and in stack files.
+   */
   readonly title: () => string;
   readonly group: SettingGroup;
-  /** What to type, with an example. */
+  /** The input prompt, with an example. */
   readonly prompt: () => string;
-  /** The only answers; without it, text is typed. */
+  /** The allowed values. Without them, the setting takes free text. */
   readonly choices?: readonly string[];
   readonly appliesTo?: (spec: ServiceSpec) => boolean;
   readonly read: (spec: ServiceSpec) => string;
   readonly check: (text: string, spec: ServiceSpec) => string | undefined;
   readonly write: (text: string, spec: ServiceSpec) => ServiceSpec;
-  /** Words of a refusal by the engine that this setting caused. */
+  /** Matches the engine's errors that this setting causes. */
   readonly blame?: RegExp;
 }
 
-/** A client of Docker sends images with a tag: `nginx` means `nginx:latest`. */
+/** Adds `:latest` to an image without a tag, as Docker's clients do. */
 function withTag(image: string): string {
   return image === '' || image.includes('@') || /:[^/]+$/.test(image) ? image : `${image}:latest`;
 }
@@ -57,7 +59,7 @@ export function inContainer(spec: ServiceSpec, change: Partial<ContainerSpec>): 
   return task(spec, { ContainerSpec: { ...container(spec), ...change } });
 }
 
-/** An update config that had no parallelism would mean "all at once" (ORCH-85), so the default is written with it. */
+/** Changes the update config. Writes the default parallelism too, since none means "all at once" (ORCH-85). */
 function update(spec: ServiceSpec, change: Partial<UpdateConfig>): ServiceSpec {
   return { ...spec, UpdateConfig: { Parallelism: 1, ...spec.UpdateConfig, ...change } };
 }
@@ -107,7 +109,7 @@ function memory(key: string, title: () => string, kind: 'Reservations' | 'Limits
 
 const isReplicated = (spec: ServiceSpec): boolean => !isGlobal(spec);
 
-/** Image, replicas, endpoint mode and ports: what the wizard of a new service always asks. */
+/** The settings that the wizard for a new service always asks for. */
 export const mainSettings = {
   image: {
     key: 'image',
@@ -167,7 +169,7 @@ export const mainSettings = {
 
 const durationOf = (duration: number | undefined): string => (duration ? formatDuration(duration) : '');
 
-/** A health check as a command for a shell; `none` if it is turned off. */
+/** Formats a health check as a shell command, or `none` if disabled. */
 export function healthCommand({ Test: [kind, ...words] = [] }: HealthConfig = {}): string {
   if (kind === 'NONE') return 'none';
   return (kind === 'CMD' ? words.map(quoted) : words).join(' ');
@@ -191,7 +193,7 @@ function healthTime(field: 'Interval' | 'Timeout' | 'StartPeriod', title: () => 
   };
 }
 
-/** Settings beyond those, in the order of the picker. */
+/** The settings besides `mainSettings`, in the order of the picker. */
 export const moreSettings: readonly Setting[] = [
   {
     key: 'env',
@@ -390,7 +392,7 @@ export const moreSettings: readonly Setting[] = [
 
 export const allSettings: readonly Setting[] = [...Object.values(mainSettings), ...moreSettings];
 
-/** A spec with texts by setting key written into it. Throws what a check says of a bad one. */
+/** Applies a form's values, by setting key, to a spec. Throws the message of the first failed check. */
 export function applyForm(spec: ServiceSpec, form: Readonly<Record<string, unknown>>): ServiceSpec {
   let made = spec;
   for (const setting of allSettings) {

@@ -16,8 +16,8 @@ export interface ServiceFilter {
 }
 
 /**
- * The rows of the Services view: stacks, then the services of no stack. A long tree starts with its sick services.
- * These rows keep their places: one that has recovered stays until `tidy` is called, or until a newly sick service replaces it.
+ * The rows of the Services view: stacks, then services without a stack. A long tree starts with its sick services. A
+ * recovered service stays there until `tidy` is called or a newly sick service replaces it.
  */
 export class ServiceTree implements RowSource {
   isFlat = false;
@@ -25,7 +25,7 @@ export class ServiceTree implements RowSource {
   /** While this is set, newly sick services don't move to the top. */
   isHeld = false;
   readonly #stacks: StackRows;
-  /** IDs of the services at the top. */
+  /** The IDs of the services at the top of the tree. */
   #first: string[] = [];
 
   constructor(
@@ -66,7 +66,7 @@ export class ServiceTree implements RowSource {
     this.isHeld = false;
   }
 
-  /** The IDs of the rows from the top level down to a service. */
+  /** Returns the IDs of the rows from the top level down to a service. */
   pathTo(id: string): string[] {
     const service = this.model.objects.services.get(id);
     if (!service || !this.#isInStack(service)) return [`service:${id}`];
@@ -74,7 +74,7 @@ export class ServiceTree implements RowSource {
     return this.roots().some((row) => row.id === atTop) ? [atTop] : [`stack:${stackNameOf(service)}`, `service:${id}`];
   }
 
-  /** A filter lists its matches, so that none is folded away. */
+  /** Returns true if services are grouped by stack. A filter shows a flat list, so that no match is hidden. */
   get #isGrouped(): boolean {
     return !this.isFlat && !this.filter;
   }
@@ -104,6 +104,6 @@ export class ServiceTree implements RowSource {
   }
 }
 
-/** A filter in a few words, for the view's title. */
+/** Summarizes a filter for the view's title. */
 export const filterText = (filter: ServiceFilter | undefined): string =>
   describe(filter?.onlySick && t('only sick'), filter?.text && `“${filter.text}”`);

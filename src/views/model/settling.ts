@@ -2,8 +2,8 @@ import type { Service } from '../../api';
 import type { ClusterState } from './cluster-state';
 
 /**
- * Whether a service may still change by itself: a task on its way, an update in progress, or fewer tasks than wanted.
- * Task changes have no events (API-71), so such a service is looked at again.
+ * Returns true if a service may still change by itself: it has an unsettled task, an update in progress, or a wrong
+ * task count. Task changes have no events (API-71), so such a service is polled.
  */
 export function isSettling(service: Service, objects: ClusterState): boolean {
   const update = service.UpdateStatus?.State;
@@ -13,7 +13,7 @@ export function isSettling(service: Service, objects: ClusterState): boolean {
   return hasMovingTasks(service.ID, objects);
 }
 
-/** All services that may still change by themselves, with those that were removed and have tasks left. */
+/** Returns the services that may still change by themselves, including removed services with tasks left. */
 export function settlingServices(objects: ClusterState): string[] {
   const settling = objects.services.values().filter((service) => isSettling(service, objects));
   const removed = [...objects.serviceIDsOfTasks()].filter((id) => !objects.services.get(id));
@@ -22,7 +22,7 @@ export function settlingServices(objects: ClusterState): string[] {
 
 function hasMovingTasks(service: string, objects: ClusterState): boolean {
   for (const node of objects.countOfService(service).movingOn()) {
-    // On a node that is down nothing moves until the node does.
+    // Tasks on a node that is down don't change until the node does.
     if (node === '' || objects.nodes.get(node)?.Status.State !== 'down') return true;
   }
   return false;

@@ -7,10 +7,13 @@ import type { ClusterModel } from './cluster-model';
 import { t } from './l10n';
 import { code, escapeMarkdown } from './markdown';
 
-/** The part of a log that a hover shows, and the milliseconds that it waits for it. */
+/** The limits for the log in a hover: lines, line width, and timeout in milliseconds. */
 const most = { lines: 5, width: 200, wait: 2_000 };
 
-/** The start of a sick service's hover, as Markdown: the cause, the next step with its buttons, and the last lines of the log. */
+/**
+ * Renders the start of a sick service's hover as Markdown: the cause, the next step with buttons, and the log's last
+ * lines.
+ */
 export async function sicknessText(
   model: ClusterModel,
   client: EngineClient,

@@ -1,6 +1,6 @@
 import type { NetworkCreateRequest, ServiceSpec } from '../../api';
 
-/** What the wizard of a network asks for; texts as typed. */
+/** The input of the wizard for a new network, as typed. */
 export interface NetworkForm {
   readonly name: string;
   readonly driver?: string;
@@ -11,7 +11,7 @@ export interface NetworkForm {
   readonly internal?: boolean;
 }
 
-/** The request that `docker network create` would send for it. */
+/** Returns the request that `docker network create` would send for the form. */
 export function networkRequest(form: NetworkForm): NetworkCreateRequest {
   const config = { ...(form.subnet && { Subnet: form.subnet }), ...(form.gateway && { Gateway: form.gateway }) };
   return {
@@ -30,7 +30,7 @@ export function networkRequest(form: NetworkForm): NetworkCreateRequest {
 
 export type Mode = 'replicated' | 'global';
 
-/** A service with nothing said yet: one replica, names resolved to a VIP. */
+/** Returns a default service spec: one replica, with a VIP. */
 export function emptyService(name = ''): ServiceSpec {
   return {
     Name: name,
@@ -50,13 +50,13 @@ export function isGlobal(spec: ServiceSpec): boolean {
   return spec.Mode?.Global !== undefined || spec.Mode?.GlobalJob !== undefined;
 }
 
-/** Number of replicas wanted; undefined where it cannot be scaled. */
+/** Returns the desired replicas, or undefined for a global service. */
 export function replicas(spec: ServiceSpec): number | undefined {
   if (spec.Mode?.ReplicatedJob) return spec.Mode.ReplicatedJob.TotalCompletions ?? 1;
   return isGlobal(spec) ? undefined : (spec.Mode?.Replicated?.Replicas ?? 1);
 }
 
-/** The spec with another number of replicas. Throws the command line's refusal for global services. */
+/** Returns the spec with another replica count. Throws Docker's error for a global service. */
 export function scaled(spec: ServiceSpec, count: number): ServiceSpec {
   if (isGlobal(spec)) {
     throw new Error(`${spec.Name}: scale can only be used with replicated or replicated-job mode`);
@@ -67,15 +67,15 @@ export function scaled(spec: ServiceSpec, count: number): ServiceSpec {
   return { ...spec, Mode: { Replicated: { Replicas: count } } };
 }
 
-/** The spec with a further network, as `docker service update --network-add` makes it. */
+/** Returns the spec with one more network, like `docker service update --network-add`. */
 export function withNetwork(spec: ServiceSpec, network: string): ServiceSpec {
-  // The networks of a spec have a deprecated second place, of which the engine takes only one.
+  // Move networks out of the deprecated `Spec.Networks`, since the engine accepts only one of the two lists.
   const { TaskTemplate, Networks, ...rest } = spec;
   const before = TaskTemplate.Networks ?? Networks ?? [];
   return { ...rest, TaskTemplate: { ...TaskTemplate, Networks: [...before, { Target: network }] } };
 }
 
-/** ORCH-82: a higher ForceUpdate makes every task out of date. */
+/** Increments `ForceUpdate`, which makes every task outdated (ORCH-82). */
 export function forced(spec: ServiceSpec): ServiceSpec {
   return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: (spec.TaskTemplate.ForceUpdate ?? 0) + 1 } };
 }

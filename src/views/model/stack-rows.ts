@@ -8,22 +8,20 @@ import { byName, colors, describe } from './rows';
 import { byServiceName, countsOf, isSick, reasonOf, ServiceRows, serviceIcon, serviceRow } from './service-rows';
 
 const PREFIX = 'stack:';
-/** Stacks start unfolded in a swarm with up to this many services. */
+/** Stacks start expanded in a swarm with up to this many services. */
 const mostUnfolded = 12;
 
-/** The stack that a service belongs to. */
 export const stackNameOf = ({ Spec }: Service): string | undefined => Spec.Labels?.[stackLabel] || undefined;
 
-/** The stack that a row of the tree stands for. */
 export function stackOf(row: Row): string | undefined {
   return row.id.startsWith(PREFIX) ? row.id.slice(PREFIX.length) : undefined;
 }
 
-/** The stacks of the cluster, each with its services and their tasks. */
+/** The tree of stacks, each with its services and their tasks. */
 export class StackRows implements RowSource {
   readonly #services: ServiceRows;
 
-  /** `fileOf` gives the name of the file that a stack came from, where it is known. */
+  /** `fileOf` returns the name of the file that a stack came from, if known. */
   constructor(
     private readonly model: ClusterModel,
     private readonly fileOf: (stack: string) => string | undefined,
@@ -91,7 +89,10 @@ export class StackRows implements RowSource {
   }
 }
 
-/** `5/6` tasks. A service's surplus doesn't make up for another's lack, and completed work isn't missing. */
+/**
+ * Formats a stack's task count, as `5/6`. One service's surplus doesn't offset another's lack, and completed tasks
+ * aren't missing.
+ */
 export function stackCount(model: ClusterModel, services: readonly Service[]): string {
   const sum = { running: 0, wanted: 0 };
   for (const service of services) {

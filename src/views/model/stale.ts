@@ -3,17 +3,16 @@ import type { ClusterState } from './cluster-state';
 
 type Some = Set<string> | 'all';
 
-/** What may have changed since it was listed: the engine's events name it, or somebody who knows. */
+/** The objects that may have changed since they were listed, according to events or callers. */
 export class Stale {
   nodes = false;
   networks = false;
-  /** IDs. */
   services: Some = new Set();
-  /** IDs of the services whose tasks may have changed. */
+  /** The IDs of the services whose tasks may have changed. */
   tasks: Some = new Set();
-  /** IDs of services whose tasks may have changed by themselves: they are only listed again if so. */
+  /** The IDs of polled services. They are listed again only if their tasks differ. */
   readonly watched = new Set<string>();
-  /** Nodes that events named: tasks there may have changed. */
+  /** The nodes that events named, whose tasks may have changed. */
   readonly #named = new Set<string>();
 
   static everything(): Stale {
@@ -38,14 +37,14 @@ export class Stale {
     if (this.tasks !== 'all') this.tasks.add(serviceID);
   }
 
-  /** Marks what the simulation tells of. */
+  /** Marks the changes that a simulation reported. Returns true if there are any. */
   change({ nodes, services }: LabChanges): boolean {
     this.nodes ||= nodes;
     for (const id of services) this.addService(id);
     return nodes || services.length > 0;
   }
 
-  /** Marks what an event speaks of (API-71, API-72); false if that is not shown anywhere. */
+  /** Marks the object of an event (API-71, API-72). Returns false if no view shows it. */
   take({ Type, Action, Actor }: EventMessage): boolean {
     if (Type === 'service') this.addService(Actor.ID);
     else if (Type === 'node') {
@@ -61,7 +60,7 @@ export class Stale {
     return true;
   }
 
-  /** Marks services with tasks on the nodes that were named, and those that have one on each node. */
+  /** Marks the services with tasks on changed nodes, and all global services. */
   spread(objects: ClusterState): void {
     if (this.#named.size === 0 || this.tasks === 'all') return;
     for (const node of this.#named)
@@ -71,7 +70,6 @@ export class Stale {
   }
 }
 
-/** Whether there is anything in it. */
 export function some(set: ReadonlySet<string> | 'all'): boolean {
   return set === 'all' || set.size > 0;
 }

@@ -3,8 +3,8 @@ import type { ClusterModel } from './cluster-model';
 import { t } from './l10n';
 
 /**
- * Text of the status bar: the cluster, and how its time goes. `real` names a real cluster, which is to be seen at a glance;
- * a guest looks at the cluster of another window, whose time is not its own.
+ * Returns the status bar's text: the cluster and its clock. `real` names a real swarm, which must stand out. A `guest`
+ * shows another window's cluster, and doesn't control its clock.
  */
 export function statusText(model: ClusterModel, real?: string, guest = false, copy?: string): string {
   if (real !== undefined) return `$(warning) ${t('REAL: {0}', real)}${realText(model)}`;
@@ -18,7 +18,6 @@ export function statusText(model: ClusterModel, real?: string, guest = false, co
   return `$(server-environment) ${mark}${nodesText(model)}${rest}`;
 }
 
-/** The reason why a node shows no swarm. */
 function standingText({ swarm }: ClusterModel): string {
   if (swarm === 'worker') return t('worker');
   return swarm === 'locked' ? t('locked') : t('no swarm');
@@ -46,20 +45,20 @@ function timeText(model: ClusterModel): string {
   return ` $(play) ${now.slice(0, 5)} · ${speedText(clock.speed)}`;
 }
 
-/** Wall milliseconds until the text of the status bar has another minute; undefined while time stands still. */
+/** Returns the wall milliseconds until the status bar shows the next minute, or undefined while time stands still. */
 export function untilNextMinute(model: Pick<ClusterModel, 'clock' | 'now'>): number | undefined {
   const { clock } = model;
   if (!clock || clock.present || clock.paused || clock.speed === 0) return undefined;
   const passed = parseTimestamp(model.now()) % minute;
-  // A minute may last no longer than a blink: once a second is enough.
+  // At high speed a minute passes in an instant, so update at most once a second.
   return Math.max(1_000, (minute - passed) / 1_000 / clock.speed);
 }
 
-/** What every picture of the cluster says beside its title: that it is no present of a simulation, if it is none. */
+/** Returns the marks beside a view's title, for a swarm that is real, copied, from a file, read-only or in the past. */
 export function markText(shown: {
   readonly real: string | undefined;
   readonly file: string | undefined;
-  /** The real swarm that this one is a copy of. */
+  /** The name of the real swarm that this swarm was copied from. */
   readonly copyOf?: string | undefined;
   readonly session: { readonly guest: boolean };
   readonly model: Pick<ClusterModel, 'clock'>;
@@ -72,15 +71,14 @@ export function markText(shown: {
     .join(' · ');
 }
 
-/** Hours to seconds of a time of the cluster. */
+/** Returns the `hh:mm:ss` of a timestamp. */
 export function clockTime(time: string): string {
   return time.slice(11, 19);
 }
 
-/** Speeds to choose from, in virtual seconds a second; 0 is as fast as it can. */
+/** The selectable speeds, in virtual seconds per second. 0 means as fast as possible. */
 export const speeds = [1, 2, 5, 10, 60, 600, 0] as const;
 
-/** A speed for people: `1×`, `60×`, or "as fast as it can". */
 export function speedText(speed: number): string {
   return speed === 0 ? t('as fast as possible') : `${speed}×`;
 }

@@ -1,19 +1,19 @@
 import type { Task } from '../../api';
 import { compareTaskStates, isTerminal } from '../../api';
 
-/** Whether a task belongs to the past: it is over, or it is to be. */
+/** Returns true if a task has ended, or its desired state is past running. */
 export function isHistory(task: Task): boolean {
   return isTerminal(task.Status.State) || compareTaskStates(task.DesiredState, 'running') > 0;
 }
 
-/** Tasks of one service or on one node, with counts that are kept with each task that comes or goes. */
+/** The counts of a service's or node's tasks, updated with each added or removed task. */
 export interface TaskCounts {
   readonly all: number;
-  /** Those that belong to the present. */
+  /** The number of tasks that aren't history. */
   readonly live: number;
-  /** Those of the present that say what holds them up. */
+  /** The number of live tasks that report an error. */
   readonly stuck: number;
-  /** Nodes on which tasks are not where they should be; an empty ID stands for those that no node holds up. */
+  /** Returns the IDs of nodes with unsettled tasks. An empty ID stands for tasks that depend on no node. */
   movingOn(): Iterable<string>;
 }
 
@@ -58,7 +58,10 @@ export class TaskGroup implements TaskCounts {
   }
 }
 
-/** A task that is over goes on only to its end; one that lives, to running, also when it is to wait ready for a while. */
+/**
+ * Returns the node of an unsettled task: a live task that isn't running as desired. Returns '' for an ended task that
+ * awaits removal.
+ */
 function whereItMoves({ Status, DesiredState, NodeID = '' }: Task): string | undefined {
   if (isTerminal(Status.State)) return DesiredState === 'remove' ? '' : undefined;
   return Status.State === 'running' && DesiredState === 'running' ? undefined : NodeID;

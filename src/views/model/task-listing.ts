@@ -4,20 +4,19 @@ import type { Change, ClusterState } from './cluster-state';
 import { noChange } from './cluster-state';
 import { askAhead, mostTasks, sliceServices } from './task-slices';
 
-/** While many tasks are listed, what changed is told this often; wall milliseconds. */
+/** The interval at which a long task listing reports changes, in wall milliseconds. */
 const telling = 150;
 
-/** Who is told while tasks are listed. */
 export interface TaskListener {
-  /** Hears of what changed; says whether there was anything. */
+  /** Receives a change. Returns false if it was empty. */
   tell(change: Change): boolean;
-  /** All but the tasks is there, and those will take a while. */
+  /** Called when everything except the tasks is listed, and those will take a while. */
   opened(): void;
-  /** The listing of many tasks took so long. */
+  /** Called with the duration of a long task listing. */
   worked(milliseconds: number): void;
 }
 
-/** Lists the tasks of services: at once, or slice after slice where they are many. */
+/** Lists the tasks of services, in slices if there are many. */
 export class TaskListing {
   readonly #client: EngineClient;
   readonly #objects: ClusterState;
@@ -29,7 +28,10 @@ export class TaskListing {
     this.#listener = listener;
   }
 
-  /** Lists the tasks of some services or of all, and tells of what changed, `before` with it. Says whether anything did. */
+  /**
+   * Lists the tasks of some or all services, and reports the changes together with `before`. Returns true if any
+   * occurred.
+   */
   async list(stale: Set<string> | 'all', before: Change, signal: AbortSignal): Promise<boolean> {
     const known = this.#objects.services.values().filter(({ ID }) => stale === 'all' || stale.has(ID));
     const slices = sliceServices(known, this.#objects);
@@ -43,7 +45,7 @@ export class TaskListing {
     change = noChange();
     const began = Date.now();
     let told = began;
-    // Services that are gone have no tasks, once those have stopped.
+    // List removed services too, so that their tasks disappear once they have stopped.
     const gone = [...this.#objects.serviceIDsOfTasks()].filter((id) => !this.#objects.services.get(id));
     const parts = [...slices, ...(gone.length > 0 ? [gone] : [])].map((slice) => new Set(slice));
     for await (const [services, tasks] of askAhead(parts, (part) => this.tasksOf(part))) {
@@ -60,7 +62,7 @@ export class TaskListing {
     return this.#listener.tell(change) || changed;
   }
 
-  /** Takes the tasks of some services or of all over; false when nobody wants to know any more. */
+  /** Stores the tasks of some or all services. Returns false if aborted. */
   async #take(
     services: Set<string> | 'all',
     tasks: readonly Task[],
@@ -69,7 +71,7 @@ export class TaskListing {
   ): Promise<boolean> {
     const scope = services === 'all' ? undefined : services;
     if (signal.aborted) return false;
-    // A single service may have more tasks than can be taken over at a time.
+    // Yield between steps, since a single service may have too many tasks for one step.
     for (const _ of this.#objects.replacingTasks(change, tasks, scope, mostTasks)) {
       if (tasks.length > mostTasks) await new Promise((done) => setTimeout(done));
       if (signal.aborted) return false;
@@ -77,7 +79,9 @@ export class TaskListing {
     return true;
   }
 
-  /** Tasks of services that are gone are asked by listing all: a filter by an unknown service is refused (API-22). */
+  /**
+   * Lists the tasks of services. The engine refuses a filter by a removed service (API-22), so it then lists all tasks.
+   */
   async tasksOf(services: Set<string> | 'all'): Promise<readonly Task[]> {
     if (services === 'all') return this.#client.tasks.list();
     try {

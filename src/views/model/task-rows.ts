@@ -28,7 +28,7 @@ const stateIcons: Readonly<Record<TaskState, RowIcon>> = {
   orphaned: { name: 'debug-disconnect', color: colors.off },
 };
 
-/** `web.1`; for a global service the node takes the place of the slot (API-112). */
+/** Returns a task's name, such as `web.1`. A global task has its node in place of the slot (API-112). */
 export function taskName(model: ClusterModel, task: Task): string {
   const service = model.objects.services.get(task.ServiceID ?? '')?.Spec.Name ?? task.ServiceID ?? '';
   return task.Slot ? `${service}.${task.Slot}` : `${service}.${task.NodeID ?? task.ID}`;
@@ -41,22 +41,23 @@ export function nodeName(model: ClusterModel, id: string | undefined): string {
 const placeOf = (model: ClusterModel, task: Task): string =>
   task.Slot ? String(task.Slot) : nodeName(model, task.NodeID);
 
-/** By slot or node, newest first within it (API-112). */
+/** Sorts tasks by slot or node, then newest first (API-112). */
 export function sortTasks(model: ClusterModel, tasks: readonly Task[]): Task[] {
-  // Numbers are compared as such: a service may have thousands of slots.
+  // Compare slots as numbers, since a service may have thousands.
   const place = (a: Task, b: Task): number =>
     a.Slot && b.Slot ? a.Slot - b.Slot : byName(placeOf(model, a), placeOf(model, b));
   return [...tasks].sort((a, b) => place(a, b) || (a.CreatedAt < b.CreatedAt ? 1 : a.CreatedAt > b.CreatedAt ? -1 : 0));
 }
 
 export interface TaskRowOptions {
-  /** Put before the task's ID, so that the same task may stand in several places of a tree. */
+  /** A prefix for the row's ID, so that a task can appear in several places of a tree. */
   readonly under: string;
-  /** What stands where: the node for trees by service, the image for trees by node, the address for networks. */
+  /**
+   * The row's extra text: the node in the service tree, the image in the node tree, the address in the network tree.
+   */
   readonly detail: string;
 }
 
-/** The row of one task. */
 export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions): Row {
   const { State, Err, Timestamp } = task.Status;
   const service = model.objects.services.get(task.ServiceID ?? '')?.Spec.Name ?? '';
@@ -74,9 +75,9 @@ export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions
       name: taskName(model, task),
       ...(containerID && { containerID, node: nodeName(model, task.NodeID) }),
     },
-    // A global task's full name ends in its node's ID; the node stands beside it instead.
+    // A global task's full name ends in its node's ID, so the description shows the node instead.
     label: task.Slot ? `${service}.${task.Slot}` : service || task.ID.slice(0, 12),
-    // Why it waits says more than that it does.
+    // The reason for waiting comes first, since it is more useful than the state.
     description: describe(
       pendingWhy,
       isRestarting ? t('waits to start again') : capitalized(State),
@@ -95,7 +96,7 @@ export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions
   };
 }
 
-/** While a service is updated: whether a task has its new version already. */
+/** Labels a task as the new or old version while its service is being updated. */
 function versionText(model: ClusterModel, task: Task): string | undefined {
   const service = model.objects.services.get(task.ServiceID ?? '');
   const update = service?.UpdateStatus?.State;
@@ -103,7 +104,7 @@ function versionText(model: ClusterModel, task: Task): string | undefined {
   return hasVersionOf(task, service) ? t('new version') : t('old version');
 }
 
-/** Whether a task is made as its service says now. Networks are left out: a service names them in its own way. */
+/** Returns true if a task matches its service's current spec. Ignores networks, which a service names differently. */
 export function hasVersionOf(task: Task, service: Service): boolean {
   const { TaskTemplate } = service.Spec;
   const fields = ['ContainerSpec', 'Resources', 'RestartPolicy', 'Placement', 'LogDriver'] as const;
@@ -112,7 +113,6 @@ export function hasVersionOf(task: Task, service: Service): boolean {
   return fields.every(same) && (task.Spec.ForceUpdate ?? 0) === (TaskTemplate.ForceUpdate ?? 0);
 }
 
-/** Everything about a task in a few lines. */
 export function taskTooltip(model: ClusterModel, id: string): string {
   const task = model.objects.tasks.get(id);
   if (!task) return '';

@@ -1,16 +1,13 @@
 import type { Service } from '../../api';
 import type { ClusterState } from './cluster-state';
 
-/** Tasks that are listed at a time: so many are taken over in a few milliseconds. */
+/** The number of tasks per listing, which can be stored in a few milliseconds. */
 export const mostTasks = 800;
 
-/** Slices that are asked for before the first of them was taken over: while one is, the engine answers the next ones. */
+/** The number of slices requested ahead, so that the engine answers while earlier slices are stored. */
 const mostAhead = 6;
 
-/**
- * Groups services so that each group has about so many tasks as can be listed at a time; a single group when all together
- * have no more.
- */
+/** Groups services into slices of about `most` tasks each. */
 export function sliceServices(services: readonly Service[], objects: ClusterState, most = mostTasks): string[][] {
   const slices: string[][] = [];
   let room = 0;
@@ -29,7 +26,7 @@ export function sliceServices(services: readonly Service[], objects: ClusterStat
   return slices;
 }
 
-/** Asks for each slice and gives the answers in their order. */
+/** Requests slices ahead, and yields their results in order. */
 export async function* askAhead<S, T>(
   slices: readonly S[],
   ask: (slice: S) => Promise<T>,
@@ -38,7 +35,7 @@ export async function* askAhead<S, T>(
   for (const [at, slice] of slices.entries()) {
     for (const next of slices.slice(at + answers.length, at + mostAhead)) {
       const answer = ask(next);
-      // Where one fails nobody may wait for the others any more.
+      // Avoid an unhandled rejection: after one failure, the other requests are never awaited.
       answer.catch(() => {});
       answers.push(answer);
     }

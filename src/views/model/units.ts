@@ -1,6 +1,5 @@
-/** The texts of forms: values written as the docker command reads them, and lists. */
+/** Parses and formats the lists and values of forms, in the docker command's syntax. */
 
-/** A value that was read, or what is wrong with the text. */
 export type Parsed<T> = { readonly value: T } | { readonly error: string };
 
 /** The inverse of `splitWords`. */
@@ -8,7 +7,7 @@ export function joinWords(words: readonly string[]): string {
   return words.map((word) => (/^[^\s"'\\#]+$/.test(word) ? word : `"${word.replace(/(["\\])/g, '\\$1')}"`)).join(' ');
 }
 
-/** Splits at commas; blanks around the parts and empty parts are dropped. */
+/** Splits at commas, trims the parts, and drops empty parts. */
 export function splitList(text: string): string[] {
   return text
     .split(',')
@@ -16,7 +15,7 @@ export function splitList(text: string): string[] {
     .filter((part) => part !== '');
 }
 
-/** `key=value` pairs (a key alone has an empty value). */
+/** Parses `key=value` pairs. A key without `=` gets an empty value. */
 export function parsePairs(parts: readonly string[]): Record<string, string> {
   return Object.fromEntries(
     parts.map((part) => {

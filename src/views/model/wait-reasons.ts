@@ -2,12 +2,12 @@ import type { Task } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import type { ClusterState } from './cluster-state';
 
-/** A task that is new for so long waits for something; wall milliseconds. */
+/** A task that stays `new` for this many wall milliseconds counts as stuck. */
 const patience = 1_000;
 
 /**
- * Why tasks wait that no manager has looked for a node for: for addresses, ports or networks. An engine says that in its log
- * alone, a simulation when it is asked. Tasks of a service wait for the same, so one of them is asked about.
+ * Finds out why unscheduled tasks wait for addresses, ports or networks. A real engine only logs that, but a simulation
+ * explains it on request. A service's tasks share the reason, so only one is queried.
  */
 export class WaitReasons {
   readonly #client: EngineClient;
@@ -16,7 +16,6 @@ export class WaitReasons {
   readonly #reasons = new Map<string, { readonly task: string; readonly text: string }>();
   readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
 
-  /** `found` is called when a reason was found. */
   constructor(client: EngineClient, objects: ClusterState, found: (service: string) => void) {
     this.#client = client;
     this.#objects = objects;
@@ -27,7 +26,7 @@ export class WaitReasons {
     return Status.State === 'new' ? this.#reasons.get(ServiceID)?.text : undefined;
   }
 
-  /** These services have changed. */
+  /** Checks changed services for stuck tasks. */
   look(services: Iterable<string>): void {
     for (const id of services) {
       const known = this.#reasons.get(id);

@@ -34,7 +34,7 @@ describe('a shared swarm', () => {
     ] as const) {
       expect(() => fromFile(bytes(text)), text).toThrow(why);
     }
-    // What stands beside the head is taken as text or not at all.
+    // The header's origin fields are accepted only as strings.
     const odd = JSON.stringify({ swarmscope: 1, config: defaultConfig, shared: { by: { a: 1 }, at: 'x'.repeat(500) } });
     expect(fromFile(bytes(odd)).origin).toEqual({ at: 'x'.repeat(100) });
   });

@@ -2,16 +2,14 @@ import { readJournal } from '../../engine/journal/read';
 import { leaveOutSecrets } from '../../engine/journal/sharing/without-secrets';
 import { finish } from '../../formats/steps';
 
-/** A file that holds a cluster with its history: the journal's text, whose head also tells where it comes from. */
+/** The file format for sharing a cluster with its history: the journal, with the origin in its header. */
 
-/** Longest file that is opened, in bytes. */
 export const longest = 64 * 2 ** 20;
 
-/** Where a shared cluster comes from. */
 export interface Origin {
-  /** Version of the extension that wrote it. */
+  /** The version of the extension that wrote the file. */
   readonly by: string;
-  /** When, by the writer's own clock. */
+  /** The time at which the file was written, by the writer's clock. */
   readonly at: string;
 }
 
@@ -21,7 +19,7 @@ export interface SharedCluster {
   readonly requests: number;
 }
 
-/** The file's text for a journal, without what is secret in it. */
+/** Returns the text of a shared file for a journal, without its secrets. */
 export const toFile = (journal: readonly string[], origin: Origin): string => finish(toFileInSteps(journal, origin));
 
 export function* toFileInSteps(journal: readonly string[], origin: Origin): Generator<void, string> {
@@ -30,7 +28,7 @@ export function* toFileInSteps(journal: readonly string[], origin: Origin): Gene
   return `${[whole, ...entries].join('\n')}\n`;
 }
 
-/** Reads a file that may come from anybody. Throws what is wrong with it. */
+/** Parses an untrusted shared file. Throws if it is invalid. */
 export function fromFile(bytes: Uint8Array): SharedCluster {
   if (bytes.length > longest) throw new Error(`the file is longer than ${longest / 2 ** 20} MB`);
   const lines = new TextDecoder().decode(bytes).split('\n');

@@ -9,29 +9,31 @@ import { setPace, stepTime } from './pace';
 import type { EventRow, FromPage, HistoryChoice, ToPage } from './protocol';
 import { pageStrings } from './strings';
 
-/** Most events in the list: those around the moment on show. */
+/** The most events that are listed around the displayed moment. */
 const mostRows = 200;
-/** Wall milliseconds between a change and the next look at the history. */
+/** The wall milliseconds between a change and the next read of the history. */
 const soon = 250;
 
 const milliseconds = (time: string): number => parseTimestamp(time) / 1_000;
 
-/** Where the timeline's page is: a panel of the editor, or a part of the site. */
+/** The container of the timeline's webview: an editor panel, or a part of the site. */
 export interface TimelinePlace {
   readonly visible: boolean;
-  /** The cluster belongs to somebody else. */
+  /** True if another window owns the cluster. */
   readonly guest: boolean;
   post(message: ToPage): void;
 }
 
-/** Tells the timeline's page of the history, and goes where it asks to go. What else it asks for is done by its place. */
+/**
+ * Sends the history to the timeline's webview, and handles its navigation. The environment handles its other messages.
+ */
 export class TimelineHost {
   readonly #shown: Shown;
   readonly #place: TimelinePlace;
   readonly #stop: readonly (() => void)[];
   #ready = false;
   #detail = false;
-  /** What the events are to be about. */
+  /** The object whose events are listed, if the list is filtered. */
   #only: { readonly id: string; readonly name: string } | undefined;
   #events: readonly LabEvent[] = [];
   #refresh: ReturnType<typeof setTimeout> | undefined;
@@ -48,31 +50,30 @@ export class TimelineHost {
     for (const stop of this.#stop) stop();
   }
 
-  /** The page is there, and knows nothing. */
+  /** Sends the full state to a newly loaded webview. */
   begin(): void {
     this.#ready = true;
     this.soon(0);
   }
 
-  /** The page is gone. */
+  /** Stops sending, because the webview has closed. */
   end(): void {
     this.#ready = false;
   }
 
-  /** Lists only what happened to an object; without one, what happened to all. */
+  /** Filters the events to one object, or removes the filter. */
   show(only?: { readonly id: string; readonly name: string }): void {
     this.#only = only;
-    // Of one object there is room for every step.
+    // A single object has few events, so show every step.
     if (only) this.#detail = true;
     this.soon(0);
   }
 
-  /** An event that is listed. */
   event(id: number): LabEvent | undefined {
     return this.#events.find((one) => one.id === id);
   }
 
-  /** Goes where the page asks to go, or lists what it wants to see. */
+  /** Handles the webview's navigation and filter messages. */
   async answer(message: FromPage): Promise<void> {
     const { travel } = this.#shown;
     switch (message.kind) {
@@ -116,7 +117,7 @@ export class TimelineHost {
     this.soon(0);
   }
 
-  /** Something is different: the page hears of it after a while. */
+  /** Schedules an update of the webview. */
   soon(delay = soon): void {
     if (!this.#ready || !this.#place.visible) return;
     clearTimeout(this.#refresh);

@@ -2,7 +2,7 @@ import { speeds } from '../model/status';
 import type { PageOptions } from '../page-html';
 import { pageHtml } from '../page-html';
 
-/** The page of the timeline. Texts come later, by message: nothing of the cluster is ever part of the markup. */
+/** Returns the timeline's HTML. Texts arrive by message, so no cluster data enters the markup. */
 export function timelineHtml(options: PageOptions): string {
   const icon = (path: string) => `<svg viewBox="0 0 16 16" aria-hidden="true"><path d="${path}"/></svg>`;
   const body = `<header>

@@ -3,7 +3,7 @@ import { writeMoment } from '../../engine/past/moment';
 import { parseTimestamp } from '../../sim';
 import type { Shown } from '../shown';
 
-/** Lets time go or stand, or changes its speed. In the past, its playing is meant. */
+/** Pauses or resumes time, or changes its speed. In the past, it controls playback instead. */
 export async function setPace(shown: Shown, change: { paused?: boolean; speed?: number }): Promise<LabClock> {
   const { travel, model } = shown;
   if (travel.moment !== undefined && model.clock) {
@@ -17,7 +17,7 @@ export async function setPace(shown: Shown, change: { paused?: boolean; speed?: 
   return clock;
 }
 
-/** Runs a stretch of virtual time and stops: to the next event, or for some milliseconds. */
+/** Advances virtual time to the next event, or by some milliseconds, and then pauses. */
 export async function stepTime(shown: Shown, milliseconds?: number): Promise<LabClock> {
   const { travel, model } = shown;
   if (travel.moment !== undefined && model.clock) {

@@ -1,20 +1,20 @@
 import type { Column } from './model/axis';
 
-/** Messages between the timeline's page and the extension. What comes from the page is read by a function that checks it. */
+/** Messages between the timeline's webview and its host. `readFromPage` validates the webview's messages. */
 
-/** An event as the page shows it. */
+/** An event as the timeline shows it. */
 export interface EventRow {
   readonly id: number;
   readonly moment: string;
-  /** Hours to seconds. */
+  /** The event's time, as `hh:mm:ss`. */
   readonly time: string;
-  /** Milliseconds since the epoch. */
+  /** The event's time, in milliseconds since the epoch. */
   readonly at: number;
   readonly who: string;
   readonly text: string;
   readonly why: string;
   readonly tone: 'asked' | 'bad' | 'plain';
-  /** It can be looked at. */
+  /** True if the event's object can be shown. */
   readonly object: boolean;
 }
 
@@ -27,29 +27,29 @@ export type ToPage =
   | {
       readonly kind: 'state';
       readonly strings: Readonly<Record<string, string>>;
-      /** Milliseconds since the epoch: the present, and the moment on show if that is another. */
+      /** The present, and the displayed moment if it is earlier, in milliseconds since the epoch. */
       readonly now: number;
       readonly past?: number;
-      /** Another window has the cluster: this one only looks at it. */
+      /** True if another window owns the cluster, and this window can only read it. */
       readonly guest: boolean;
-      /** Whether the cluster's time goes, or the past is played. */
+      /** True if the cluster's clock is running, or the past is being played back. */
       readonly running: boolean;
       readonly speed: number;
-      /** A moment was chosen that is not shown yet. */
+      /** True while a chosen moment is loading. */
       readonly going: boolean;
-      /** Nodes, services and tasks of the moment are shown, and all else of it is still to come. */
+      /** True if the moment's nodes, services and tasks are shown, and the rest is still loading. */
       readonly following: boolean;
-      /** Why nothing but these is shown. */
+      /** The reason why only nodes, services and tasks are shown. */
       readonly limit?: string;
-      /** Share of the history that has been read. */
+      /** The fraction of the history that has been read. */
       readonly read: number;
       readonly columns: readonly Column[];
       readonly events: readonly EventRow[];
       readonly total: number;
-      /** The moment on show, as events name theirs. */
+      /** The displayed moment, in the format of an event's `moment`. */
       readonly moment?: string;
       readonly detail: boolean;
-      /** What the events are about, if not everything. */
+      /** The name of the object that the events are filtered to. */
       readonly only?: string;
       readonly branches: readonly HistoryChoice[];
     }
@@ -59,16 +59,16 @@ const plain = ['ready', 'now', 'fork', 'play', 'pause', 'next', 'previous', 'all
 
 export type FromPage =
   | { readonly kind: (typeof plain)[number] }
-  /** Milliseconds since the epoch. */
+  /** Goes to a time, in milliseconds since the epoch. */
   | { readonly kind: 'go'; readonly time: number }
   | { readonly kind: 'moment'; readonly moment: string }
   | { readonly kind: 'speed'; readonly speed: number }
   | { readonly kind: 'detail'; readonly on: boolean }
-  /** Shows what an event was about. */
+  /** Shows the object of an event. */
   | { readonly kind: 'show'; readonly id: number }
   | { readonly kind: 'return'; readonly branch: string };
 
-/** Reads a message of the page; undefined for anything that is not one. */
+/** Validates a message from the webview. Returns undefined if it is invalid. */
 export function readFromPage(message: unknown): FromPage | undefined {
   if (typeof message !== 'object' || message === null) return undefined;
   const { kind, time, moment, speed, on, id, branch } = message as Record<string, unknown>;

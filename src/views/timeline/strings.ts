@@ -1,7 +1,6 @@
 import { t } from '../model/l10n';
 import { speeds, speedText } from '../model/status';
 
-/** The page's texts in the person's language. */
 export function pageStrings(): Record<string, string> {
   return {
     title: t('Timeline'),

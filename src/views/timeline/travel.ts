@@ -4,37 +4,35 @@ import { readMoment, writeMoment } from '../../engine/past/moment';
 import { parseTimestamp } from '../../sim';
 import type { Session } from '../session';
 
-/** Wall milliseconds between two pictures while the past is played. */
+/** The wall milliseconds between two frames during playback of the past. */
 const beat = 250;
-/** How fast "as fast as it can" is in the past, where one wants to see something. */
+/** The speed that "as fast as possible" means during playback, where changes should stay visible. */
 const fastest = 600;
 
-/** Wall milliseconds that are waited for all of a moment: after that it counts as shown with its lists, and the rest follows. */
+/** The wall milliseconds to wait for a whole moment. After that its lists count as shown, and the rest follows. */
 const patience = 1_000;
 
-/** What travelling needs of those who show the cluster. */
 interface Traveller {
-  /** Says which moment is asked about, and how: its `moment` and `glance` are set from here. */
+  /** The session, whose `moment` and `glance` time travel sets. */
   readonly session: Pick<Session, 'moment' | 'glance'>;
-  /** A client of the present. */
+  /** A client that always queries the present. */
   readonly client: EngineClient;
-  /** Lists everything again; at a glance only nodes, services and tasks. */
+  /** Lists everything again, or only nodes, services and tasks while `glance` is set. */
   refresh(): Promise<void>;
-  /** Shows another history. */
+  /** Reloads the views after a switch to another history. */
   restart(): Promise<void>;
 }
 
-/** Where in the history of the simulated cluster all faces look: the present, or an earlier moment that cannot be changed. */
+/** Controls which moment of the simulation all views show: the present, or a read-only earlier moment. */
 export class Travel {
   readonly #traveller: Traveller;
   readonly #listeners = new Set<() => void>();
-  /** Virtual seconds a second at which the past is played. */
   #speed = 1;
   #playing = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #wanted: string | undefined;
   #going: Promise<void> | undefined;
-  /** Takes back the wish for a moment that was chosen last, or for the rest of it. */
+  /** Aborts the loading of the moment that was chosen last. */
   #superseded: AbortController | undefined;
   #following = false;
   #changing: Promise<void> | undefined;
@@ -44,37 +42,36 @@ export class Travel {
     this.#traveller = traveller;
   }
 
-  /** The moment on show; undefined for the present. */
+  /** Returns the displayed moment, or undefined for the present. */
   get moment(): string | undefined {
     return this.#traveller.session.moment;
   }
 
-  /** Whether a moment was chosen that is not shown yet. */
+  /** Returns true while a chosen moment is loading. */
   get going(): boolean {
     return this.#going !== undefined;
   }
 
-  /** Whether nodes, services and tasks of the moment are shown, and all else of it is still to come. */
+  /** Returns true if the moment's nodes, services and tasks are shown, and the rest is still loading. */
   get following(): boolean {
     return this.#following;
   }
 
-  /** Ends when another history is in place that was asked for; undefined when none was. */
+  /** Returns a promise for the pending switch to another history, if there is one. */
   get changing(): Promise<void> | undefined {
     return this.#changing;
   }
 
-  /** Why nothing but nodes, services and tasks of the moment is shown. */
+  /** Returns the reason why only the moment's nodes, services and tasks are shown. */
   get limit(): string | undefined {
     return this.#limit;
   }
 
-  /** Whether the past is being played. */
   get playing(): boolean {
     return this.#playing;
   }
 
-  /** Virtual seconds a second at which the past is played; 0 stands for "as fast as it can". */
+  /** Returns the playback speed in virtual seconds per second. 0 means as fast as possible. */
   get speed(): number {
     return this.#speed;
   }
@@ -90,8 +87,8 @@ export class Travel {
   }
 
   /**
-   * Shows a moment, or the present. When another one is chosen before it is shown, only that one is. Of a large cluster
-   * nodes, services and tasks are shown, and the rest follows.
+   * Shows a moment, or the present. A later call supersedes a pending one. For a large cluster, nodes, services and
+   * tasks appear first.
    */
   async goTo(moment: string | undefined): Promise<void> {
     if (moment !== this.#wanted) this.#superseded?.abort();
@@ -104,7 +101,7 @@ export class Travel {
     await this.#going;
   }
 
-  /** Waits no longer for the rest of the moment: its lists stay. */
+  /** Stops loading the rest of the moment, and keeps its lists. */
   stay(why: string): void {
     if (!this.#following) return;
     this.#superseded?.abort();
@@ -142,7 +139,7 @@ export class Travel {
     }
   }
 
-  /** Shows what can be told of a moment at once. */
+  /** Shows those lists of a moment that are available at once. */
   async #glance(moment: string): Promise<void> {
     if (!readMoment(moment)) throw new Error(`${moment} isn't a valid RFC 3339 time`);
     this.#traveller.session.moment = moment;
@@ -151,7 +148,7 @@ export class Travel {
     this.#tell();
   }
 
-  /** Brings a cluster to the moment, which knows everything. Where that cannot be, the lists stay. */
+  /** Replays a cluster up to the moment, to get its full state. If that fails, the lists stay. */
   async #follow(moment: string, signal: AbortSignal): Promise<void> {
     const { client, session } = this.#traveller;
     this.#following = true;
@@ -168,13 +165,13 @@ export class Travel {
     this.#tell();
   }
 
-  /** Back to now: nothing of it was lost. */
+  /** Returns to the present, which is unchanged. */
   async present(): Promise<void> {
     this.pause();
     await this.goTo(undefined);
   }
 
-  /** Plays what happened from the moment on show; ends in the present. */
+  /** Plays the history back from the displayed moment up to the present. */
   play(): void {
     if (this.moment === undefined) return;
     this.#playing = true;
@@ -200,7 +197,7 @@ export class Travel {
     this.#tell();
   }
 
-  /** To the next event, or to the one before; steps on the way count as well. */
+  /** Goes to the next or previous event, including intermediate steps. */
   async step(direction: 1 | -1): Promise<void> {
     this.pause();
     const { client } = this.#traveller;
@@ -214,7 +211,7 @@ export class Travel {
     else if (direction > 0) await this.present();
   }
 
-  /** Goes on from the moment on show: a new history, with the old one kept. Gives the clock there. */
+  /** Starts a new history at the displayed moment, and keeps the old history. Returns the new clock. */
   async continueHere(): Promise<LabClock | undefined> {
     const { moment } = this;
     if (moment === undefined) return undefined;
@@ -222,13 +219,13 @@ export class Travel {
     return this.#change(() => this.#traveller.client.lab.fork(moment));
   }
 
-  /** Returns to a history that was left. */
+  /** Switches back to a history that was left. */
   async returnTo(branch: string): Promise<void> {
     this.pause();
     await this.#change(() => this.#traveller.client.lab.returnTo(branch));
   }
 
-  /** Puts another history in place, and shows it. */
+  /** Switches to another history, and shows it. */
   async #change<T>(act: () => Promise<T>): Promise<T> {
     const changed = act().then(async (result) => {
       await this.#show();
@@ -252,7 +249,7 @@ export class Travel {
     this.#tell();
   }
 
-  /** Another cluster is on show: there is no moment any more. */
+  /** Resets to the present, because another cluster is shown. */
   forget(): void {
     this.pause();
     this.#leave();
@@ -273,7 +270,7 @@ export class Travel {
   }
 }
 
-/** Waits for an end, but not for long. */
+/** Waits for a promise, but at most for `loadTimeout`. */
 async function soon(end: Promise<void>): Promise<void> {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const enough = new Promise<void>((resolve) => {
@@ -287,7 +284,7 @@ function timeOf(moment: string): number {
   return parseTimestamp(moment.split('/')[0]!);
 }
 
-/** A moment without a number of entries comes after all that there were at its time. */
+/** Compares two moments. A moment without an entry count comes after all entries at its time. */
 function compare(a: string, b: string): number {
   const entries = (moment: string) => Number(moment.split('/')[1] ?? Number.MAX_SAFE_INTEGER);
   return timeOf(a) - timeOf(b) || entries(a) - entries(b);

@@ -31,7 +31,7 @@ describe('containers that are no tasks', () => {
   const keys = new Keys();
   const containers = new Containers({ objects, nodeName: 'swarm-2' }, keys);
   let cast = new Cast();
-  /** Whether the page was told that more is to come, in each message with tasks. */
+  /** Delivers all messages, and returns the `more` flag of each message with tasks. */
   const deliver = (): boolean[] => {
     const more: boolean[] = [];
     for (let message = containers.next(false); message; message = containers.next(false)) {
@@ -45,7 +45,7 @@ describe('containers that are no tasks', () => {
   const names = () => [...cast.onNode(keys.find('node-swarm-2'))].map((task) => cast.taskName(task));
 
   it('stand on the node at the other end and on their networks, with addresses and ports', () => {
-    // Also where there is none the page hears that what it knows is all: what comes then is news.
+    // Even without containers, the webview learns that the initial load is complete.
     expect(deliver()).toEqual([true, false]);
     objects.containers.replace([container('plain')]);
     deliver();

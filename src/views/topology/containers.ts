@@ -7,13 +7,13 @@ import { addressNumber, alone, packTasks } from './model/look';
 import type { ToPage } from './protocol';
 
 /**
- * Containers that are no tasks: `docker run` on the node at the other end, the only one whose containers an engine lists.
- * Tells the page of those that changed. The page has to know of them before it knows of tasks, so that they are no news.
+ * Sends changed standalone containers to the topology's webview. An engine lists only the connected node's. They are
+ * sent before the tasks, so that they count as part of the initial load.
  */
 export class Containers {
   readonly #model: Pick<ClusterModel, 'objects' | 'nodeName'>;
   readonly #keys: Keys;
-  /** What the page knows, by ID. A container that did not change is the same object. */
+  /** The containers that were sent, by ID. An unchanged container keeps its identity. */
   readonly #told = new Map<string, ContainerSummary>();
   #waiting: ToPage[] = [];
   #begins = true;
@@ -23,14 +23,17 @@ export class Containers {
     this.#keys = keys;
   }
 
-  /** A new page knows nothing. */
+  /** Starts over for a newly loaded webview. */
   begin(): void {
     this.#told.clear();
     this.#waiting = [];
     this.#begins = true;
   }
 
-  /** The next message; undefined when the page knows everything. `more`: it still gets tasks that are there already. */
+  /**
+   * Returns the next message, or undefined if the webview is current. `more` is true while existing tasks are still
+   * being sent.
+   */
   next(more: boolean): ToPage | undefined {
     if (this.#waiting.length === 0) this.#waiting = this.#changes(more);
     return this.#waiting.shift();
@@ -99,7 +102,7 @@ export class Containers {
   }
 }
 
-/** Published ports; an engine lists each once for IPv4 and once for IPv6. */
+/** Returns the published ports. Removes duplicates, since an engine lists each for IPv4 and IPv6. */
 function portsOf(ports: readonly PortSummary[]): PortLook[] {
   const looks = new Map<string, PortLook>();
   for (const { PublicPort = 0, PrivatePort, Type } of ports) {

@@ -19,7 +19,7 @@ import { rowOf } from './things';
 
 type Line = readonly [name: string, text: string | undefined | false, key?: number];
 
-/** What is said of a thing beside the picture, and what can be done with it at once; the rest is in its menu. */
+/** Returns the facts and main actions for an object's details pane. Its menu has the other actions. */
 export function detailsOf(model: ClusterModel, keys: Keys, key: number): Details | undefined {
   const row = rowOf(model, keys, key);
   const { nodes, services, networks, tasks, containers } = model.objects;
@@ -131,7 +131,7 @@ function serviceLines(model: ClusterModel, keys: Keys, service: Service): Line[]
   ];
 }
 
-/** The two or three things that are done most, by what the row says of itself. */
+/** Returns the two or three most common actions for a row, by its context words. */
 function actionsOf({ context }: Row, simulated: boolean): Action[] {
   const offers: readonly (readonly [RegExp, string, string, boolean?])[] = [
     [/ service replicated /, 'scaleService', t('Scale')],

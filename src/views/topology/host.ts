@@ -13,32 +13,35 @@ import type { Action, Drop, Emptiness, FromPage, ToPage } from './protocol';
 import { pageStrings } from './strings';
 import { rowOf } from './things';
 
-/** Things in one message: so many are packed in two or three milliseconds. */
+/** The number of objects per message, which takes two or three milliseconds to pack. */
 const slice = 800;
-/** Messages that are on their way at a time: the first picture of most clusters comes in as many. */
+/** The number of unacknowledged messages, which is enough for the first diagram of most clusters. */
 const ahead = 5;
-/** What changes together is sent together, in milliseconds. */
+/** Changes within this many milliseconds are sent together. */
 const gathering = 60;
 
-/** The command for a node that was dropped on its new state. */
+/** The command to run when a node is dropped on a new availability. */
 export const dropCommands: Readonly<Record<Drop, string>> = {
   active: 'activateNode',
   pause: 'pauseNode',
   drain: 'drainNode',
 };
 
-/** Where the topology's page is: a tab of the editor, or a part of the site. */
+/** The container of the topology's webview: an editor tab, or a part of the site. */
 export interface TopologyPlace {
   readonly visible: boolean;
   post(message: ToPage): void;
-  /** The buttons of a thing's details, as they are offered here. */
+  /** Adapts the actions of the details pane to this environment. */
   offer(actions: readonly Action[]): readonly Action[];
-  /** The colours of services, from the last time and for the next. */
+  /** The services' colours, as saved in the last session. */
   readonly liveries: unknown;
   keepLiveries(liveries: unknown): void;
 }
 
-/** Tells the topology's page of the cluster, and answers its questions. What changes the cluster is done by the page's place. */
+/**
+ * Sends the cluster to the topology's webview, and answers its queries. The environment handles actions that change the
+ * cluster.
+ */
 export class TopologyHost {
   readonly #shown: Shown;
   readonly #place: TopologyPlace;
@@ -48,15 +51,15 @@ export class TopologyHost {
   readonly #containers: Containers;
   readonly #stop: () => void;
   #ready = false;
-  /** How many messages with things the page has not taken yet. */
+  /** The number of messages that the webview hasn't acknowledged yet. */
   #waiting = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #selected = 0;
-  /** ID of what is to be chosen. */
+  /** The ID of the object to select once the webview has it. */
   #wanted: string | undefined;
-  /** The moment of the past that the page shows. */
+  /** The past moment that the webview shows. */
   #moment: string | undefined;
-  /** What the page was told at its beginning: another cluster is another beginning. */
+  /** Identifies the cluster of the last `begin` message, to detect a switch. */
   #began = '';
 
   constructor(shown: Shown, place: TopologyPlace) {
@@ -67,7 +70,7 @@ export class TopologyHost {
     this.#feed = new Feed(model, this.#keys, this.#liveries);
     this.#containers = new Containers(model, this.#keys);
     this.#stop = model.onDidChange((change) => {
-      // What was known is of another cluster, or of another time.
+      // The webview's data belongs to another cluster or time, so force a reset.
       if (model.state === 'starting') this.#began = '';
       this.#feed.changed(change);
       this.soon();
@@ -79,24 +82,24 @@ export class TopologyHost {
     this.#stop();
   }
 
-  /** The row of a thing in the picture. */
+  /** Returns the tree row of an object in the diagram. */
   row(key: number): Row | undefined {
     return rowOf(this.#shown.model, this.#keys, key);
   }
 
-  /** The button of a thing’s details that was pressed, if it is offered and can be pressed. */
+  /** Returns the action for a pressed button of the details pane, if it is offered and enabled. */
   offered(key: number, action: string): Action | undefined {
     const actions = detailsOf(this.#shown.model, this.#keys, key)?.actions ?? [];
     return this.#place.offer(actions).find(({ id, disabled }) => id === action && !disabled);
   }
 
-  /** Chooses the thing with this ID in the picture, as soon as the page knows it. */
+  /** Selects the object with this ID, as soon as the webview has it. */
   select(id: string): void {
     this.#wanted = id;
     this.soon();
   }
 
-  /** Something is different: the page hears of it together with what else changes now. */
+  /** Schedules sending the pending changes as one batch. */
   soon(): void {
     if (!this.#ready || !this.#place.visible) return;
     this.#timer ??= setTimeout(() => {
@@ -105,14 +108,14 @@ export class TopologyHost {
     }, gathering);
   }
 
-  /** The page is there, and knows nothing. */
+  /** Sends the full state to a newly loaded webview. */
   begin(): void {
     this.#ready = true;
     this.#began = '';
     this.#send();
   }
 
-  /** Answers what the page asks about the cluster. */
+  /** Handles the webview's queries about the cluster. */
   async answer(message: FromPage): Promise<void> {
     switch (message.kind) {
       case 'taken':
@@ -134,7 +137,7 @@ export class TopologyHost {
     }
   }
 
-  /** Sends a few slices; the next follow when the page has taken one, so that neither side falls behind. */
+  /** Sends a few slices. Each acknowledgement allows one more, so that neither side falls behind. */
   #send(): void {
     if (!this.#ready || !this.#place.visible) return;
     this.#tellBeginning();
@@ -154,7 +157,7 @@ export class TopologyHost {
     else this.#showDetails();
   }
 
-  /** While the past is played, one moment follows the other as it did. */
+  /** Notifies the webview of a new moment, and of whether playback led to it. */
   #noticeMoment(): void {
     const { moment, playing } = this.#shown.travel;
     if (moment === this.#moment) return;
@@ -162,7 +165,7 @@ export class TopologyHost {
     this.#place.post({ kind: 'moment', played: playing });
   }
 
-  /** Tells the page to begin anew when it shows another cluster, or none. */
+  /** Resets the webview when it should show another cluster, or none. */
   #tellBeginning(): void {
     const { real = '', model } = this.#shown;
     const empty = emptiness(this.#shown);
@@ -189,14 +192,14 @@ export class TopologyHost {
     this.#place.post({ kind: 'details', ...(details && { details: { ...details, actions } }) });
   }
 
-  /** Something with `//` in it is a URL, anything else a name. */
+  /** Traces an HTTP request if `question` contains `//` or comes from outside, and otherwise a DNS query. */
   async #trace(from: number, question: string): Promise<void> {
     const { client, model } = this.#shown;
     const places = new Places(model.objects, this.#keys);
     const thing = this.#keys.thing(from);
     const asker = thing?.type === 'task' || thing?.type === 'container' ? thing.id : undefined;
     const tell = (message: string): void => this.#place.post({ kind: 'told', message });
-    // 0 stands for outside; another number may name a task that this moment doesn't know.
+    // The key 0 means outside the swarm. Another key may name a task that doesn't exist at this moment.
     if (from !== 0 && asker === undefined) {
       tell(t('The sender has no container at this moment.'));
       return;
@@ -218,7 +221,7 @@ export class TopologyHost {
   }
 }
 
-/** Why there is no picture, and what can be done about it. */
+/** Explains a missing diagram, with an action that helps. */
 export function emptiness({ model, real }: Shown): Emptiness | undefined {
   if (model.state === 'failed') {
     const action = real === undefined ? undefined : { id: 'reconnect', title: t('Reconnect') };

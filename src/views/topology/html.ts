@@ -1,7 +1,7 @@
 import type { PageOptions } from '../page-html';
 import { pageHtml } from '../page-html';
 
-/** A button with a small drawing in it; its name is for everybody who cannot see that, and in its tooltip. */
+/** Returns an icon button. Its label serves screen readers and the tooltip. */
 const icon = (id: string, text: string, path: string, more = ''): string =>
   `<button type="button" id="${id}" class="icon" data-label="${text}"${more}><svg viewBox="0 0 16 16" aria-hidden="true"><path d="${path}"/></svg></button>`;
 
@@ -13,7 +13,7 @@ const drawings = {
   close: 'M4 3.2l4 4 4-4 .8.8-4 4 4 4-.8.8-4-4-4 4-.8-.8 4-4-4-4z',
 };
 
-/** The page of the topology. Texts come later, by message: nothing of the cluster is ever part of the markup. */
+/** Returns the topology's HTML. Texts arrive by message, so no cluster data enters the markup. */
 export function topologyHtml(options: PageOptions): string {
   const body = `<header>
 <h1 class="unseen" data-text="title">Topology</h1>

@@ -1,33 +1,31 @@
 import type { Cause } from '../dns/protocol';
 import type { NetworkLook, NodeLook, ServiceLook } from './model/look';
 
-/** Messages between the topology's page and the extension. What comes from the page is treated as hostile. */
+/** Messages between the topology's webview and its host. The webview's messages are untrusted. */
 
-/** How the picture is laid out. */
 const views = ['nodes', 'networks', 'table'] as const;
 export type View = (typeof views)[number];
 
-/** What is to be done with a thing that was dragged. */
+/** The availabilities that a dragged node can be dropped on. */
 const drops = ['active', 'pause', 'drain'] as const;
 export type Drop = (typeof drops)[number];
 
-/** A line of the details: a name and its text. */
+/** A line of the details pane: a name and its text. */
 export interface Fact {
   readonly name: string;
   readonly text: string;
-  /** Another thing of the picture that the text speaks of. */
+  /** The key of the object that the text links to. */
   readonly key?: number;
 }
 
-/** A button of the details; the command is found again by its ID among those that were offered. */
+/** A button of the details pane. The host looks its ID up among the offered actions. */
 export interface Action {
   readonly id: string;
   readonly title: string;
-  /** It changes the swarm, which can only be looked at. */
+  /** True if the action would change a read-only swarm. */
   readonly disabled?: boolean;
 }
 
-/** What is shown beside the picture of the thing that is selected. */
 export interface Details {
   readonly key: number;
   readonly kind: string;
@@ -36,17 +34,17 @@ export interface Details {
   readonly actions: readonly Action[];
 }
 
-/** A place that a question or request came by, with the things of the picture that it stands for. */
+/** A step of a traced query or request, with the keys of its objects in the diagram. */
 export interface Stop {
   readonly title: string;
   readonly detail: string;
   readonly outcome: 'step' | 'hit' | 'miss';
   readonly keys: readonly number[];
-  /** Network on whose rail services are meant; -1 for their published ports, 0 for any place. */
+  /** The network whose rail shows the stop's services: -1 for their published ports, and 0 for any. */
   readonly on: number;
 }
 
-/** A DNS question or an HTTP request, as it went through the cluster. */
+/** The path of a DNS query or HTTP request through the cluster. */
 export interface Path {
   readonly title: string;
   readonly outcome: string;
@@ -55,20 +53,20 @@ export interface Path {
   readonly stops: readonly Stop[];
 }
 
-/** What the page has instead of a picture, when there is none. */
+/** The message and action that the webview shows instead of a diagram. */
 export interface Emptiness {
   readonly text: string;
   readonly action?: Action;
 }
 
 export type ToPage =
-  /** A cluster from its beginning: what the page knew before is over. */
+  /** Resets the webview for a new cluster. */
   | {
       readonly kind: 'begin';
       readonly strings: Readonly<Record<string, string>>;
-      /** Name of a real cluster; empty for the simulation. */
+      /** The name of a real swarm; empty for a simulation. */
       readonly real: string;
-      /** Whether questions can be traced. */
+      /** True if queries and requests can be traced. */
       readonly traces: boolean;
       readonly empty?: Emptiness;
     }
@@ -79,22 +77,22 @@ export type ToPage =
       readonly networks: readonly NetworkLook[];
       readonly gone: readonly number[];
     }
-  /** `tasks` as of `packTasks`. */
+  /** `tasks` is packed by `packTasks`. */
   | { readonly kind: 'tasks'; readonly tasks: Int32Array; readonly gone: Int32Array; readonly more: boolean }
-  /** Another moment is on show. Unless it is `played`, what differs there did not happen. */
+  /** Another moment is shown. Unless `played` is true, its differences aren't announced as events. */
   | { readonly kind: 'moment'; readonly played: boolean }
   | { readonly kind: 'details'; readonly details?: Details }
-  /** `context` is what menus look at; the menu opens where it was asked for. */
+  /** Opens the requested context menu. `context` holds the keys for its `when` clauses. */
   | { readonly kind: 'menu'; readonly key: number; readonly context: string }
   | { readonly kind: 'path'; readonly path?: Path }
   | { readonly kind: 'select'; readonly key: number }
   | { readonly kind: 'told'; readonly message: string }
-  /** A command of the palette that the page has to do. */
+  /** A palette command for the webview to run. */
   | { readonly kind: 'do'; readonly what: 'find' | 'svg' | 'png' };
 
 export type FromPage =
   | { readonly kind: 'ready' }
-  /** The last message with tasks was taken; the next may come. */
+  /** Acknowledges a message with objects or tasks, so that the host sends the next. */
   | { readonly kind: 'taken' }
   | { readonly kind: 'select'; readonly key: number }
   | { readonly kind: 'menu'; readonly key: number }
@@ -105,7 +103,7 @@ export type FromPage =
   | { readonly kind: 'trace'; readonly from: number; readonly question: string }
   | { readonly kind: 'save'; readonly format: 'svg' | 'png'; readonly data: string };
 
-/** A picture of 60 million characters is more than any editor opens. */
+/** The size limit for an exported image, in characters. No editor opens a larger file. */
 const longestPicture = 60_000_000;
 
 function isKey(value: unknown): value is number {
@@ -116,7 +114,7 @@ function isText(value: unknown, longest: number): value is string {
   return typeof value === 'string' && value.length <= longest;
 }
 
-/** Reads a message of the page; undefined for anything that is not one. */
+/** Validates a message from the webview. Returns undefined if it is invalid. */
 export function readFromPage(message: unknown): FromPage | undefined {
   if (typeof message !== 'object' || message === null) return undefined;
   const { kind, key, action, on, service, network, from, question, format, data } = message as Record<string, unknown>;

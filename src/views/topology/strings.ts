@@ -1,6 +1,6 @@
 import { t } from '../model/l10n';
 
-/** The page's texts in the person's language; `{0}` and so on are filled there. */
+/** Returns the topology's translated texts. The webview fills in placeholders such as `{0}`. */
 export function pageStrings(): Record<string, string> {
   return {
     title: t('Topology'),

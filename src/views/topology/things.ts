@@ -7,7 +7,7 @@ import { serviceRow } from '../model/service-rows';
 import { taskRow } from '../model/task-rows';
 import type { Keys } from './model/keys';
 
-/** The row that a thing of the picture has in the trees: its menus and commands are the same. */
+/** Returns the tree row of an object in the diagram, so that both share menus and commands. */
 export function rowOf(model: ClusterModel, keys: Keys, key: number): Row | undefined {
   const thing = keys.thing(key);
   switch (thing?.type) {

@@ -1,4 +1,4 @@
-/** Small helpers of the page. Texts go in as text, never as markup. */
+/** DOM helpers for webviews. They insert text only as text, never as markup. */
 
 export function element<T extends Element = HTMLElement>(id: string): T {
   const found = document.getElementById(id);
@@ -19,7 +19,7 @@ export function make<K extends keyof HTMLElementTagNameMap>(
 
 let strings: Readonly<Record<string, string>> = {};
 
-/** A text of the page by its name, with its places filled. */
+/** Returns a translated text by name, with its placeholders filled in. */
 export function say(name: string, ...values: (string | number)[]): string {
   const text = strings[name] ?? name;
   return text.replace(/\{(\d)\}/g, (whole, index: string) => {
@@ -28,7 +28,7 @@ export function say(name: string, ...values: (string | number)[]): string {
   });
 }
 
-/** Takes over the person's language, and writes it into everything that waits for a text. */
+/** Stores the translated texts, and fills in all elements with `data-text`, `data-label` or `data-hint`. */
 export function speak(texts: Readonly<Record<string, string>>): void {
   strings = texts;
   for (const one of document.querySelectorAll<HTMLElement>('[data-text]'))
@@ -42,7 +42,7 @@ export function speak(texts: Readonly<Record<string, string>>): void {
     one.placeholder = say(one.dataset.hint ?? '');
 }
 
-/** Says that a real cluster is on show; `name` is empty for the simulation. */
+/** Shows the badge of a real swarm, or hides it if `name` is empty. */
 export function showReal(name: string): void {
   const place = element('real');
   place.hidden = name === '';

@@ -4,12 +4,12 @@ import { byName } from '../../model/rows';
 import type { Asker } from '../protocol';
 import type { Directory } from './directory';
 
-/** Who asked last, so that the one that replaces it can be found. */
+/** The container that sent the last DNS query, with enough data to find its replacement. */
 export interface LastAsker {
   readonly id: string;
   readonly name?: string;
   readonly service: string;
-  /** `web.1` of `web.1.<task>`, or `util.<node>` of a global service. */
+  /** `web.1` for the container `web.1.<task>`, or `util.<node>` for a global service. */
   readonly slot?: string;
   readonly node: string;
   readonly networks?: readonly string[];
@@ -23,8 +23,8 @@ export function describeAsker(id: string, askers: readonly Asker[]): LastAsker {
 }
 
 /**
- * The container that asks in place of one: itself, then the one in its slot, then others of its service, on its node first; then
- * one that shares a network with it.
+ * Picks the next container to query from. Prefers the same container, then its slot, its service on its node, its
+ * service, and a shared network.
  */
 export function successorOf(last: LastAsker | undefined, askers: readonly Asker[]): Asker | undefined {
   if (!last) return askers[0];
@@ -40,7 +40,7 @@ export function successorOf(last: LastAsker | undefined, askers: readonly Asker[
   );
 }
 
-/** The container of this name, or else another task of its service. */
+/** Returns the container with this name, or else another task of its service. */
 export function replacementOf(container: string, askers: readonly Asker[]): Asker | undefined {
   const last = { id: '', service: without(container, 2), slot: without(container, 1), node: '' };
   const own = askers.filter(({ name }) => last.service !== '' && without(name, 2) === last.service);
@@ -48,8 +48,8 @@ export function replacementOf(container: string, askers: readonly Asker[]): Aske
 }
 
 /**
- * A container that shares a network with a service: the `chosen` one, then a client in its stack, then any client, then one of its own
- * tasks. An own task also asks for a service that has no network.
+ * Picks a container that shares a network with a service. Prefers `chosen`, then its stack, any other client, and its
+ * own tasks. For a service without a network, picks one of its own tasks.
  */
 export function askerNear(service: Service, directory: Directory, chosen?: string): Asker | undefined {
   const networks = directory.memberships(service).map(({ network }) => network.Name);

@@ -1,4 +1,4 @@
-/** The reasons why a name has no address, each with its fix. */
+/** The reasons why a name doesn't resolve, each with its fix. */
 import type { Service, Trouble } from '../../../api';
 import { closest } from '../../../formats/spelling';
 import { shortName as nameInStack, stackLabel } from '../../../stack/convert/namespace';
@@ -14,7 +14,7 @@ const stackOf = (service: Service | undefined): string => service?.Spec.Labels?.
 
 export const askFor = (name: string): Fix => ({ kind: 'ask', label: t('Ask for {0}', name), change: { name } });
 
-/** The troubles that the simulation met on the way of a name or a request. */
+/** Converts the troubles that the simulation met in a lookup or request to causes. */
 export function troubleCauses(troubles: readonly Trouble[] = []): Cause[] {
   return troubles.map((trouble) => {
     const { cause, fix } = troubleText(trouble, t);
@@ -22,7 +22,7 @@ export function troubleCauses(troubles: readonly Trouble[] = []): Cause[] {
   });
 }
 
-/** Undefined where nothing in the cluster has this name or a similar one. */
+/** Explains why a name doesn't resolve. Returns undefined if the cluster has no such or similar name. */
 export function whyUnknown(question: string, asker: Asker, directory: Directory): Cause | undefined {
   const [, tasks = '', name = ''] = /^(tasks\.)?(.*?)\.?$/is.exec(question)!;
   const near = directory.networksOf(asker);
@@ -31,7 +31,7 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
   if (['localhost', ...hosts.flatMap((line) => line.split(/\s+/).slice(1))].some((host) => same(host, name)))
     return { text: t('Programs find {0} in the container’s /etc/hosts, and don’t ask the DNS.', name), isNote: true };
 
-  // Several services may have the name. The user most likely means one of the same stack, or else one within reach.
+  // Several services may have the name. Prefer the asker's own stack, then a shared network.
   const ranked = directory.services
     .map((service) => {
       const all = directory.memberships(service);
@@ -100,7 +100,7 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
     : { text: t('Did you mean {0}?', tasks + meant), fixes: [askFor(tasks + meant)] };
 }
 
-/** Undefined while a task of the service runs. */
+/** Explains why a service has no running task. Returns undefined if it has one. */
 export function whyNoTask({ ID, Spec }: Service, { state }: Directory): Cause | undefined {
   const tasks = state.tasksOfService(ID).sort((a, b) => (a.CreatedAt < b.CreatedAt ? 1 : -1));
   if (tasks.some(isRunning)) return undefined;
@@ -133,7 +133,7 @@ export function notLearned({ Spec }: Service, { node }: Asker): Cause {
   };
 }
 
-/** The asker joins the service's network, so that the service itself keeps running. */
+/** Explains that no network is shared. The fix prefers to move the asker, so that the service keeps running. */
 function apart(service: Service, asker: Asker, directory: Directory, preferred: string | undefined): Cause {
   const { Name } = service.Spec;
   const there = directory.memberships(service).map(({ network }) => network.Name);
@@ -158,7 +158,7 @@ function apart(service: Service, asker: Asker, directory: Directory, preferred: 
   return { text, advice: t('Put both on one overlay network. A container that isn’t a task needs an attachable one.') };
 }
 
-/** A service on the host's network can't join another one. */
+/** Returns false for a service on the host network, which can't join another network. */
 function canJoin(service: Service, directory: Directory): boolean {
   return (service.Spec.TaskTemplate.Networks?.length ?? 0) <= directory.memberships(service).length;
 }

@@ -3,8 +3,8 @@ import type { Micros } from '../../../sim';
 import { second } from '../../../sim';
 
 /**
- * What a client does with an answer before it asks again: C libraries keep nothing (glibc only with nscd, musl never), a
- * JVM keeps it for 30 seconds or, with a security manager, for ever; a caching resolver as long as the TTL says.
+ * The ways in which clients cache DNS answers. C libraries don't (glibc only with nscd, musl never). A JVM does for 30
+ * seconds, or forever with a security manager. A caching resolver follows the TTL.
  */
 export const clientCaches = ['none', 'glibc', 'musl', 'jvm', 'jvm-forever', 'ttl'] as const;
 export type ClientCache = (typeof clientCaches)[number];
@@ -12,7 +12,7 @@ export type ClientCache = (typeof clientCaches)[number];
 /** The JVM's `networkaddress.cache.ttl` and `networkaddress.cache.negative.ttl`, in seconds. */
 const jvm = { positive: 30, negative: 10 } as const;
 
-/** For how many seconds a client keeps a reply; 0: not at all. */
+/** Returns how many seconds a client caches a reply, or 0. */
 export function keptFor(cache: ClientCache, reply: DnsReply): number {
   const found = !reply.silent && reply.rcode === 'NOERROR' && reply.answers.length > 0;
   switch (cache) {
@@ -30,15 +30,15 @@ export function keptFor(cache: ClientCache, reply: DnsReply): number {
 export interface KeptReply {
   readonly reply: DnsReply;
   readonly at: Micros;
-  /** Infinite: for ever. */
+  /** The expiry time, or Infinity. */
   readonly until: number;
 }
 
-/** What clients keep, in the cluster's time. An entry is of one kind of client in one container. */
+/** The DNS caches of clients, by kind of client and container. Entries expire in cluster time. */
 export class ClientCaches {
   readonly #kept = new Map<string, KeptReply>();
 
-  /** What the client still has; undefined when it has to ask. A clock that was set back makes it ask, too. */
+  /** Returns the cached reply, unless it has expired or the clock was set back. */
   get(key: string, now: Micros): KeptReply | undefined {
     const kept = this.#kept.get(key);
     if (kept && kept.at <= now && now < kept.until) return kept;

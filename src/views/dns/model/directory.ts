@@ -7,13 +7,12 @@ import { t } from '../../model/l10n';
 import { hostname } from '../../model/node-rows';
 import type { Asker, Target } from '../protocol';
 
-/** A service on one of its networks, with the names that it has there. */
 export interface Membership {
   readonly network: NetworkResource;
   readonly names: readonly string[];
 }
 
-/** The service that has an address: as its virtual one, or by a task. */
+/** The service that owns an address, as a VIP or through a task. */
 export interface Owner {
   readonly target: Target;
   readonly service: Service;
@@ -22,7 +21,6 @@ export interface Owner {
 
 export const isRunning = (task: Task): boolean => task.DesiredState === 'running' && task.Status.State === 'running';
 
-/** The names and addresses of a cluster at one moment, as its managers list them. */
 export class Directory {
   readonly services: readonly Service[];
 
@@ -38,7 +36,7 @@ export class Directory {
     return networks.get(idOrName) ?? networks.values().find(({ Name }) => Name === idOrName);
   }
 
-  /** The networks on which a service has a name. */
+  /** Returns the networks on which a service has a DNS name. */
   memberships({ Spec }: Service): Membership[] {
     return (Spec.TaskTemplate.Networks ?? Spec.Networks ?? []).flatMap(({ Target, Aliases }) => {
       const network = this.network(Target);
@@ -46,7 +44,7 @@ export class Directory {
     });
   }
 
-  /** The networks in which a container looks for names. */
+  /** Returns the networks in which a container resolves names. */
   networksOf({ networks }: Asker): string[] {
     return networks.filter((name) => hasNames(this.network(name) ?? { Name: name }));
   }
@@ -56,7 +54,7 @@ export class Directory {
     return this.state.services.get(this.state.tasks.get(name.slice(-25))?.ServiceID ?? '');
   }
 
-  /** Finds the owners of addresses. Networks may overlap, so those in `near` count first. */
+  /** Finds the owners of addresses. Subnets may overlap, so the networks in `near` take priority. */
   owners(addresses: readonly string[], near: readonly string[]): Map<string, Owner> {
     const found = new Map<string, Owner>();
     const wanted = new Set(addresses);
@@ -74,7 +72,7 @@ export class Directory {
         offer({ target, service, network: this.network(NetworkID)?.Name ?? '' });
       }
     }
-    // The search usually ends within the near services, long before it has seen every task.
+    // Search the services on `near` networks first, which usually avoids scanning every task.
     const isNear = (service: Service) => this.memberships(service).some(({ network }) => near.includes(network.Name));
     for (const service of wanted.size === 0 ? [] : new Set([...this.services.filter(isNear), ...this.services])) {
       if (wanted.size === 0) break;
@@ -87,7 +85,7 @@ export class Directory {
     return found;
   }
 
-  /** The addresses of the running tasks behind a virtual address. */
+  /** Returns the addresses of the running tasks behind a VIP. */
   tasksBehind({ service, network }: Owner): string[] {
     const tasks = this.state.tasksOfService(service.ID).filter(isRunning);
     const attachments = tasks.flatMap(({ NetworksAttachments }) => NetworksAttachments ?? []);
@@ -96,7 +94,7 @@ export class Directory {
     );
   }
 
-  /** Words for an address that no service and no container has. */
+  /** Describes an address that belongs to no service or container. */
   placeOf(address: string): string {
     const node = this.state.nodes.values().find(({ Status }) => Status.Addr === address);
     if (node) return t('the node {0}', hostname(node));

@@ -1,13 +1,13 @@
 import type { DnsReply } from '../../../api';
 import type { Distribution } from '../protocol';
 
-/** What a reply amounts to in one word: its rcode, `NODATA` for an empty NOERROR, or `silence`. */
+/** Returns a reply's rcode, `NODATA` for an empty NOERROR, or `silence`. */
 export function outcomeOf(reply: Pick<DnsReply, 'silent' | 'rcode' | 'answers'>): string {
   if (reply.silent) return 'silence';
   return reply.rcode === 'NOERROR' && reply.answers.length === 0 ? 'NODATA' : reply.rcode;
 }
 
-/** Counts the answers to one question asked again and again; the addresses that came first most often lead. */
+/** Counts the replies to a repeated query. Sorts addresses by how often they came first. */
 export function distribute(replies: readonly DnsReply[]): Distribution {
   const addresses = new Map<string, { first: number; present: number }>();
   const others = new Map<string, number>();

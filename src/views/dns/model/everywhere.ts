@@ -5,8 +5,8 @@ import type { Asker, NodeAnswer } from '../protocol';
 import { outcomeOf } from './distribution';
 
 /**
- * Who asks on each node in place of a container: itself on its own node, elsewhere the one that shares the most networks
- * with it, first by name. Nodes on which nobody shares any are left out.
+ * Picks a container on each node to repeat a query: the asker on its own node, elsewhere the container that shares the
+ * most networks with it, then by name. Skips nodes without a shared network.
  */
 export function askersByNode(asker: Asker, containers: readonly Asker[]): Map<string, Asker> {
   const shared = (other: Asker) => other.networks.filter((network) => asker.networks.includes(network)).length;
@@ -23,7 +23,7 @@ export function askersByNode(asker: Asker, containers: readonly Asker[]): Map<st
   return best.set(asker.node, asker);
 }
 
-/** The answer as one text that does not depend on the order in which addresses came. */
+/** Formats a DNS answer with its addresses sorted, so that answers can be compared. */
 export function answerText(reply: Pick<DnsReply, 'silent' | 'rcode' | 'answers'>): string {
   const data = reply.silent ? [] : reply.answers.map((answer) => answer.data).sort(byOctets);
   return data.length > 0 ? data.join(', ') : outcomeOf(reply);
@@ -32,7 +32,7 @@ export function answerText(reply: Pick<DnsReply, 'silent' | 'rcode' | 'answers'>
 const collator = new Intl.Collator('en', { numeric: true });
 const byOctets = (a: string, b: string): number => collator.compare(a, b);
 
-/** From whom and when a node learned what it answered with. */
+/** Describes where and when a node learned the records in its answer. */
 export function learnedText(hops: readonly DnsHop[], t: Translate): string {
   const records = hops.flatMap((hop) => (hop.hop === 'record' ? hop.records : []));
   return records
@@ -42,7 +42,7 @@ export function learnedText(hops: readonly DnsHop[], t: Translate): string {
     .join('; ');
 }
 
-/** Marks the answers that differ from what most nodes say. */
+/** Marks the answers that differ from the most common answer. */
 export function markDifferences(answers: readonly Omit<NodeAnswer, 'differs'>[]): NodeAnswer[] {
   const counts = new Map<string, number>();
   for (const { answer } of answers) if (answer) counts.set(answer, (counts.get(answer) ?? 0) + 1);

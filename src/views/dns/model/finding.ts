@@ -1,4 +1,4 @@
-/** Turns a reply into what people want to know: a sentence, the owners of its addresses, and the cause of a failure. */
+/** Turns a DNS reply into a summary sentence, the owners of its addresses, and the cause of a failure. */
 import type { DnsReply, Trouble } from '../../../api';
 import { t } from '../../model/l10n';
 import { byName } from '../../model/rows';
@@ -12,13 +12,13 @@ import { isAddress } from './typed';
 
 export type Reply = Pick<DnsReply, 'silent' | 'rcode' | 'answers'>;
 
-/** The container that asks, and what is known around it. */
+/** The container that sends a DNS query, and the cluster data that explains the reply. */
 export interface Viewpoint {
   readonly asker: Asker;
   readonly directory: Directory;
-  /** The answers come from a copy of a real swarm, which knows neither the outside nor containers that aren't tasks. */
+  /** True if answers come from a real swarm's copy, which lacks outside servers and standalone containers. */
   readonly isExpected: boolean;
-  /** The data of the records that the asker gets for a further name. */
+  /** Resolves another name from the same container, and returns the records' data. */
   readonly lookUp: (name: string, type: string) => Promise<readonly string[]>;
 }
 
@@ -49,7 +49,7 @@ export async function findingOf(
 
 type Part = Pick<Finding, 'sentence' | 'targets' | 'causes'>;
 
-/** Managers list only tasks. The asker's resolver names the other containers. */
+/** Finds the owners of addresses. Managers list only tasks, so other containers need a reverse lookup. */
 export async function targetsOf(
   addresses: readonly string[],
   { asker, directory, lookUp }: Viewpoint,
@@ -83,7 +83,7 @@ async function success(
       targets.push(target);
       continue;
     }
-    // The asker's node balances over the tasks that it has heard of, which may differ from the managers' list.
+    // The asker's node balances over the tasks that it has learned, which may differ from the managers' list.
     const addresses = view.isExpected
       ? directory.tasksBehind(owner)
       : await view.lookUp(`tasks.${target.owner}.${owner.network}`, 'A');

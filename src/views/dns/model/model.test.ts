@@ -149,7 +149,7 @@ describe('reasons in the user’s language', () => {
       .join('\n');
     const texts = source.matchAll(/\b(?:why: |return )[^'\n]*'([^'\n]+ [^'\n]+)'(?: : '([^'\n]+ [^'\n]+)')?/g);
     const reasons = [...texts].flatMap(([, one, other]) => [one, other]);
-    // Why answers have their order is told in words of the panel's own; the last is no reason.
+    // The panel words the reasons for an answer's order itself, and "other family" isn't a reason.
     const others = /there is one address|shuffles them|^other family$/;
     const shown = reasons.filter((one) => one !== undefined && !others.test(one));
     expect(shown.length).toBeGreaterThan(8);

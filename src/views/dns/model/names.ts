@@ -1,11 +1,14 @@
 import type { NetworkResource, Service, Task } from '../../../api';
 
-/** `web.1` of `web.1.<task>`, `util` of `util.<node>.<task>`; IDs have 25 digits. */
+/**
+ * Strips the 25-character IDs from a container name: `web.1.<task>` becomes `web.1`, `util.<node>.<task>` becomes
+ * `util`.
+ */
 export function shortName(container: string): string {
   return container.replace(/(\.[0-9a-z]{25})+$/, '');
 }
 
-/** What can be asked for with hope of an answer: services, their tasks, aliases, containers, each also with its network. */
+/** Lists the names that should resolve: services and aliases, also with `tasks.` or their network, and containers. */
 export function knownNames(
   services: readonly Service[],
   tasks: readonly Task[],
@@ -19,7 +22,7 @@ export function knownNames(
     const name = service.Spec.Name;
     serviceNames.set(service.ID, name);
     const attachments = service.Spec.TaskTemplate.Networks ?? service.Spec.Networks ?? [];
-    // A service on no overlay has no name anywhere (DISC-39).
+    // A service without an overlay network has no DNS name (DISC-39).
     if (attachments.length === 0) continue;
     for (const attachment of attachments) {
       const network = networkNames.get(attachment.Target ?? '');

@@ -6,7 +6,7 @@ import { troubleCauses } from './causes';
 import type { Viewpoint } from './finding';
 import { typedText } from './typed';
 
-/** Adds what became of the port or URL of a question. `response` is absent where no request can be sent. */
+/** Adds the result of trying a question's port or URL. `response` is absent if no request can be sent. */
 export function withPort(
   finding: Finding,
   question: Question,

@@ -2,7 +2,7 @@ import { t } from '../../model/l10n';
 import type { Answer } from '../protocol';
 import { endsOf } from './targets';
 
-/** An answer in two or three words, for the history. */
+/** Summarizes a DNS answer in two or three words, for the history list. */
 export function resultText({ finding, outcome, stale, real, question }: Answer): string {
   if (stale) return t('out of date');
   if (real && !real.verdict.isNote) return t('differs');

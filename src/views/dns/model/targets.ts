@@ -1,6 +1,6 @@
 import type { Finding, Target } from '../protocol';
 
-/** The addresses at which connections end. */
+/** Returns the addresses at which connections end, with each VIP replaced by its tasks. */
 export const endsOf = (finding: Finding | undefined): Target[] =>
   finding?.targets.flatMap((target) => target.behind ?? target) ?? [];
 

@@ -9,7 +9,7 @@ function list(values: readonly string[], none: string): string {
   return values.length > 0 ? values.join(', ') : none;
 }
 
-/** Networks in their order, with why they have it: once if that is the same for all. */
+/** Lists networks in search order, with the reason for each position, or a single reason if all share it. */
 function orderText({ networks, places = [] }: Extract<DnsHop, { hop: 'resolver' }>, t: Translate): string {
   if (networks.length < 2 || places.length === 0) return list(networks, t('none'));
   const why = places.map((place) => placeText(place, t));
@@ -17,7 +17,7 @@ function orderText({ networks, places = [] }: Extract<DnsHop, { hop: 'resolver' 
   return networks.map((network, index) => `${network} (${why[index]})`).join(', ');
 }
 
-/** The hops of a lookup as lines for people (TALK-8). */
+/** Formats the hops of a DNS lookup as readable lines (TALK-8). */
 export function traceText(hops: readonly DnsHop[], t: Translate): TraceLine[] {
   const [ask] = hops;
   const container = ask?.hop === 'ask' ? ask.container.replace(/(\.[0-9a-z]{25})+$/, '') : '';
@@ -25,7 +25,7 @@ export function traceText(hops: readonly DnsHop[], t: Translate): TraceLine[] {
   return hops.map((hop) => ({ ...lineOf(hop, node, t), place: placeOf(hop, container, node, t) }));
 }
 
-/** Where a hop happens: the way goes from the container to its node's engine, perhaps outside, and back. */
+/** Names the place of a DNS hop: the container, its node's engine, or outside the swarm. */
 function placeOf(hop: DnsHop, container: string, node: string, t: Translate): string {
   switch (hop.hop) {
     case 'ask':

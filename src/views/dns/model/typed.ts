@@ -1,8 +1,8 @@
-/** The parts of a text that people type for a name: `web`, `web:80`, a URL or an address. */
+/** The parsed content of the DNS panel's name field: `web`, `web:80`, a URL or an address. */
 export interface Typed {
   readonly host: string;
   readonly port?: number;
-  /** Only a URL of plain HTTP has it. */
+  /** The path, set only for an `http://` URL. */
   readonly path?: string;
 }
 
@@ -13,13 +13,13 @@ const usualPorts = new Map([
 
 export const isAddress = (text: string): boolean => /^(\d{1,3}(\.\d{1,3}){3}|[\da-f]*(:[\da-f]*){2,7})$/i.test(text);
 
-/** Drops a URL's login and query, which may hold credentials: the history keeps questions. */
+/** Parses the name field. Drops a URL's login and query, so that no credentials enter the history. */
 export function readTyped(text: string): Typed {
   const whole = text.trim().replace(/^(["'`])(.*)\1$/, '$2');
   if (isAddress(whole)) return { host: whole };
   const [, scheme = '', rest = ''] = /^(?:([\w+.:-]+):\/\/)?(.*)$/s.exec(whole)!;
   const isHttp = /^https?$/i.test(scheme);
-  // The password of a database may have a slash in it, and the path of a page an @.
+  // A database's password may contain a slash, and a web page's path may contain an @.
   const place = rest.replace(isHttp ? /^[^/?#]*@/ : /^.*@/s, '');
   const [, bracketed, plain = '', digits, path = '/'] = /^(?:\[([^\]]*)\]|([^:/?#]*))(?::(\d*))?(\/[^?#]*)?/.exec(
     place,
@@ -30,7 +30,7 @@ export function readTyped(text: string): Typed {
   return { host, port, ...(scheme.toLowerCase() === 'http' && { path }) };
 }
 
-/** The text that `readTyped` reads as these parts. */
+/** The inverse of `parseQueryInput`. */
 export function typedText({ host, port, path }: Typed): string {
   if (port === undefined) return host;
   const name = host.includes(':') ? `[${host}]` : host;

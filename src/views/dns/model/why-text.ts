@@ -4,7 +4,7 @@ import type { Translate } from '../../model/l10n';
 
 type Hop<Kind extends DnsHop['hop']> = Extract<DnsHop, { hop: Kind }>;
 
-/** The reasons that the engine gives in the same words each time, in the user's language; others as they come. */
+/** Translates the engine's fixed reasons for a DNS hop. Returns other reasons unchanged. */
 export function whyText(why: string, t: Translate): string {
   switch (why) {
     case 'ingress answers no names':
@@ -46,7 +46,7 @@ export function whyText(why: string, t: Translate): string {
   }
 }
 
-/** Why a network has its place among the others: reasons one after the other. */
+/** Translates the reasons for a network's position in the search order. */
 export function placeText(place: string, t: Translate): string {
   return place
     .split('; ')
@@ -57,7 +57,7 @@ export function placeText(place: string, t: Translate): string {
     .join('; ');
 }
 
-/** What a hosts file has to do with an answer (TALK-3). */
+/** Explains the role of the hosts file in an answer (TALK-3). */
 export function hostsText(hop: Hop<'hosts-file'>, t: Translate): string {
   const { container = '', network = '', learnedFrom = '', ended } = hop;
   if (hop.stale && ended !== undefined) {
@@ -82,7 +82,7 @@ export function hostsText(hop: Hop<'hosts-file'>, t: Translate): string {
     : t('the line has an address of the other family');
 }
 
-/** What the key-value store has to do with an answer, for the node that asks (TALK-4). */
+/** Explains the role of the key-value store in the answer that `node` got (TALK-4). */
 export function storeText(hop: Hop<'key-value store'>, node: string, t: Translate): string {
   const { waiting } = hop;
   const stored = hop.stored

@@ -11,7 +11,9 @@ import { DnsHost } from '../host';
 import type { ToPage } from '../protocol';
 import { readFromPage } from '../protocol';
 
-/** A panel on a paused swarm with the networks `front` and `shop_back`. Its container `client` is on `front`. */
+/**
+ * Opens a DNS panel on a paused swarm with the networks `front` and `shop_back`. The container `client` is on `front`.
+ */
 export async function openPanel() {
   const simulation = await openSimulation({ host: nodeTimers, paused: true });
   const client = new EngineClient(simulation.transportFor('swarm-1'));
@@ -66,7 +68,7 @@ export async function openPanel() {
   await model.start();
   await settle();
 
-  /** Sends a message as the page does, and gives the state that the page gets back. */
+  /** Sends a message as the webview does, and returns the resulting state. */
   const send = async (message: object) => {
     await host.receive(readFromPage(message)!);
     const got = posted.splice(0);
@@ -80,14 +82,14 @@ export async function openPanel() {
     host,
     place,
     create,
-    /** The answer in front, as the page gets it now. */
+    /** Returns the displayed answer, as the webview receives it. */
     front: async (index = 0) => (await send({ kind: 'ready' })).history[index]!,
     settle,
     update,
     send,
     press,
     ask: async (name: string, rest = {}) => (await press('ask', name, rest)).history[0]!.finding!,
-    /** Waits until the watch has so many lines, and gives the newest. */
+    /** Waits until the watch has `count` lines, and returns the newest. */
     async line(count: number) {
       await expect.poll(async () => (await watched()).lines.length).toBe(count);
       return (await watched()).lines[0]!;

@@ -1,4 +1,4 @@
-/** The parts below an answer: the spread of many answers, the steps of the lookup, and dig's text. */
+/** Shows the details below a DNS answer: the distribution, the lookup's steps, and dig's output. */
 
 import { element, make, say } from '../../webview/dom';
 import type { Answer, Distribution } from '../protocol';
@@ -20,7 +20,7 @@ export function showDetails(answer: Answer | undefined): void {
   trace.replaceChildren();
   let place = '';
   for (const line of answer.trace) {
-    // A heading stands where the way comes to another place (TALK-8).
+    // Add a heading where the lookup moves to another place (TALK-8).
     if (line.place && line.place !== place) trace.append(make('li', 'place', line.place));
     place = line.place ?? place;
     const item = make('li', line.outcome);

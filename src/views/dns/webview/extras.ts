@@ -1,4 +1,4 @@
-/** Beside question and answer: the same question from everywhere, the watched name, and open resolvers. */
+/** The DNS panel's extras: the table of answers, the watched name, and open resolvers. */
 
 import { element, make, say } from '../../webview/dom';
 import { shortName } from '../model/names';

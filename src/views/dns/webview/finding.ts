@@ -1,4 +1,4 @@
-/** An answer as a sentence, its causes with their fixes, and a picture: name → virtual address → tasks on their nodes. */
+/** Renders a DNS answer as a sentence, causes with fixes, and a diagram: name → VIP → tasks. */
 
 import { make, say } from '../../webview/dom';
 import { endsOf, missingIn } from '../model/targets';
@@ -9,7 +9,6 @@ export interface Fixer {
   run(fix: Fix): void;
 }
 
-/** Names of owners, by their addresses. */
 export type Owners = ReadonlyMap<string, string>;
 
 export function button(label: string, pressed: () => void, className = ''): HTMLButtonElement {
@@ -25,7 +24,7 @@ function box(className: string, ...parts: (Node | string)[]): HTMLElement {
   return made;
 }
 
-/** An answer with marks on the parts that have changed since the user asked. */
+/** Renders an answer, and marks the parts that have changed since the user asked. */
 export function answerView(
   { finding, first, result }: Answer & { readonly result: string },
   title: string,
@@ -118,7 +117,7 @@ export function few(
 export const ownersIn = (finding: Finding | undefined): Owners =>
   new Map(finding?.targets.map(({ address, owner }) => [address, owner]));
 
-/** Fills an element with a text. The style sheet shows each owner beside its address, so a copy of the text stays exact. */
+/** Fills an element with text. CSS shows the owner beside each address, so copied text stays exact. */
 export function withOwners<Place extends HTMLElement>(place: Place, text: string, owners: Owners): Place {
   place.replaceChildren();
   for (const word of text.split(/([^\w.:-]+)/)) {

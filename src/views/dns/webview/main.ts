@@ -1,4 +1,4 @@
-/** The DNS panel's page: a form, the answer with its picture and steps, the watched name and the history. */
+/** The DNS panel's webview: the form, the answer with its diagram and steps, the watched name and the history. */
 
 import { element, make, say, speak } from '../../webview/dom';
 import { shortName } from '../model/names';
@@ -32,34 +32,34 @@ const history = element<HTMLElement>('history');
 
 type State = Extract<ToPage, { kind: 'state' }>;
 let state: State | undefined;
-/** The thing in front: an answer by its place in the history, the table, or the watched name. */
+/** The displayed result: a history index, the table, or the watched name. */
 let shown: number | 'everywhere' | 'watch' = 0;
-/** The container that the user chose, until the extension knows. */
+/** The container that the user chose, until the host confirms it. */
 let picked = '';
-/** The name gets the focus as soon as the panel has it: somebody may have gone elsewhere while the page loaded. */
+/** True if the name field should get the focus once the panel has it. The user may have left during loading. */
 let awaitsFocus = false;
-/** What the lists were last made of: they are made anew only when that changes, so that focus and selection stay. */
+/** The last rendered data of each list. Lists are rebuilt only on a change, to keep focus and selection. */
 let drawn = { askers: '', history: '', watch: '', resolvers: '', names: '', result: '', strings: '' };
 
-/** Sends what the form says, once it has a name. */
+/** Sends the form's query, or prompts for a missing name. */
 function sendQuestion(kind: Extract<FromPage, { question: Question }>['kind'], count = 1): void {
   if (!name.value.trim() && kind !== 'openResolver') {
     name.focus();
     status.textContent = say('nameMissing');
     return;
   }
-  status.textContent = ''; // it was about the earlier question
+  status.textContent = ''; // The status was about the previous query.
   failure.hidden = true;
   const kept = cache.value as Question['cache'];
   send({ kind, question: { from: from.value, name: name.value, type: type.value, times: count, cache: kept } });
 }
 
 function fillWith({ from: asker, name: host, port, path, type: wanted }: Question): void {
-  // An address is a reverse lookup whatever the type, so the next name isn't asked for as PTR.
+  // An address is always a reverse lookup. Don't select PTR, or the next name would use it.
   fill(asker, typedText({ host, port, path }), isAddress(host) ? undefined : wanted);
 }
 
-/** Puts an earlier question into the form and asks it; the chosen container stands in for one that is gone. */
+/** Repeats an earlier query. If its container is gone, uses the selected container. */
 function repeat(question: Question, kind: 'ask' | 'askForReal' | 'everyService' | 'everyNode' | 'watch' = 'ask'): void {
   fillWith(question);
   cache.value = question.cache;
@@ -67,7 +67,7 @@ function repeat(question: Question, kind: 'ask' | 'askForReal' | 'everyService' 
 }
 
 function showAskers(askers: readonly Asker[], selected: string): void {
-  // What the user has just chosen stays, whatever was on its way then.
+  // The user's latest choice wins over a state message that was already in flight.
   if (picked === selected || !askers.some(({ id }) => id === picked)) picked = '';
   const chosen = picked || selected;
   const groups = new Map<string, HTMLOptGroupElement>();
@@ -88,7 +88,7 @@ function showAskers(askers: readonly Asker[], selected: string): void {
     const nobody = make('option', '', say('noContainers'));
     nobody.value = '';
     from.append(nobody);
-    status.textContent = ''; // it may name a container that is gone
+    status.textContent = ''; // The status may name a container that is gone.
   }
   from.disabled = askers.length === 0;
   if (chosen) from.value = chosen;
@@ -102,7 +102,7 @@ function bringToFront(next: typeof shown): void {
   element('spoken').textContent = document.getElementById('summary')?.textContent ?? '';
 }
 
-/** A few names to try: services first, then the tasks of one. */
+/** Returns a few names to try: some services, and `tasks.` of the first. */
 function examplesOf(names: readonly string[]): string[] {
   const plain = names.filter((one) => !one.includes('.'));
   return [...plain.slice(0, 6), ...plain.slice(0, 1).map((one) => `tasks.${one}`)];
@@ -176,13 +176,15 @@ function ageText(answeredAt: number | undefined): string {
   return say('answeredOn', new Date(answeredAt).toLocaleString());
 }
 
-/** A question from a service's row chooses its asker again, so that it never comes from an unrelated task. */
+/**
+ * Repeats a query. A query from a service's row picks its container again, so that an unrelated task never sends it.
+ */
 function askAgain({ question, service }: Answer): void {
   if (service === undefined) repeat(question);
   else send({ kind: 'askNear', name: question.name });
 }
 
-/** The real swarm's own answer, or the button that gets it. */
+/** Renders the real swarm's own answer, or the button that requests it. */
 function realView({ question, real }: Answer, fixer: Fixer): HTMLElement {
   const view = real ? findingView(real.finding, say('measured'), fixer) : make('section', 'offer');
   view.id = 'real-answer';
@@ -317,7 +319,7 @@ form.addEventListener('submit', (event) => {
 askMany.addEventListener('click', () =>
   sendQuestion('ask', Math.max(1, Math.min(1_000, Math.floor(Number(times.value)) || 100))),
 );
-/** The menu closes when something in it was done, with Escape, and when the focus leaves it. */
+/** The More menu closes after an action, on Escape, and on a click outside it. */
 const more = element<HTMLDetailsElement>('more');
 const closeMore = () => {
   more.open = false;
@@ -341,7 +343,7 @@ element('open-resolver').addEventListener('click', () => sendQuestion('openResol
 watchToggle.addEventListener('click', () => {
   if (!state?.watch) return sendQuestion('watch');
   send({ kind: 'unwatch' });
-  // The present answer takes the place of the live one, since the history's newest may be out of date.
+  // Replace the watch with a fresh answer, since the newest history entry may be outdated.
   if (shown === 'watch') send({ kind: 'ask', question: { ...state.watch.question, from: from.value } });
 });
 element('age-again').addEventListener('click', () => {

@@ -11,10 +11,7 @@ import { refusalOf } from '../../../client/transport';
 
 const at = '2026-01-01T00:00:00.000000000Z';
 
-/**
- * A swarm that only answers listings and sends events: what the model needs to be tested without an engine. Every
- * request is noted. Not here: any behaviour of a swarm.
- */
+/** A fake swarm for testing the model without an engine. It only serves listings, sends events and records requests. */
 export class FakeCluster implements Transport {
   systemTime: string | undefined;
   readonly label = 'fake';
@@ -90,7 +87,7 @@ export class FakeCluster implements Transport {
     this.#send.get('/events')?.(event as EventMessage);
   }
 
-  /** What a simulation tells of changes in its store. */
+  /** Reports changed services, as a simulation does. */
   changed(...services: string[]): void {
     this.#send.get('/lab/changes')?.({ nodes: false, services });
   }
@@ -165,7 +162,7 @@ export class FakeCluster implements Transport {
     return network;
   }
 
-  /** Puts a changed object in place of the one with its ID, as a newer version. */
+  /** Replaces an object with a changed, newer version. */
   change<T extends { ID: string; Version: { Index: number } }>(list: T[], id: string, change: Partial<T>): void {
     const index = list.findIndex((object) => object.ID === id);
     list[index] = { ...(list[index] as T), ...change, Version: { Index: this.#version++ } };

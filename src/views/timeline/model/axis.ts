@@ -1,25 +1,24 @@
 import type { LabTimeline } from '../../../api';
 import { parseTimestamp } from '../../../sim';
 
-/** How finely the history is counted before it is laid out. */
+/** The number of buckets in which the history's events are counted before layout. */
 export const finest = 2_000;
-/** Most columns that are drawn. */
 const most = 240;
-/** A stretch of so many parts without events is drawn as one narrow gap. */
+/** A run of at least this many empty buckets is drawn as one narrow gap. */
 const shortestGap = 6;
 
-/** A stretch of time on the axis, in milliseconds since the epoch; all are as wide. */
+/** A time range on the axis, in milliseconds since the epoch. All columns that aren't idle are equally wide. */
 export interface Column {
   readonly from: number;
   readonly until: number;
   readonly requests: number;
   readonly failures: number;
   readonly others: number;
-  /** Nothing happened for long. */
+  /** Set for a long period without events. */
   readonly idle?: true;
 }
 
-/** The time axis: stretches in which something happened get the room, long idle ones hardly any. */
+/** Lays out the time axis. Periods with events get the room, and long idle periods hardly any. */
 export function columns({ start, read, density }: Pick<LabTimeline, 'start' | 'read' | 'density'>): Column[] {
   const from = parseTimestamp(start) / 1_000;
   const until = Math.max(from + 1, parseTimestamp(read) / 1_000);

@@ -3,7 +3,6 @@ import { capitalized } from '../../../formats/words';
 import { t } from '../../model/l10n';
 import { clockTime } from '../../model/status';
 
-/** What a request did, in a few words. */
 function requestText(action: string, name: string): string {
   switch (action) {
     case 'POST /services/create':
@@ -65,7 +64,6 @@ function requestText(action: string, name: string): string {
   }
 }
 
-/** What happened, in a few words. */
 export function eventText({ kind, action, object, refused }: LabEvent): string {
   const name = object?.name ?? '';
   switch (kind) {
@@ -112,12 +110,12 @@ const causes: Readonly<Record<LabCause, () => string>> = {
   removed: () => t('the service was removed'),
 };
 
-/** Why it happened: the cause, and the engine's own words. */
+/** Returns an event's cause, followed by the engine's own message. */
 export function whyText({ cause, text }: LabEvent): string {
   return [cause && causes[cause](), text].filter(Boolean).join(' · ');
 }
 
-/** Who did it: the swarm by itself, a person in the editor, or a program by its name. */
+/** Names an event's source: the swarm itself, the editor, or a program. */
 export function whoText({ by }: LabEvent): string {
   if (by === undefined) return t('Swarm');
   if (by === '') return t('Program');
@@ -133,7 +131,7 @@ export function toneOf({ kind, action, refused }: LabEvent): 'asked' | 'bad' | '
   return kind === 'request' ? 'asked' : 'plain';
 }
 
-/** How people tell histories apart that the cluster has left. */
+/** Returns the label of a history branch that the cluster has left. */
 export function historyText({ from, until }: Pick<LabBranch, 'from' | 'until'>): string {
   return t('left at {0}, identical until {1}', clockTime(until), clockTime(from));
 }

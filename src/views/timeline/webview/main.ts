@@ -1,4 +1,4 @@
-/** The timeline's page: the clock, the history as an axis with a head that can be dragged, and the events around it. */
+/** The timeline's webview: the clock, the time axis with a draggable playhead, and the nearby events. */
 import { element, say, speak } from '../../webview/dom';
 import type { Column } from '../model/axis';
 import type { EventRow, FromPage, ToPage } from '../protocol';
@@ -17,7 +17,7 @@ const head = element<SVGSVGElement>('head');
 const hint = element('hint');
 const rows = element('events');
 const speed = element<HTMLSelectElement>('speed');
-/** In place of a history: opens what removes them. */
+/** The value of the branch list's entry that removes old histories. */
 const tidy = '#tidy';
 const branches = element<HTMLSelectElement>('branches');
 const detail = element<HTMLInputElement>('detail');
@@ -27,22 +27,22 @@ let stateAt = 0;
 let edges: readonly number[] = [];
 let drawn = '';
 let listed = '';
-/** The list was last drawn for an earlier moment. */
+/** True if the event list was last drawn for an earlier moment. */
 let lookedBack = false;
-/** Where the person drags the head to, in milliseconds since the epoch. */
+/** The time that the user drags the playhead to, in milliseconds since the epoch. */
 let dragged: number | undefined;
 let ticking: ReturnType<typeof setInterval> | undefined;
 
 const clock = (time: number): string => new Date(time).toISOString().slice(11, 19);
 
-/** The time of the cluster: it goes on between two messages. */
+/** Returns the cluster's time, extrapolated since the last message. */
 function present(): number {
   if (!state) return 0;
   if (state.past !== undefined) return state.past;
   return state.running && state.speed > 0 ? state.now + (performance.now() - stateAt) * state.speed : state.now;
 }
 
-/** Where each column begins, and the last one ends, as shares of the axis: one in which nothing happened is narrow. */
+/** Returns the columns' edges as fractions of the axis. Idle columns are narrow. */
 function edgesOf(columns: readonly Column[]): readonly number[] {
   const edges = [0];
   for (const { idle } of columns) edges.push(edges.at(-1)! + (idle ? 0.4 : 1));
@@ -50,7 +50,7 @@ function edgesOf(columns: readonly Column[]): readonly number[] {
   return edges.map((edge) => edge / whole);
 }
 
-/** Share of the axis at which a time is. */
+/** Returns a time's position as a fraction of the axis. */
 function placeOf(time: number): number {
   const index = state?.columns.findIndex(({ until }) => time < until) ?? -1;
   const column = state?.columns[index];
@@ -188,7 +188,7 @@ function show(next: State): void {
   element('play').hidden = next.running;
   element('pause').hidden = !next.running;
   element('travel').hidden = !inPast;
-  // The owner moves the clock, and goes on from earlier moments; the past can be played here, too.
+  // Only the owner's window may move the clock or fork the history. A guest may still play the past back.
   for (const id of ['play', 'pause', 'next', 'speed']) element<HTMLButtonElement>(id).disabled = next.guest && !inPast;
   for (const id of ['fork', 'branches']) element<HTMLButtonElement>(id).disabled = next.guest;
   element('nothing').textContent = say(next.guest ? 'nothingHere' : 'nothing');

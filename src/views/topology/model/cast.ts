@@ -3,16 +3,15 @@ import { Crowd } from './crowd';
 import type { NetworkLook, NodeLook, ServiceLook, TaskLook } from './look';
 import { isAlone } from './look';
 
-/** What one message changed, for those who tell or move it. */
+/** A task before and after a message, for announcements and animations. */
 export interface TaskChange {
   readonly before?: TaskLook;
   readonly after?: TaskLook;
 }
 
-/** Removed services whose names are remembered. */
 const mostFormer = 1_000;
 
-/** All things of the picture, as the page knows them, with the tasks by node and by service. */
+/** The webview's copy of all objects in the topology, with tasks indexed by node and service. */
 export class Cast {
   readonly nodes = new Map<number, NodeLook>();
   readonly services = new Map<number, ServiceLook>();
@@ -20,9 +19,8 @@ export class Cast {
   readonly tasks = new Map<number, TaskLook>();
   readonly #byNode = new Map<number, Crowd>();
   readonly #byService = new Map<number, Crowd>();
-  /** Place of each service in the order of names. */
+  /** Each service's position in name order. */
   #ranks: Map<number, number> | undefined;
-  /** Names of services that were removed. */
   readonly #former = new Map<number, string>();
   #sortedNodes: readonly NodeLook[] | undefined;
   #sortedServices: readonly ServiceLook[] | undefined;
@@ -75,7 +73,7 @@ export class Cast {
     return changes;
   }
 
-  /** The tasks on a node; of 0 those that wait for one. */
+  /** Returns the tasks on a node. The key 0 selects the tasks without a node. */
   onNode(key: number): Crowd {
     return this.#byNode.get(key) ?? nobody;
   }
@@ -84,13 +82,13 @@ export class Cast {
     return this.#byService.get(key) ?? nobody;
   }
 
-  /** Nodes by name: `n2` before `n10`. */
+  /** Returns the nodes sorted by name: `n2` before `n10`. */
   sortedNodes(): readonly NodeLook[] {
     this.#sortedNodes ??= [...this.nodes.values()].sort((a, b) => byName(a.name, b.name) || a.key - b.key);
     return this.#sortedNodes;
   }
 
-  /** Services by name, after them containers that are no tasks. */
+  /** Returns the services sorted by name, followed by standalone containers. */
   sortedServices(): readonly ServiceLook[] {
     const last = ({ key }: ServiceLook) => Number(this.isContainer(key));
     this.#sortedServices ??= [...this.services.values()].sort(
@@ -103,13 +101,13 @@ export class Cast {
     return Boolean(this.services.get(service)?.sickness);
   }
 
-  /** Ingress first, then overlays by name, then what a node has for itself. */
+  /** Returns the networks in display order: ingress, overlays by name, then local networks. */
   sortedNetworks(): readonly NetworkLook[] {
     const rank = (network: NetworkLook) => (network.ingress ? 0 : network.swarm ? 1 : 2);
     return [...this.networks.values()].sort((a, b) => rank(a) - rank(b) || byName(a.name, b.name) || a.key - b.key);
   }
 
-  /** Tasks of a service together, by slot. */
+  /** Orders tasks by service, then by slot. */
   readonly order = (a: TaskLook, b: TaskLook): number =>
     a.service === b.service ? a.slot - b.slot || a.node - b.node || a.key - b.key : this.#rank(a) - this.#rank(b);
 
@@ -118,17 +116,17 @@ export class Cast {
     return this.#ranks.get(task.service) ?? -1;
   }
 
-  /** How many containers there are that are no tasks. */
+  /** Returns the number of standalone containers. */
   get containers(): number {
     return [...this.#byNode.values()].reduce((sum, { alone }) => sum + alone, 0);
   }
 
-  /** Whether a key is that of a container that is no task. */
+  /** Returns true if a key belongs to a standalone container. */
   isContainer(key: number): boolean {
     return this.services.get(key)?.mode === 'container';
   }
 
-  /** The name of a service, also of one that was removed: its tasks go on for a moment. */
+  /** Returns a service's name, even after its removal, since its tasks outlive it briefly. */
   serviceName(key: number): string {
     return this.services.get(key)?.name ?? this.#former.get(key) ?? '?';
   }
@@ -139,7 +137,7 @@ export class Cast {
     if (this.#former.size > mostFormer) this.#former.delete(oldest!);
   }
 
-  /** `web.2`; for a global service the node takes the place of the slot. */
+  /** Returns a task's name, such as `web.2`. A global task has its node in place of the slot. */
   taskName(task: TaskLook): string {
     const service = this.serviceName(task.service);
     if (isAlone(task)) return service;
@@ -147,7 +145,7 @@ export class Cast {
     return `${service}.${this.nodes.get(task.node)?.name ?? '?'}`;
   }
 
-  /** The address of a task on a network, as a number; 0 where it has none. */
+  /** Returns a task's address on a network as a number, or 0. */
   addressOn(task: TaskLook, network: number): number {
     for (let i = 0; i < task.addresses.length; i += 2) if (task.addresses[i] === network) return task.addresses[i + 1]!;
     return 0;

@@ -1,20 +1,20 @@
 import type { TaskLook } from './look';
 import { isAlone, isTrouble } from './look';
 
-/** The tasks that stand together: on a node, or of a service; with them containers that are none. Sorted when somebody looks. */
+/** The tasks and standalone containers of one node or service. They are sorted lazily. */
 export class Crowd {
   readonly #tasks = new Set<TaskLook>();
   #sorted: readonly TaskLook[] | undefined;
   #trouble = 0;
   #alone = 0;
-  /** By service: how many tasks, and how many of them are in trouble. */
+  /** The counts of all tasks and of troubled tasks, by service. */
   readonly #services = new Map<number, { count: number; trouble: number }>();
 
   get size(): number {
     return this.#tasks.size;
   }
 
-  /** How many of them are containers that are no tasks. */
+  /** Returns the number of standalone containers in the set. */
   get alone(): number {
     return this.#alone;
   }
@@ -50,7 +50,7 @@ export class Crowd {
     }
   }
 
-  /** Forgets the order, after names changed. */
+  /** Discards the cached order after names changed. */
   unsort(): void {
     this.#sorted = undefined;
   }

@@ -13,10 +13,10 @@ let model: ClusterModel;
 let feed: Feed;
 let cast: Cast;
 let keys: Keys;
-/** How often nodes, services or networks were told. */
+/** The number of messages with nodes, services or networks. */
 let things: number;
 
-/** Lets the page take all there is; gives the sizes of the slices. */
+/** Delivers all pending messages, and returns the sizes of the slices. */
 function deliver(most = 100): number[] {
   const sizes: number[] = [];
   for (let message = feed.next(most); message; message = feed.next(most)) {

@@ -16,7 +16,7 @@ import { addressNumber, packTasks } from './look';
 import type { Member } from './slots';
 import { lookOf, Slots } from './slots';
 
-/** The part of a service's look that comes from its diagnosis. */
+/** Returns the fields of a `ServiceItem` that come from the diagnosis. */
 export function conditionOf(
   { health }: ClusterModel,
   service: string,
@@ -28,15 +28,15 @@ export function conditionOf(
 type Kind = 'nodes' | 'services' | 'networks' | 'tasks';
 
 /**
- * What the page does not know yet, handed out in slices, so that neither side is held up however much changed. Things come
- * before tasks, because tasks name them.
+ * Queues changes for the topology's webview, and returns them in slices, so that neither side stalls. Tasks come last,
+ * because they refer to the other objects.
  */
 export class Feed {
   readonly #model: ClusterModel;
   readonly #objects: ClusterState;
   readonly #keys: Keys;
   readonly #liveries: Liveries;
-  /** The conditions that the page knows, as JSON. */
+  /** The services' conditions as last sent, in JSON. */
   readonly #toldConditions = new Map<string, string>();
   #slots = new Slots();
   readonly #dirty: Readonly<Record<Kind, Set<string>>> = {
@@ -45,11 +45,11 @@ export class Feed {
     networks: new Set(),
     tasks: new Set(),
   };
-  /** What the page knows of nodes, services and networks. */
+  /** The nodes, services and networks as last sent. */
   readonly #told = new Map<string, Node | Service | NetworkResource>();
-  /** What is gone: it keeps its key as long as it has tasks, which run on for some seconds. */
+  /** Removed objects. A service keeps its key while its tasks run on, which takes some seconds. */
   readonly #former = new Set<string>();
-  /** Everything there was when the page began, from where it was not handed out yet. */
+  /** The tasks that existed when the webview loaded. Those from `#at` on are still unsent. */
   #backlog: readonly Task[] = [];
   #at = 0;
 
@@ -60,7 +60,7 @@ export class Feed {
     this.#liveries = liveries;
   }
 
-  /** A new page knows nothing. */
+  /** Queues everything for a newly loaded webview. */
   begin(): void {
     const { nodes, services, networks, tasks } = this.#objects;
     for (const set of Object.values(this.#dirty)) set.clear();
@@ -74,11 +74,10 @@ export class Feed {
     this.#at = 0;
   }
 
-  /** Notes what changed. */
   changed(change: Change): void {
     for (const kind of ['nodes', 'services', 'networks'] as const) {
       for (const id of change[kind]) {
-        // They are also named for each of their tasks that changed, while they look the same.
+        // A change also names the unchanged nodes, services and networks of a changed task. Skip them.
         if (this.#told.get(id) !== this.#objects[kind].get(id)) this.#dirty[kind].add(id);
       }
     }
@@ -91,7 +90,7 @@ export class Feed {
     return this.#at >= this.#backlog.length && Object.values(this.#dirty).every((set) => set.size === 0);
   }
 
-  /** The next slice, with about so many things in it; undefined when the page knows everything. */
+  /** Returns the next slice of about `most` objects, or undefined if the webview is current. */
   next(most: number): ToPage | undefined {
     return this.#things(most) ?? this.#tasks(most);
   }

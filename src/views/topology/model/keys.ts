@@ -5,16 +5,15 @@ interface Thing {
   readonly id: string;
 }
 
-/** Whole numbers for things, so that the page needs no IDs: counted from 1, never used twice. */
+/** Assigns integer keys to objects, so that the webview needs no IDs. Keys start at 1 and are never reused. */
 export class Keys {
-  /** Tasks stand apart: each of them names a few other things, which a small map finds much sooner. */
+  /** Tasks have their own map, so that the frequent lookups of their services and nodes use a small, fast map. */
   readonly #tasks = new Map<string, number>();
   readonly #others = new Map<string, number>();
-  /** All but tasks, by key. */
+  /** All objects except tasks, by key. */
   readonly #things = new Map<number, Thing>();
   #last = 0;
 
-  /** How many things have a key. */
   get size(): number {
     return this.#tasks.size + this.#others.size;
   }
@@ -29,12 +28,12 @@ export class Keys {
     return key;
   }
 
-  /** The key of a thing that has one; 0 otherwise. */
+  /** Returns an object's key, or 0 if it has none. */
   find(id: string | undefined): number {
     return id === undefined ? 0 : (this.#others.get(id) ?? this.#tasks.get(id) ?? 0);
   }
 
-  /** Searches through the tasks, which is quick enough for the one that a user chooses. */
+  /** Returns the object with a key. Tasks need a linear search, which is fast enough for a user's click. */
   thing(key: number): Thing | undefined {
     const thing = this.#things.get(key);
     if (thing) return thing;

@@ -38,7 +38,7 @@ const contrast = (a: Triple, b: Triple): number => {
 const times = (matrix: readonly Triple[], [r, g, b]: Triple): Triple =>
   matrix.map((row) => Math.min(1, Math.max(0, row[0] * r + row[1] * g + row[2] * b))) as unknown as Triple;
 
-/** Perceived difference: the distance in OKLab. */
+/** Returns the perceived difference of two colours: their distance in OKLab. */
 function distance(a: Triple, b: Triple): number {
   const lab = ([r, g, b]: Triple): number[] => {
     const l = Math.cbrt(0.4122214708 * r + 0.5363325363 * g + 0.0514459929 * b);
@@ -54,7 +54,7 @@ function distance(a: Triple, b: Triple): number {
   return Math.hypot(...x.map((part, index) => part - y[index]!));
 }
 
-/** What people with a colour blindness see of a colour (Machado, Oliveira and Fernandes 2009, severity 1). */
+/** Matrices that simulate colour blindness (Machado, Oliveira and Fernandes 2009, severity 1). */
 const sights: Readonly<Record<string, readonly Triple[]>> = {
   everybody: [
     [1, 0, 0],

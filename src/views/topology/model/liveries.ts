@@ -1,24 +1,25 @@
-/** Colours are given to stacks, and to services without one, by name. They are remembered, so that a stack looks the same tomorrow. */
+/**
+ * Assigns colours by name to stacks, and to services without a stack. They are saved, so that a stack keeps its colour.
+ */
 
-/** Colours that are told apart; a livery is a main colour with a second one for services beyond them. */
+/** The number of distinguishable colours. Beyond that, a scheme adds a second colour to the main one. */
 export const hues = 8;
-/** Liveries that look different. */
 export const liveryCount = hues * hues;
 const mostRemembered = 2_000;
 
-/** Main and second colour of a livery, as numbers of colours; the same for the first of them. */
+/** Returns the indexes of a scheme's main and second colour. They are equal in the first `hues` schemes. */
 export function coloursOf(livery: number): readonly [number, number] {
   const main = livery % hues;
   return [main, (main + Math.floor(livery / hues)) % hues];
 }
 
-/** Gives services their liveries: the first one that is used least, so plain colours come first. */
+/** Assigns each name the first least-used colour scheme, so that single colours come first. */
 export class Liveries {
   readonly #given: Map<string, number>;
   readonly #used = new Array<number>(liveryCount).fill(0);
   #changed = false;
 
-  /** `remembered`: what `remember` gave, or anything else, which is left out. */
+  /** `remembered` is a result of `takeSnapshot`. Invalid data is ignored. */
   constructor(remembered?: unknown) {
     const entries = Array.isArray(remembered) ? remembered : [];
     this.#given = new Map(
@@ -40,7 +41,7 @@ export class Liveries {
     return best;
   }
 
-  /** What to keep until next time; undefined when nothing is new. */
+  /** Returns the assignments to save, or undefined if they haven't changed. */
   remember(): unknown {
     if (!this.#changed) return undefined;
     this.#changed = false;

@@ -2,8 +2,8 @@ import type { NodeAvailability, NodeRole, NodeState, TaskState } from '../../../
 import { isTerminal, taskStateOrder } from '../../../api';
 
 /**
- * What the picture knows of the cluster's things: little, because there may be 100,000 of them. Each has a key, a whole
- * number above 0 that lives as long as the page; 0 stands for none. IDs stay with the extension.
+ * The topology's records of cluster objects, kept small because there may be 100,000. Each has a positive integer key
+ * that lasts as long as the webview, and 0 means none. IDs stay in the host.
  */
 
 export interface NodeLook {
@@ -11,7 +11,7 @@ export interface NodeLook {
   readonly name: string;
   readonly role: NodeRole;
   readonly leader: boolean;
-  /** Of managers: whether the others reach it. */
+  /** False for a manager that the other managers can't reach. */
   readonly reachable: boolean;
   readonly availability: NodeAvailability;
   readonly state: NodeState;
@@ -22,7 +22,7 @@ export interface PortLook {
   readonly published: number;
   readonly target: number;
   readonly protocol: string;
-  /** Published on the tasks' own nodes alone, not by the routing mesh. */
+  /** True if the port is published only on the tasks' nodes, not by the routing mesh. */
   readonly host: boolean;
 }
 
@@ -31,17 +31,17 @@ export interface ServiceLook {
   readonly name: string;
   readonly mode: string;
   readonly image: string;
-  /** The name of its stack; empty without one. */
+  /** The name of the service's stack, or empty. */
   readonly stack: string;
-  /** The reason why it is sick, in a few words; else empty. */
+  /** A short reason why the service is sick, or empty. */
   readonly sickness: string;
-  /** Number of its colours, which a stack's services share; the same as long as the workspace remembers. */
+  /** The index of the colour scheme, which a stack's services share. The workspace stores it. */
   readonly livery: number;
   readonly running: number;
   readonly desired: number;
-  /** State of an update that is not over, in Docker's words; of a container that does not run, its state; else empty. */
+  /** Docker's state of an unfinished update, or of a container that isn't running. Otherwise empty. */
   readonly update: string;
-  /** Its networks, each with the VIP, which is empty where it has none (DNSRR). */
+  /** The service's networks, each with its VIP, which is empty for DNSRR. */
   readonly networks: readonly { readonly network: number; readonly vip: string }[];
   readonly ports: readonly PortLook[];
 }
@@ -53,7 +53,7 @@ export interface NetworkLook {
   readonly subnet: string;
   readonly encrypted: boolean;
   readonly internal: boolean;
-  /** The network of the routing mesh. */
+  /** True for the routing mesh's network. */
   readonly ingress: boolean;
   readonly swarm: boolean;
 }
@@ -61,23 +61,23 @@ export interface NetworkLook {
 export interface TaskLook {
   readonly key: number;
   readonly service: number;
-  /** 0 while no node was chosen. */
+  /** The node's key, or 0 until the task is assigned. */
   readonly node: number;
-  /** 0 for tasks of global services; `alone` for a container that is no task. */
+  /** The slot: 0 for a global task, and `standaloneSlot` for a standalone container. */
   readonly slot: number;
   readonly state: TaskState;
   readonly desired: TaskState;
-  /** It says why it does not go on, or why it ended. */
+  /** True if the task's status has an error message. */
   readonly error: boolean;
-  /** Earlier tasks of the same slot that failed and are still remembered. */
+  /** The number of earlier failed tasks in the same slot that are still listed. */
   readonly failures: number;
-  /** Pairs of network and IPv4 address, as a number. */
+  /** Flattened pairs of a network's key and an IPv4 address as a number. */
   readonly addresses: readonly number[];
 }
 
 /**
- * In place of a slot: a container that somebody started on a node by hand. It is in the picture as a task, and under the same
- * key as the service of that task, so that it stands on its node and on its networks like all others.
+ * The slot of a standalone container. The diagram treats the container as both a task and its service, with one key, so
+ * that it appears on its node and networks like any task.
  */
 export const alone = -1;
 
@@ -86,10 +86,10 @@ export const isAlone = ({ slot }: TaskLook): boolean => slot === alone;
 export const taskStates = Object.keys(taskStateOrder) as TaskState[];
 const codes = new Map(taskStates.map((state, code) => [state, code]));
 
-/** Numbers a task takes in a packed list, before its addresses. */
+/** The number of integers in a packed task, before its addresses. */
 const width = 7;
 
-/** Packs tasks for the way to the page: whole numbers cost a tenth of the same as text. */
+/** Packs tasks as integers for the webview, at a tenth of the cost of text. */
 export function packTasks(tasks: readonly TaskLook[]): Int32Array {
   const packed = new Int32Array(tasks.reduce((size, task) => size + width + task.addresses.length, 0));
   let at = 0;
@@ -106,7 +106,6 @@ export function packTasks(tasks: readonly TaskLook[]): Int32Array {
   return packed;
 }
 
-/** The tasks of a packed list. */
 export function unpackTasks(packed: Int32Array): TaskLook[] {
   const tasks: TaskLook[] = [];
   for (let at = 0; at + width <= packed.length; ) {
@@ -130,7 +129,7 @@ export function unpackTasks(packed: Int32Array): TaskLook[] {
 
 const none: readonly number[] = [];
 
-/** `10.0.1.3/24` as a number; 0 for what is no IPv4 address. */
+/** Converts an address such as `10.0.1.3/24` to a number. Returns 0 unless it is IPv4. */
 export function addressNumber(address: string): number {
   const parts = /^(\d+)\.(\d+)\.(\d+)\.(\d+)(\/\d+)?$/.exec(address);
   if (!parts) return 0;
@@ -141,7 +140,7 @@ export function addressText(number: number): string {
   return [24, 16, 8, 0].map((shift) => (number >>> shift) & 0xff).join('.');
 }
 
-/** How a task stands, for eyes that look for trouble. */
+/** A task's state, simplified for spotting trouble. */
 export type Standing = 'well' | 'coming' | 'going' | 'waiting' | 'failed' | 'done';
 
 export function standingOf({ state, desired, error }: TaskLook): Standing {
@@ -153,7 +152,7 @@ export function standingOf({ state, desired, error }: TaskLook): Standing {
   return 'coming';
 }
 
-/** Whether it needs attention: it failed, waits in vain, or failed before and does not run yet. */
+/** Returns true if a task needs attention: it failed, can't be scheduled, or is starting after a failure. */
 export function isTrouble(task: TaskLook): boolean {
   const standing = standingOf(task);
   return standing === 'failed' || standing === 'waiting' || (task.failures > 0 && standing === 'coming');

@@ -2,22 +2,21 @@ import type { Cast } from './cast';
 import type { TaskLook } from './look';
 import { addressText, isTrouble } from './look';
 
-/** What somebody looks for: words that all have to fit, and whether only trouble is wanted. */
+/** A search in the topology: words that must all match, and whether to show only trouble. */
 export interface Query {
   readonly text: string;
   readonly trouble: boolean;
 }
 
-/** Says of a thing whether it is meant. */
 export interface Finder {
   task(task: TaskLook): boolean;
-  /** Whether a node, service or network is meant by its own name. */
+  /** Returns true if a node, service or network itself matches the search. */
   thing(key: number): boolean;
 }
 
 /**
- * Words fit names of services, nodes and networks, states, images and addresses; `web.2` fits one task. Names are compared
- * once, not for each of the tasks. Undefined when nothing is looked for.
+ * Builds a matcher, or returns undefined for an empty search. Words match names, states, images and addresses, and
+ * `web.2` matches one task. Names are compared once, not for each task.
  */
 export function finder(cast: Cast, { text, trouble }: Query): Finder | undefined {
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);
@@ -44,10 +43,10 @@ function test(cast: Cast, word: string) {
     );
     if (named || found || service.ports.some(({ published }) => String(published) === word)) things.add(service.key);
   }
-  /** `web.2` names a task, and `util.swarm-1` a global one; the stack's name may be left out. */
+  /** `web.2` names a task, and `util.swarm-1` a global task. The stack's prefix is optional. */
   const isNamed = (task: TaskLook): boolean =>
     word.includes('.') && `_${cast.taskName(task).toLowerCase()}`.endsWith(`_${word}`);
-  // A word with three dots in it is an address.
+  // A word that starts with three dotted numbers is an address or its prefix.
   const isAddress = /^\d+\.\d+\.\d+(\.\d*)?$/.test(word);
   const fits = (task: TaskLook): boolean => {
     if (things.has(task.service) || things.has(task.node) || task.state.includes(word)) return true;

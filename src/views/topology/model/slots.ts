@@ -1,33 +1,32 @@
 import type { Task } from '../../../api';
 import { isTerminal } from '../../../api';
 
-/** A task among those of its slot. */
+/** A task, with all tasks of its slot. */
 export interface Member {
   task: Task;
-  /** The page has it in its picture. */
+  /** True if the task is in the webview's diagram. */
   isDrawn: boolean;
   slot: readonly Member[];
 }
 
-/** The slots of one service. */
 type ByName = Map<string | number, readonly Member[]>;
 
 const none: readonly Member[] = [];
 
-/** Gives a task's slot these members. */
+/** Sets the members of a task's slot. */
 function fill(slots: ByName, task: Task, members: readonly Member[]): void {
   for (const member of members) member.slot = members;
   if (members.length > 0) slots.set(nameOf(task), members);
   else slots.delete(nameOf(task));
 }
 
-/** Tasks by their slots. */
+/** Indexes tasks by slot. */
 export class Slots {
-  /** By service, then by slot; tasks of global services take turns on their node. */
+  /** The members by service, then by slot. For a global service, the node is the slot. */
   readonly #services = new Map<string, ByName>();
   readonly #members = new Map<string, Member>();
 
-  /** Takes over a task; returns the members of its slot whose look may have changed by that. */
+  /** Adds or updates a task. Returns the members of its slot whose display may have changed. */
   take(task: Task): readonly Member[] {
     const known = this.#members.get(task.ID);
     if (known && nameOf(known.task) === nameOf(task)) {
@@ -35,7 +34,7 @@ export class Slots {
       known.task = task;
       return same ? [known] : known.slot;
     }
-    // A job's task without a slot number moves when it gets its node.
+    // A job's task without a slot number changes its slot when it gets a node.
     const left = known ? this.#leave(known) : none;
     const member = known ?? { task, isDrawn: false, slot: none };
     member.task = task;
@@ -45,7 +44,7 @@ export class Slots {
     return known ? [...left, ...member.slot] : member.slot;
   }
 
-  /** Forgets a task. The `slot` of its member has the others then. */
+  /** Removes a task, and returns its member, whose `slot` then lists the remaining tasks. */
   remove(id: string): Member | undefined {
     const member = this.#members.get(id);
     if (member) member.slot = this.#leave(member);
@@ -74,8 +73,8 @@ export class Slots {
 }
 
 /**
- * Whether a task stands in the picture: it does while it isn't over, and in a slot without such a task the last one does that failed
- * or did its job. `failures` counts the earlier tasks of the slot that failed.
+ * Decides whether the diagram shows a task. It shows live tasks, and in a slot without one, the last task if it failed
+ * or completed. `failures` counts the slot's earlier failed tasks.
  */
 export function lookOf({ task: own, slot }: Member): { readonly shown: boolean; readonly failures: number } {
   let failures = 0;
@@ -97,7 +96,7 @@ function hasFailed({ Status }: Task): boolean {
   return Status.State === 'failed' || Status.State === 'rejected';
 }
 
-/** Worth a look although it is over. */
+/** Returns true if an ended task is still worth showing. */
 function tellsAfterwards(task: Task): boolean {
   const { State } = task.Status;
   return task.DesiredState !== 'remove' && (hasFailed(task) || State === 'complete' || State === 'orphaned');

@@ -2,21 +2,21 @@ import type { Cast, TaskChange } from './cast';
 import type { TaskLook } from './look';
 import { standingOf } from './look';
 
-/** Something that happened to a task, as a person would tell it. */
+/** A change of a task that is announced to the user. */
 export interface Happening {
   readonly kind: 'starts' | 'moves' | 'replaced' | 'failed' | 'stops';
   readonly task: TaskLook;
-  /** Node that the slot's task before was on. */
+  /** The node of the slot's previous task. */
   readonly from?: number;
-  /** Key of that task. */
+  /** The key of the slot's previous task. */
   readonly before?: number;
 }
 
-/** Remembers who had each slot, so that a new task can be told from one that takes over. */
+/** Remembers each slot's last task, to distinguish a new task from a replacement. */
 export class Story {
   readonly #slots = new Map<string, TaskLook>();
 
-  /** What the changes of tasks mean. A task of swarm never moves: its slot gets another one. */
+  /** Derives events from task changes. A swarm task never moves: its slot gets a new task. */
   tell(changes: readonly TaskChange[]): Happening[] {
     const happenings: Happening[] = [];
     for (const { before, after } of changes) {
@@ -35,7 +35,7 @@ export class Story {
       }
     }
     for (const { before, after } of changes) {
-      // The end of a task is told by the one that takes over, if there is one.
+      // If a replacement took the slot, its event already covers the old task's end.
       if (after || !before || this.#slots.get(slotOf(before))?.key !== before.key) continue;
       this.#slots.delete(slotOf(before));
       if (standingOf(before) !== 'failed') happenings.push({ kind: 'stops', task: before });
@@ -43,7 +43,7 @@ export class Story {
     return happenings;
   }
 
-  /** Takes over what was there when the page began, about which there is nothing to tell. */
+  /** Takes the current tasks as the baseline, so that only later changes are announced. */
   begin(tasks: Iterable<TaskLook>): void {
     this.#slots.clear();
     for (const task of tasks) if (task.node !== 0 && standingOf(task) !== 'going') this.#slots.set(slotOf(task), task);
@@ -56,7 +56,7 @@ function slotOf({ service, slot, node }: TaskLook): string {
 
 type Say = (name: string, ...values: (string | number)[]) => string;
 
-/** Happenings of a moment in a few sentences: many of a kind are told together. */
+/** Describes events in a few sentences, with one sentence for events of the same kind and service. */
 export function sentences(cast: Cast, happenings: readonly Happening[], say: Say): string[] {
   const groups = new Map<string, Happening[]>();
   for (const happening of happenings) {

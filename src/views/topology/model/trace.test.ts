@@ -47,7 +47,7 @@ afterAll(async () => {
 
 const taskOf = (name: string) => model.objects.tasks.values().find((task) => taskName(model, task) === name)!;
 
-/** The names of what a path goes by, each once where it stays. */
+/** Returns the names of the objects along a path, without consecutive duplicates. */
 function way({ stops }: Path): string[] {
   const names = stops.flatMap((stop) =>
     stop.keys.map((key) => {

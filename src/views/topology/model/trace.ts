@@ -8,7 +8,7 @@ import { hostname } from '../../model/node-rows';
 import type { Path, Stop } from '../protocol';
 import type { Keys } from './keys';
 
-/** Finds the things of the picture that hops speak of by name or address. */
+/** Finds the keys of the objects that a trace's hops name, by name or address. */
 export class Places {
   readonly #nodes = new Map<string, number>();
   readonly #networks = new Map<string, number>();
@@ -47,18 +47,18 @@ export class Places {
   node = (name: string | undefined): number => this.#nodes.get(name ?? '') ?? 0;
   network = (name: string | undefined): number => this.#networks.get(name ?? '') ?? 0;
   address = (address: string | undefined): number => this.#addresses.get(address ?? '') ?? 0;
-  /** The network that a VIP is on. */
+  /** Returns the key of a VIP's network. */
   networkOf = (vip: string): number => this.#vips.get(vip) ?? 0;
   port = (port: string): number => this.#ports.get(port) ?? 0;
-  /** A container's name ends in the ID of its task, if it is one. */
+  /** Returns a container's key. A task's container has the task's ID at the end of its name. */
   container = (name: string): number =>
     this.#keys.find(/\.([0-9a-z]{25})$/.exec(name)?.[1]) || (this.#containers.get(name) ?? 0);
 }
 
-/** `web.1` in place of `web.1.<task>`: the picture tells which one is meant. */
+/** Shortens `web.1.<task>` to `web.1`, since the diagram shows which task is meant. */
 const withoutIDs = (text: string): string => text.replace(/\.[0-9a-z]{25}\b/g, '');
 
-/** A stop: the things it stands for, and the network on whose rail a service is meant, or `edge` for its port. */
+/** Builds a stop of a path. `on` is the network whose rail has the service, or `portsRail` for its port. */
 const stop = (text: Pick<Stop, 'title' | 'detail' | 'outcome'>, keys: readonly number[], on = 0): Stop => ({
   title: text.title,
   detail: withoutIDs(text.detail),
@@ -67,7 +67,7 @@ const stop = (text: Pick<Stop, 'title' | 'detail' | 'outcome'>, keys: readonly n
   on,
 });
 
-/** The way of a DNS question. */
+/** Converts a DNS query's trace to a path in the diagram. */
 export function dnsPath(question: string, { reply, trace, troubles }: LabDnsResponse, places: Places): Path {
   const addresses = reply.answers.map(({ data }) => data).join(', ');
   return {
@@ -105,10 +105,10 @@ function dnsStops(hops: readonly DnsHop[], places: Places): Stop[] {
   });
 }
 
-/** On a rail that is no network: where ports are published. */
+/** The key of the pseudo-rail that holds the published ports. */
 const edge = -1;
 
-/** The way of an HTTP request, with the lookup of its name before it. */
+/** Converts an HTTP request's trace to a path, starting with its DNS lookup. */
 export function httpPath(url: string, response: LabHttpResponse, places: Places): Path {
   const { outcome, status = 0, dns = [], hops } = response;
   const good = outcome === 'answer' && status < 400;
@@ -122,13 +122,13 @@ export function httpPath(url: string, response: LabHttpResponse, places: Places)
   };
 }
 
-/** Of the lookup only what found something: a request has hops enough. */
+/** Keeps only the main stops of a DNS lookup, since a request already has many hops. */
 function lookup(dns: readonly DnsHop[], places: Places): Stop[] {
   const stops = dnsStops(dns, places);
   return stops.filter((_, index) => ['ask', 'resolver', 'record'].includes(dns[index]!.hop));
 }
 
-/** The engine tells the hops of packets as text, in a few forms. */
+/** Parses a packet's hop, which the engine reports as text in a few forms. */
 function httpStop(text: string, places: Places, last: boolean): Stop {
   const make = (keys: readonly number[], on = 0) =>
     stop({ title: withoutIDs(text), detail: '', outcome: last ? 'miss' : 'step' }, keys, on);

@@ -6,24 +6,26 @@ import { networkLanes } from './network-lanes';
 import { nodeLanes } from './node-lanes';
 import { arrangeTop } from './top';
 
-/** So many nodes are seen as lanes side by side, with tasks as small as in this format. */
+/** Up to this many nodes stay side by side, even if tasks must shrink to `smallestRowFormat`. */
 const mostInRow = 8;
 const leastInRow = formatNamed('chips');
-/** Groups may need this many times the height, on up to so many nodes: names are worth some scrolling. */
+/** With up to `maxNodesWithGroups` nodes, groups may take this multiple of the height: names are worth scrolling. */
 const scrollForNames = 2.5;
 const mostWithGroups = 40;
-/** Up to so many tasks stand one by one even with shortened names. A chip needs `chipFrame` pixels beside its name. */
+/**
+ * Up to this many tasks are drawn singly, even with truncated names. A chip needs `chipFrame` pixels besides its name.
+ */
 const mostCut = 30;
 const chipFrame = 33;
 
-/** Finds a place for everything: as large as the room allows, and where it was before if nothing speaks against it. */
+/** Lays out the diagram in the largest format that fits, and prefers the previous layout. */
 export function arrange(cast: Cast, options: ArrangeOptions): Arrangement {
   const formats = formatsOf(options.view);
   const chosen = options.format === undefined ? undefined : (formats[options.format] ?? formats.at(-1));
   if (chosen) return lay(cast, options, chosen).made;
   const last = formats.at(-1)!;
   const before = options.before ? formats.indexOf(options.before.format) : -1;
-  // Services have a row each on their networks, whatever is in it: tasks are only left out where that saves much.
+  // In the network view each service has a row anyway, so tasks are omitted only if that saves much height.
   const rows = options.view === 'networks' ? lay(cast, options, last).needed * 1.25 : 0;
   const few = options.view === 'nodes' && cast.nodes.size <= mostInRow;
   const inRow = few && cast.nodes.size * (leastInRow.lane + laneGap) <= options.width - 2 * margin;
@@ -32,29 +34,29 @@ export function arrange(cast: Cast, options: ArrangeOptions): Arrangement {
       options.height * (format.name === 'groups' && cast.nodes.size <= mostWithGroups ? scrollForNames : 1);
     if (options.view === 'nodes' && leastHeight(cast.nodes.size, format, options.width) > height * 1.05) continue;
     const { made, needed } = lay(cast, options, format);
-    // A few nodes stand side by side, where smaller tasks let them.
+    // Keep a few nodes side by side if a smaller format allows it.
     if (inRow && format.lane > leastInRow.lane && made.columns < cast.nodes.size) continue;
     if (options.view === 'nodes' && format.name === 'chips' && cutsNames(cast, made, options)) continue;
-    // Growing needs some room to spare, so that the picture does not go to and fro with each task.
+    // A larger format needs spare room, so that the diagram doesn't flip with each new task.
     const room = height * (before > index ? 0.85 : before === index ? 1.05 : 1);
     if (needed <= Math.max(room, rows)) return made;
   }
   return lay(cast, options, last).made;
 }
 
-/** Whether many chips are too narrow for the names of their tasks. */
+/** Returns true if there are many tasks, and their chips are too narrow for their names. */
 function cutsNames(cast: Cast, { lanes }: Arrangement, { measure }: ArrangeOptions): boolean {
   const room = (lanes.at(-1)?.blocks[0]?.chip.width ?? 0) - chipFrame;
   return cast.tasks.size > mostCut && cast.sortedServices().some(({ name }) => measure(`${name}.0`) > room);
 }
 
-/** Height that so many nodes need even without tasks: what cannot fit is not tried. */
+/** Returns the height that the nodes need without tasks, to skip formats that can't fit. */
 function leastHeight(nodes: number, { lane, head, chip, pad }: Format, width: number): number {
   const columns = Math.max(1, Math.floor((width - 2 * margin + laneGap) / (lane + laneGap)));
   return Math.ceil(nodes / columns) * (head + chip.height + pad + laneGap);
 }
 
-/** Everything in one format, and the height that it needs; lanes may be higher than that. */
+/** Lays out the diagram in one format. Also returns the minimum height, which stretched lanes may exceed. */
 function lay(cast: Cast, options: ArrangeOptions, format: Format): { made: Arrangement; needed: number } {
   const { bottom: top, ...above } = arrangeTop(cast, format, options);
   const lanes = options.view === 'nodes' ? nodeLanes : networkLanes;

@@ -1,7 +1,7 @@
 import type { Finder } from '../model/query';
 import type { Format } from './formats';
 
-/** Pixels from the top left corner of the whole picture. */
+/** A rectangle, in pixels from the diagram's top left corner. */
 export interface Rect {
   readonly x: number;
   readonly y: number;
@@ -9,113 +9,110 @@ export interface Rect {
   readonly height: number;
 }
 
-/** A service or port on a rail or at the edge. */
+/** A rounded label for a service on a network, or for a published port. */
 export interface Pill extends Rect {
-  /** Key of the service. */
   readonly service: number;
   readonly text: string;
-  /** VIP, or the service behind a port. */
+  /** The VIP, or the name of the service behind a port. */
   readonly detail: string;
 }
 
-/** A network as a line, with the services on it. */
+/** A network, drawn as a line with its services on it. */
 export interface Rail extends Rect {
-  /** Key of the network; 0 for services on none. */
+  /** The network's key, or 0 for services without a network. */
   readonly network: number;
   readonly pills: readonly Pill[];
-  /** Height of its first row, which has the name and the line. */
+  /** The height of the rail's first row, which has the name and the line. */
   readonly step: number;
-  /** Where the line begins, after the name. */
+  /** The x coordinate at which the line begins, after the name. */
   readonly line: number;
-  /** Services for which there is no room. */
+  /** The number of services that don't fit. */
   readonly more: number;
 }
 
-/** Tasks in rows and columns: of a node, or of a service on a network. */
+/** A grid of tasks: those of a node, or of a service on a network. */
 export interface Block extends Rect {
-  /** Whose tasks: on a node, or of a service on a network. */
+  /** The owner of the tasks: a node, or a service on a network. */
   readonly node?: number;
   readonly service?: number;
   readonly network?: number;
-  /** How many tasks stand there. */
+  /** The number of tasks in the block. */
   readonly count: number;
   readonly columns: number;
-  /** How a task is drawn, and its size, which fills the block. */
+  /** The format and size of each task, stretched to fill the block. */
   readonly look: Format['name'];
   readonly chip: Format['chip'];
-  /** The service that the block belongs to, in front of it. */
+  /** The label of the block's service, drawn before the block. */
   readonly pill?: Pill;
-  /** In a group of a node's tasks: how many of them are in trouble. */
+  /** The number of troubled tasks, set for a service's group on a node. */
   readonly trouble?: number;
 }
 
-/** The name of a stack and its colour bar, around the groups of its services in a lane. */
+/** A stack's name and colour bar, around its services' groups in a lane. */
 export interface Band extends Rect {
   readonly stack: string;
-  /** Key of one of its services. */
+  /** The key of one of the stack's services. */
   readonly service: number;
 }
 
-/** A node, a network, or the tasks that wait for a node. */
+/** The box of a node, of a network, or of the tasks that wait for a node. */
 export interface Lane extends Rect {
   readonly kind: 'node' | 'network' | 'waiting';
-  /** Key of the node or network; 0 for services on no network. */
+  /** The key of the node or network, or 0 for services without a network. */
   readonly key: number;
   readonly blocks: readonly Block[];
   readonly bands?: readonly Band[];
 }
 
-/** Where everything is. Chips have no rectangles of their own before somebody looks at them. */
+/** The diagram's layout. The rectangles of single tasks are computed on demand. */
 export interface Arrangement {
   readonly width: number;
   readonly height: number;
   readonly format: Format;
-  /** Line between the cluster and the world, where published ports are; 0 when there is none. */
+  /** The y coordinate of the line with the published ports, or 0 if there are none. */
   readonly edge: number;
   readonly ports: readonly Pill[];
-  /** Ports for which there is no room. */
+  /** The number of ports that don't fit. */
   readonly morePorts: number;
   readonly rails: readonly Rail[];
-  /** Networks for which there is no room. */
+  /** The number of networks that don't fit. */
   readonly moreRails: number;
-  /** The place of the button below the rails, which unfolds or folds them. */
+  /** The position of the button below the rails that expands or collapses them. */
   readonly foot?: { readonly x: number; readonly y: number };
   readonly lanes: readonly Lane[];
-  /** Lanes side by side. */
+  /** The number of lanes side by side. */
   readonly columns: number;
 }
 
-/** What the places of things depend on. */
 export interface ArrangeOptions {
   readonly view: 'nodes' | 'networks';
   readonly width: number;
   readonly height: number;
-  /** Width of a text in pixels. */
   readonly measure: (text: string) => number;
-  /** Number of the format that a person chose; without one, what fits. */
+  /** The index of the format that the user chose. The default is the largest that fits. */
   readonly format?: number;
-  /** Only what is looked for is shown. */
+  /** A search that hides everything except its matches. */
   readonly only?: Finder;
-  /** Services that are to be seen on rails that have no room for all. */
+  /** Returns true for services that take priority on a full rail. */
   readonly first?: (service: number) => boolean;
-  /** All ports, networks and services are shown, in as many rows as they need. */
+  /** True to show all ports, networks and services, in as many rows as they need. */
   readonly unfolded?: boolean;
-  /** Tasks without a node are shown: not those that get one in a moment. */
+  /** True to show tasks without a node. False while they are likely to get one shortly. */
   readonly waiting: boolean;
-  /** What was shown before: it stays where it is as long as that is sensible. */
+  /** The previous layout, which is kept where reasonable. */
   readonly before?: Arrangement;
 }
 
-/** Lanes with what is left below them. */
+/** The lanes of a layout, and the y coordinate at which they end. */
 export interface Laid {
   readonly lanes: readonly Lane[];
   readonly columns: number;
-  /** Where the lanes would end if they were as low as their tasks let them. */
+  /** The y coordinate at which the lanes would end at their minimum height. */
   readonly needed: number;
   readonly bottom: number;
 }
 
-/** Where the chip with this number stands in a block. */
+/** Returns the rectangle of the task at an index in a block. */
 export function chipAt({ x, y, columns, chip }: Block, index: number): Rect {
   return {
     x: x + (index % columns) * (chip.width + chip.gap),

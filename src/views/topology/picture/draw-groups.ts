@@ -6,7 +6,7 @@ import type { Pen } from './pen';
 import type { Scene } from './scene';
 import { isContrast, mix } from './theme';
 
-/** The stacks of a lane, and in each its services with their counts. Sick services are red, and have a sign. */
+/** Draws a lane's stacks, and their services with task counts. Sick services are red and have a warning sign. */
 export function drawGroups(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void {
   const { cast, theme, selected, hovered } = scene;
   // The managers still list the tasks of a node that is down, but these don't run.

@@ -10,10 +10,10 @@ import type { Pen, ShapeName } from './pen';
 import type { Scene } from './scene';
 import { isContrast, mix } from './theme';
 
-/** Width of a letter in a low head, about. */
+/** The approximate width of a letter in a compact lane header. */
 const letter = 7;
 
-/** A lane with its head; its tasks come later, above the lines between them. */
+/** Draws a lane and its header. Its tasks are drawn later, on top of the connecting lines. */
 export function drawLane(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void {
   const { name } = scene.arrangement.format;
   const node = lane.kind === 'node' ? scene.cast.nodes.get(lane.key) : undefined;
@@ -38,7 +38,7 @@ function ground({ theme, selected, hovered }: Scene, pen: Pen, { key, ...rect }:
   });
 }
 
-/** What makes a node other than the rest: its state when it is not ready, else its availability when it is not active. */
+/** Returns a node's abnormal status: its state if it isn't ready, else its availability if it isn't active. */
 export function nodeTrouble(node: NodeLook): { readonly word: string; readonly bad: boolean } | undefined {
   if (node.state !== 'ready') return { word: capitalized(node.state), bad: node.state === 'down' };
   if (node.availability !== 'active') return { word: capitalized(node.availability), bad: false };
@@ -67,7 +67,7 @@ function drawNode(scene: Scene, pen: Pen, lane: Lane, node: NodeLook): void {
   const inset = shape ? 16 : 0;
   const colour = trouble?.bad ? theme.bad : trouble ? theme.warn : theme.quiet;
   if (low) {
-    // The name comes first: how many tasks there are is only written where there is room for both.
+    // The node's name has priority. The task count appears only if both fit.
     const counts = node.name.length * letter + inset + counted.length * letter + 12 <= room;
     const end = trouble ? 14 : counts ? counted.length * letter : 0;
     pen.text(node.name, left + inset, middle, room - inset - end + 4, {
@@ -94,7 +94,7 @@ function drawNode(scene: Scene, pen: Pen, lane: Lane, node: NodeLook): void {
   }
 }
 
-/** A node's services in place of their tasks: as many as there is room for, the rest as a count. */
+/** Draws a node's services instead of its tasks: as many as fit, and a count of the rest. */
 function drawCells(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void {
   const { cast, theme, arrangement } = scene;
   const { chip, head, pad } = arrangement.format;
@@ -137,7 +137,7 @@ function drawCells(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void
   pen.fade(1);
 }
 
-/** A node as a field: the fuller the node, the stronger its colour; with a service selected, by that service's tasks. */
+/** Draws a node as a heat map cell, shaded by its number of tasks, or of the selected service's tasks. */
 function drawHeat(scene: Scene, pen: Pen, lane: Lane, node: NodeLook): void {
   const { cast, theme, selected, hovered } = scene;
   const { x, y, width, height, key } = lane;
@@ -161,7 +161,7 @@ function drawHeat(scene: Scene, pen: Pen, lane: Lane, node: NodeLook): void {
   const shape = roleShape(node);
   const ink = theme.text;
   if (shape) pen.shape(shape, x + corner * 0.7 + 1, y + corner * 0.7 + 1, corner, ink);
-  // In the middle, unless the name is there.
+  // Centre the trouble sign, unless the cell is wide enough to show the name there.
   const [across, down] = width < 44 ? [width / 2, height / 2] : [width - corner * 0.7 - 1, corner * 0.7 + 1];
   if (trouble) pen.shape(trouble.bad ? 'failed' : 'shutdown', x + across, y + down, corner * 1.2, ink);
   else if (crowd.trouble > 0)
@@ -171,7 +171,7 @@ function drawHeat(scene: Scene, pen: Pen, lane: Lane, node: NodeLook): void {
   pen.text(String(count), x + 4, y + height / 2 + 13, width - 8, { color: ink, size: 10 });
 }
 
-/** The count that stands for a full node: the highest there is. Worked out once for a frame. */
+/** Returns the highest task count of any node, which scales the heat map. It is cached for the frame. */
 function heatScale(scene: Scene): number {
   let full = scales.get(scene);
   if (full === undefined) {

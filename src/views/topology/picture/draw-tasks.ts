@@ -8,7 +8,7 @@ import type { Scene } from './scene';
 import type { Theme } from './theme';
 import { isContrast, mix, serviceColour } from './theme';
 
-/** The form for a task's state; each form stands for states that a person would call the same. */
+/** Returns the icon for a task's state. Similar states share an icon. */
 function stateShape(task: TaskLook): ShapeName {
   if (standingOf(task) === 'going') return 'stopping';
   switch (task.state) {
@@ -30,7 +30,7 @@ function stateShape(task: TaskLook): ShapeName {
   }
 }
 
-/** Colour of a state's form: what goes well stays quiet. */
+/** Returns the colour of a task's state icon. Healthy tasks get a muted colour. */
 function stateColour(task: TaskLook, theme: Theme): string {
   const standing = standingOf(task);
   if (standing === 'failed') return theme.bad;
@@ -38,21 +38,20 @@ function stateColour(task: TaskLook, theme: Theme): string {
   return standing === 'well' ? theme.quiet : theme.text;
 }
 
-/** A state as Docker writes it; a running task that is to stop is told apart. */
+/** Returns a task's state as Docker prints it, or "Stopping" for a task that is being shut down. */
 export function stateText({ cast, say }: Pick<Scene, 'cast' | 'say'>, task: TaskLook): string {
   const state = (isAlone(task) && cast.services.get(task.service)?.update) || task.state;
   const word = state.charAt(0).toUpperCase() + state.slice(1);
   return standingOf(task) === 'going' ? say('stopping') : word;
 }
 
-/** Main and second colour of a service; containers that are no tasks have none. */
+/** Returns a service's main and second colour. Standalone containers get a neutral colour. */
 export function livery(scene: Pick<Scene, 'cast' | 'theme'>, service: number): readonly [string, string] {
   if (scene.cast.isContainer(service)) return [scene.theme.quiet, scene.theme.quiet];
   const [main, second] = coloursOf(scene.cast.services.get(service)?.livery ?? 0);
   return [serviceColour(scene.theme, main), serviceColour(scene.theme, second)];
 }
 
-/** One task in its place. */
 export function drawTask(scene: Scene, pen: Pen, task: TaskLook, block: Block, rect: Rect): void {
   const [main, second] = livery(scene, task.service);
   if (block.look === 'dots') drawDot(scene, pen, task, rect, main);
@@ -70,7 +69,7 @@ export function drawTask(scene: Scene, pen: Pen, task: TaskLook, block: Block, r
   }
 }
 
-/** Full where the task runs well, else hollow, with the colour of its state in it. */
+/** Draws a task as a dot: solid if it runs well, otherwise a frame around its state's colour. */
 function drawDot({ theme }: Scene, pen: Pen, task: TaskLook, { x, y, width, height }: Rect, main: string): void {
   const isWell = standingOf(task) === 'well' && task.failures === 0;
   pen.box(x, y, width, height, { fill: main });
@@ -98,7 +97,7 @@ function drawMark(
   if (task.failures > 0 && standing !== 'failed') pen.shape('corner', x + width - 3, y + 3, 12, theme.bad);
 }
 
-/** Two letters for a task without a number: its node, `2` for swarm-2. */
+/** Returns up to two characters for a global task's node: `2` for swarm-2. */
 function nodeMark(cast: Cast, { node }: TaskLook): string {
   const name = cast.nodes.get(node)?.name ?? '?';
   return (/\d+$/.exec(name)?.[0] ?? name).slice(-2);
@@ -157,7 +156,7 @@ function drawChip(
   }
 }
 
-/** Under its name a task has its state; on a network, where it runs well, its address there and its node. */
+/** Returns the text below a task's name: its state, or for a healthy task on a network, its address and node. */
 function below(scene: Scene, task: TaskLook, { network }: Block): string {
   const { cast } = scene;
   const address = network === undefined ? 0 : cast.addressOn(task, network);

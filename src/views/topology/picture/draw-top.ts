@@ -5,7 +5,7 @@ import type { Pen } from './pen';
 import type { Scene } from './scene';
 import { isContrast, mix } from './theme';
 
-/** The line between the cluster and the world, with the published ports in it like doors. */
+/** Draws the line between the cluster and the outside, with the published ports on it. */
 export function drawEdge(scene: Scene, pen: Pen, emphasis: Emphasis): void {
   const { arrangement, theme, say } = scene;
   const { edge, ports, morePorts, width } = arrangement;
@@ -27,7 +27,7 @@ export function drawEdge(scene: Scene, pen: Pen, emphasis: Emphasis): void {
   if (morePorts > 0 && last) more(scene, pen, last, say('more', morePorts));
 }
 
-/** A network: its name, a line, and on it its services with their addresses. */
+/** Draws a network: its name, and a line with its services and their addresses. */
 export function drawRail(scene: Scene, pen: Pen, rail: Rail, emphasis: Emphasis): void {
   const { cast, theme, say, selected, hovered, targets } = scene;
   const { x, y, width, height, network, pills, line, step } = rail;
@@ -72,7 +72,7 @@ export function drawRail(scene: Scene, pen: Pen, rail: Rail, emphasis: Emphasis)
   if (rail.more > 0 && last) more(scene, pen, last, say('more', rail.more));
 }
 
-/** Says how many networks found no room. */
+/** Draws the number of networks that don't fit. */
 export function drawMoreRails({ arrangement, theme, say }: Scene, pen: Pen): void {
   const { moreRails, rails } = arrangement;
   const last = rails.at(-1);
@@ -88,12 +88,12 @@ function more({ theme }: Scene, pen: Pen, { x, y, width, height }: Pill, text: s
   pen.text(text, x + width + 8, y + height / 2, 40, { color: theme.quiet, size: 11 });
 }
 
-/** A service by its name, with an address or port beside it. */
+/** Draws a service's label, with an address or port. */
 export function drawPill(scene: Scene, pen: Pen, pill: Pill, port: boolean, alpha = 1): void {
   const { theme, selected, hovered } = scene;
   const { x, y, width, height, service, text, detail } = pill;
   if (alpha < 1) {
-    // The line that it stands on does not go through it.
+    // Paint an opaque background, so that the rail doesn't show through a faded label.
     pen.fade(1);
     pen.box(x, y, width, height, { fill: theme.background, radius: port ? 4 : height / 2 });
   }

@@ -6,13 +6,13 @@ import type { Spot } from './places';
 import { spotsOf } from './places';
 import type { Scene } from './scene';
 
-/** More lines than this hide what they lead to. */
+/** More connecting lines than this would hide their targets. */
 const mostLinks = 60;
 
 type Point = readonly [number, number];
 const middle = ({ x, y, width, height }: Rect): Point => [x + width / 2, y + height / 2];
 
-/** From the service where it was chosen to its tasks; from a chosen task to its service on each network. */
+/** Draws lines from the selected service to its tasks, or from the selected task to its service on each network. */
 export function drawLinks(scene: Scene, pen: Pen, seen: Rect): void {
   const { cast, arrangement, selected, selectedOn, path, only } = scene;
   if (path || arrangement.rails.length === 0) return;
@@ -37,7 +37,7 @@ export function drawLinks(scene: Scene, pen: Pen, seen: Rect): void {
 const low = ({ x, y, height }: Rect): Point => [x + 12, y + height];
 const high = ({ x, y, width }: Rect): Point => [x + Math.min(width / 2, 60), y];
 
-/** A slot whose task ended in one place and begins anew in another: a line with a point that goes along it. */
+/** Draws an arc with a moving dot for each slot whose task was replaced on another node. */
 export function drawMoves(scene: Scene, pen: Pen): void {
   const { cast, arrangement, motion, now, only } = scene;
   for (const { move, done, left } of motion.moves(now)) {
@@ -55,7 +55,7 @@ export function drawMoves(scene: Scene, pen: Pen): void {
   pen.fade(1);
 }
 
-/** The point of `Pen.arc` after a part of the way. */
+/** Returns the point at the fraction `part` along a `Pen.arc`. */
 function along(from: Point, to: Point, bend: number, part: number): Point {
   const [cx, cy] = bow(from, to, bend);
   const rest = 1 - part;
@@ -65,20 +65,20 @@ function along(from: Point, to: Point, bend: number, part: number): Point {
   ];
 }
 
-/** The control point of an arc that is a quadratic curve. */
+/** Returns the control point of an arc, as a quadratic curve. */
 export function bow(from: Point, to: Point, bend: number): Point {
   const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
   return [(from[0] + to[0]) / 2 + dy * bend, (from[1] + to[1]) / 2 - dx * bend];
 }
 
-/** The way of a question or request, with its stops counted. */
+/** Draws the path of a DNS query or HTTP request, with numbered stops. */
 export function drawPath(scene: Scene, pen: Pen): void {
   const { path, cast, arrangement, theme, only, motion, now } = scene;
   if (!path) return;
   const services = path.flatMap(({ keys, on }) => (on > 0 ? keys.map((key) => ({ key, on })) : []));
   const stops = path.flatMap(({ keys, on, outcome }, index) => {
     const places = keys.flatMap((key) => {
-      // A network is met where a service on it is met, if one is.
+      // If the path meets a service on a network, put the network's stop at that service.
       const met = services.find((service) => service.on === key);
       const all = spotsOf(cast, arrangement, met?.key ?? key, only);
       return all.find((spot) => spot.on === (met?.on ?? on)) ?? all[0] ?? [];
@@ -115,7 +115,7 @@ export function drawPath(scene: Scene, pen: Pen): void {
   }
 }
 
-/** Lanes are met at their heads, so that their tasks stay to be seen. */
+/** Returns the point at which a path meets an object. For a lane it is in the header, so that tasks stay visible. */
 function pointOf(spot: Spot): Point {
   if (spot.kind === 'task') return [spot.x + spot.width - Math.min(20, spot.width / 2), spot.y + spot.height / 2];
   if (spot.kind === 'node') return [spot.x + spot.width - 22, spot.y + Math.min(18, spot.height / 2)];
@@ -125,7 +125,7 @@ function pointOf(spot: Spot): Point {
 
 const same = (a: Point, b: Point): boolean => a[0] === b[0] && a[1] === b[1];
 
-/** `1–3, 7`. */
+/** Formats numbers as ranges, such as `1–3, 7`. */
 function spans(numbers: readonly number[]): string {
   const parts: string[] = [];
   for (let i = 0; i < numbers.length; i++) {

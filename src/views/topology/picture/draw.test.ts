@@ -43,7 +43,7 @@ function svg(cast: Cast, more: Partial<Scene> = {}, format?: number): string {
   return pen.finish(arrangement.width, arrangement.height, 'Topology', theme.font);
 }
 
-/** The texts of a file that is well-formed as far as it goes: each tag closes itself or is closed. */
+/** Checks that all tags of an SVG file are closed, and returns its texts. */
 function texts(file: string): string[] {
   const open: string[] = [];
   for (const [, end, name, self] of file.matchAll(/<(\/?)([a-z]+)(?:\s[^<>]*?)?(\/?)>/g)) {
@@ -75,10 +75,10 @@ describe('the picture as a file', () => {
     const found = texts(file);
     expect(found.filter((text) => text === 'db ×2')).toHaveLength(8);
     expect(found.filter((text) => text === 'stack0')).toHaveLength(5);
-    // Its group on a node, and its place on the network.
+    // The sick service is outlined twice: in its group on a node, and on the network.
     expect(file.split(`stroke="${theme.bad}"`)).toHaveLength(3);
     expect(svg(makeCast(5, 60, 120))).not.toContain(theme.bad);
-    // On a node that is down, its tasks don't run, and have no colour.
+    // On a node that is down, the service's tasks don't run, and have no colour.
     cast.takeThings({ nodes: [node(2, { state: 'down' })], services: [], networks: [], gone: [] });
     expect(svg(cast).split(`stroke="${theme.bad}"`)).toHaveLength(2);
   });

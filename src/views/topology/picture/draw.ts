@@ -11,7 +11,7 @@ import type { Pen } from './pen';
 import { hasChips, tasksIn } from './places';
 import type { Scene } from './scene';
 
-/** Draws what is seen of the picture through a window of it. */
+/** Draws the part of the diagram that is in the viewport. */
 export function draw(scene: Scene, pen: Pen, seen: Rect): void {
   const { arrangement, theme } = scene;
   const emphasis = emphasisOf(scene);
@@ -36,7 +36,7 @@ function drawTasks(scene: Scene, pen: Pen, lane: Lane, seen: Rect, emphasis: Emp
     if (!hasChips(block) || !overlaps(block, seen)) continue;
     const tasks = tasksIn(cast, block, emphasis.only);
     const step = block.chip.height + block.chip.gap;
-    // Only the rows that are seen.
+    // Draw only the visible rows.
     const first = Math.max(0, Math.floor((seen.y - block.y) / step)) * block.columns;
     const last = Math.min(
       block.count,
@@ -46,7 +46,7 @@ function drawTasks(scene: Scene, pen: Pen, lane: Lane, seen: Rect, emphasis: Emp
     for (let index = first; index < last; index++) {
       const task = tasks[index]!;
       const rect = chipAt(block, index);
-      // A task stands on each of its networks; only in one place can it move.
+      // A task appears on each of its networks, so it is animated only in the node view.
       const place = block.network === undefined ? motion.place(task.key, rect.x, rect.y, now) : rect;
       pen.fade(emphasis.task(task) * motion.presence(task.key, now));
       drawTask(scene, pen, task, block, { ...rect, x: place.x, y: place.y });
@@ -55,7 +55,7 @@ function drawTasks(scene: Scene, pen: Pen, lane: Lane, seen: Rect, emphasis: Emp
   pen.fade(1);
 }
 
-/** Tasks that are no more, for a moment, under those that take their places; those that failed stay red until then. */
+/** Draws removed tasks as they fade out, under their replacements. Failed tasks stay red. */
 function drawLeavers(scene: Scene, pen: Pen): void {
   const block = scene.arrangement.lanes.find(({ kind, blocks }) => kind === 'node' && blocks.some(hasChips))?.blocks[0];
   if (!block) return;

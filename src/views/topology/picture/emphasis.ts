@@ -2,12 +2,12 @@ import type { TaskLook } from '../model/look';
 import type { Finder } from '../model/query';
 import type { Scene } from './scene';
 
-/** What steps forward, and what back: between 0 and 1. */
+/** The opacity of each object, from 0 to 1, which highlights some objects by dimming the rest. */
 export interface Emphasis {
   task(task: TaskLook): number;
   service(key: number): number;
   network(key: number): number;
-  /** A service's tasks on a node. */
+  /** Returns the opacity of a service's group of tasks on a node. */
   group(service: number, node: number): number;
   readonly only?: Finder;
 }
@@ -16,8 +16,7 @@ const back = 0.28;
 const all = (): number => 1;
 
 /**
- * What has nothing to do with the selected service or network steps back; else what is not on the path, or not what is
- * looked for.
+ * Dims the objects that are off the traced path, or else unrelated to the selection, or else not matched by the search.
  */
 export function emphasisOf(scene: Scene): Emphasis {
   const parts = partsOf(scene);

@@ -1,13 +1,12 @@
-/** How much of each thing is shown, from most to least. The picture takes the first that leaves everything on the screen. */
+/** A level of detail. The diagram uses the most detailed format that fits on the screen. */
 export interface Format {
   readonly name: 'sheets' | 'cards' | 'chips' | 'numbers' | 'marks' | 'groups' | 'cells' | 'dots' | 'heat';
-  /** Least width of a lane, without the gap to the next. */
+  /** The minimum width of a lane, without the gap to the next. */
   readonly lane: number;
-  /** Height of a lane's head. */
+  /** The height of a lane's header. */
   readonly head: number;
-  /** Space around the contents of a lane. */
   readonly pad: number;
-  /** Size of what stands for a task (or, for `groups` and `cells`, for the tasks of one service), and the space between two. */
+  /** The size and spacing of a task's chip. In `groups` and `cells`, a chip stands for a service's tasks. */
   readonly chip: { readonly width: number; readonly height: number; readonly gap: number };
 }
 
@@ -25,15 +24,16 @@ const formats: readonly Format[] = [
 
 export const formatNamed = (wanted: Format['name']): Format => formats.find(({ name }) => name === wanted)!;
 
-/** Numbers and marks have no room for a name, so they stand only beside their service, on its networks. */
+/**
+ * Returns a view's formats. Numbers and marks have no room for a name, so only the network view uses them, beside their
+ * service.
+ */
 export function formatsOf(view: 'nodes' | 'networks'): readonly Format[] {
   const absent = view === 'nodes' ? ['numbers', 'marks'] : ['groups', 'cells', 'dots'];
   return formats.filter(({ name }) => !absent.includes(name));
 }
 
-/** Space around the picture. */
 export const margin = 14;
-/** Space between lanes. */
 export const laneGap = 10;
-/** Services named in a lane of cells; the rest is counted. */
+/** The most services that a lane of cells names. The rest are only counted. */
 export const mostCells = 6;

@@ -1,4 +1,4 @@
-/** A node's tasks by stack and service, for swarms in which single tasks would be too small for their names. */
+/** Groups a node's tasks by stack and service, for swarms in which single tasks would be too small for their names. */
 import { shortName } from '../../../stack/convert/namespace';
 import { byName } from '../../model/rows';
 import type { Cast } from '../model/cast';
@@ -8,7 +8,7 @@ import type { ArrangeOptions, Band, Block } from './arrangement';
 import { formatNamed } from './formats';
 
 const { chip } = formatNamed('groups');
-/** Groups are written in this size, and texts are measured in 12 pixels. */
+/** The font size of groups. `measure` assumes 12 pixels. */
 export const groupFont = 11;
 /** The room for a stack's colour bar, and for the sign in front of a sick service. */
 export const groupInset = { bar: 7, sign: 12 };
@@ -16,8 +16,8 @@ export const groupInset = { bar: 7, sign: 12 };
 type Groups = { readonly blocks: Block[]; readonly bands: Band[]; readonly height: number };
 
 /**
- * Each stack starts a line with its name, and its services follow with their counts. Services without a stack come last. With
- * `isFlat`, all services have their whole names and share the lines.
+ * Lays out a node's groups. Each stack starts a line with its name, followed by its services and their counts. Services
+ * without a stack come last. With `isFlat`, all services have their full names and share the lines.
  */
 export function groupsOf(
   cast: Cast,

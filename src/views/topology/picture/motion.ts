@@ -1,11 +1,11 @@
 import type { Rect } from './arrangement';
 
-/** Milliseconds that a chip takes to its new place. */
+/** The milliseconds that a chip takes to reach its new position. */
 const glide = 420;
 const appearing = 500;
 const leaving = 700;
 const moving = 1_100;
-/** Without motion, a line shows for this long where a task went. */
+/** With reduced motion, a static line marks a task's move for this many milliseconds. */
 const still = 2_600;
 
 interface Place {
@@ -17,27 +17,27 @@ interface Place {
   seen: number;
 }
 
-/** A chip that is no longer there, on its way out. */
+/** The chip of a removed task, while it fades out. */
 export interface Leaver<T> {
   readonly what: T;
   readonly rect: Rect;
   readonly began: number;
 }
 
-/** Something that was in one place and begins anew in another. */
+/** The animation of a task's replacement on another node. */
 export interface Move {
-  /** Key of the task that takes over. */
+  /** The key of the replacement task. */
   readonly key: number;
   readonly from: Rect;
   readonly began: number;
 }
 
 /**
- * How things get from where they were to where they are. Nobody who asked for less motion sees any: then things are in
- * their places at once, and a line stays for a while where a task went. Time is given, in milliseconds.
+ * Animates the diagram's chips. With reduced motion, chips jump to their positions, and a static line marks a move.
+ * Callers pass the time in milliseconds.
  */
 export class Motion<T> {
-  /** Whether the person wants less motion. */
+  /** True if the user prefers reduced motion. */
   reduced = false;
   readonly #places = new Map<number, Place>();
   readonly #born = new Map<number, number>();
@@ -46,7 +46,7 @@ export class Motion<T> {
   #frame = 0;
   #until = 0;
 
-  /** Where a thing is now that belongs to `x`, `y`. */
+  /** Returns the current position of a chip that is heading for `x`, `y`. */
   place(key: number, x: number, y: number, now: number): { readonly x: number; readonly y: number } {
     const place = this.#places.get(key);
     if (!place || this.reduced) {
@@ -63,12 +63,12 @@ export class Motion<T> {
     return between(place, now);
   }
 
-  /** Where a thing was drawn last, if it was. */
+  /** Returns the position at which a chip was last placed, if any. */
   last(key: number): { readonly x: number; readonly y: number } | undefined {
     return this.#places.get(key);
   }
 
-  /** How much is seen of a thing that is new: 0 to 1. */
+  /** Returns the opacity of a chip that is fading in, from 0 to 1. */
   presence(key: number, now: number): number {
     const born = this.#born.get(key);
     if (born === undefined) return 1;
@@ -98,13 +98,13 @@ export class Motion<T> {
     this.#until = Math.max(this.#until, now + (this.reduced ? still : moving));
   }
 
-  /** Those on their way out, with how much is left of them. */
+  /** Returns the chips that are fading out, with their remaining opacity. */
   leavers(now: number): { readonly leaver: Leaver<T>; readonly left: number }[] {
     this.#leavers = this.#leavers.filter(({ began }) => now - began < leaving);
     return this.#leavers.map((leaver) => ({ leaver, left: 1 - (now - leaver.began) / leaving }));
   }
 
-  /** Moves with how far they are: 0 to 1; 1 all the while where there is no motion. */
+  /** Returns the moves with their progress from 0 to 1. With reduced motion, it is always 1. */
   moves(now: number): { readonly move: Move; readonly done: number; readonly left: number }[] {
     const lasts = this.reduced ? still : moving;
     this.#moves = this.#moves.filter(({ began }) => now - began < lasts);
@@ -114,7 +114,7 @@ export class Motion<T> {
     });
   }
 
-  /** After each frame: forgets what was not drawn. */
+  /** Ends a frame, and periodically drops the positions of chips that are no longer drawn. */
   endFrame(): void {
     if (this.#frame % 32 === 0) {
       for (const [key, { seen }] of this.#places) if (seen < this.#frame - 32) this.#places.delete(key);
@@ -122,12 +122,12 @@ export class Motion<T> {
     this.#frame++;
   }
 
-  /** Whether the next frame will differ although nothing happens. */
+  /** Returns true while an animation needs more frames. */
   isMoving(now: number): boolean {
     return now < this.#until;
   }
 
-  /** Everything is where it belongs, as after a change of the view. */
+  /** Cancels the animations, for example after a change of view. */
   clear(): void {
     this.#places.clear();
     this.#leavers = [];
@@ -140,7 +140,6 @@ function between(place: Place, now: number): { x: number; y: number } {
   return { x: place.fromX + (place.x - place.fromX) * part, y: place.fromY + (place.y - place.fromY) * part };
 }
 
-/** Fast at first, then slower. */
 function ease(part: number): number {
   return 1 - (1 - part) ** 3;
 }

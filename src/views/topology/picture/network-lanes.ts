@@ -11,7 +11,10 @@ const pad = 12;
 const pillHeight = 24;
 const rowGap = 8;
 
-/** Each network as a lane, with a row for each service: its VIP, then its tasks. Services on none have a lane as well. */
+/**
+ * Lays out each network as a lane, with a row for each service: its VIP, then its tasks. Services without a network get
+ * a lane too.
+ */
 export function networkLanes(cast: Cast, format: Format, options: ArrangeOptions, top: number): Laid {
   const width = options.width - 2 * margin;
   const lanes: Lane[] = [];
@@ -51,11 +54,11 @@ export function networkLanes(cast: Cast, format: Format, options: ArrangeOptions
         height: pillHeight,
       };
       const rest = { x: margin + pad + column, y: at, width: room };
-      // With services standing for their tasks, a row is a number of small marks no more: only the count is left.
+      // In the coarsest format, a row shows only the number of tasks.
       const count = isCoarse(format) ? 0 : cast.ofService(service.key).size;
       const look = isCoarse(format) ? formatNamed('marks') : hasNames(format) ? { ...format, chip } : format;
       const block = blockIn(rest, { ...look, head: 0, pad: 0 }, count, { service: service.key, network: key });
-      // A single row that is lower than the pill stands in its middle.
+      // Centre a single row of tasks that is lower than the service's label.
       const lower = Math.max(0, (pillHeight - block.height) / 2);
       blocks.push({ ...block, y: at + lower, pill });
       at += Math.max(pillHeight, block.height) + rowGap;
@@ -70,7 +73,7 @@ export function networkLanes(cast: Cast, format: Format, options: ArrangeOptions
 
 const hasNames = ({ name }: Format): boolean => name === 'sheets' || name === 'cards' || name === 'chips';
 
-/** Width of a task that shows its whole name. */
+/** Returns the chip width that fits the longest task name. */
 function nameWidth(cast: Cast, { measure }: ArrangeOptions): number {
   const node = Math.max(
     0,

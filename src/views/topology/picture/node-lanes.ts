@@ -5,7 +5,7 @@ import type { Format } from './formats';
 import { formatNamed, laneGap, margin, mostCells } from './formats';
 import { groupsOf } from './groups';
 
-/** Each node as a lane; tasks that wait for a node stand above them all. */
+/** Lays out each node as a lane, below a lane for the tasks that wait for a node. */
 export function nodeLanes(cast: Cast, format: Format, options: ArrangeOptions, top: number): Laid {
   const width = options.width - 2 * margin;
   const lanes: Lane[] = [];
@@ -32,7 +32,7 @@ export function nodeLanes(cast: Cast, format: Format, options: ArrangeOptions, t
     const block = blockIn(rect, format, counts[index]!, { node: key });
     return { blocks: [block], height: Math.max(block.height, format.chip.height) };
   };
-  /** The height of each row of lanes, which its fullest lane decides. */
+  /** Returns the height of each row of lanes, which its fullest lane determines. */
   const heightsOf = (columns: number): number[] => {
     const heights: number[] = [];
     const rect = { x: 0, y: 0, width: laneWidth(width, columns) };
@@ -45,7 +45,7 @@ export function nodeLanes(cast: Cast, format: Format, options: ArrangeOptions, t
   const most = Math.max(1, Math.min(nodes.length, Math.floor((width + laneGap) / (format.lane + laneGap))));
   const { columns, total, heights } = bestColumns(most, heightsOf, options.before?.columns);
   const lane = laneWidth(width, columns);
-  // Lanes that stand side by side go down to the end of the picture.
+  // A single row of lanes stretches to the bottom of the diagram.
   const only = heights.length === 1 ? Math.max(heights[0]!, room) : 0;
   for (let row = 0; row < heights.length; row++) {
     const height = only || heights[row]!;
@@ -59,7 +59,7 @@ export function nodeLanes(cast: Cast, format: Format, options: ArrangeOptions, t
   return { lanes, columns, needed: above + total - laneGap, bottom: y - laneGap };
 }
 
-/** What a lane has to have room for: tasks, or services where those stand for their tasks. */
+/** Returns the number of chips in a lane: its tasks, or its services in the `cells` format. */
 function countOn(cast: Cast, node: number, format: Format, { only }: ArrangeOptions): number {
   const crowd = cast.onNode(node);
   if (format.name === 'cells' && node !== 0) return Math.min(mostCells, crowd.services.size);
@@ -75,7 +75,7 @@ function isWanted(cast: Cast, node: number, { only }: ArrangeOptions): boolean {
   return false;
 }
 
-/** The block of a lane's tasks, with as many columns as fit and chips that fill the width. */
+/** Returns the block for a lane's tasks, with as many columns as fit, and chips stretched to the width. */
 export function blockIn(
   lane: { readonly x: number; readonly y: number; readonly width: number },
   { name, chip, head, pad }: Format,
@@ -95,14 +95,14 @@ export function blockIn(
     count,
     columns,
     look: name,
-    // A small mark stays a square.
+    // Small chips aren't stretched, so marks stay square.
     chip: chip.width < 60 ? chip : { ...chip, width: Math.min(stretched, chip.width * 2.2) },
   };
 }
 
 const laneWidth = (width: number, columns: number): number => (width - (columns - 1) * laneGap) / columns;
 
-/** How many lanes side by side make the lowest picture; as many as before where that is nearly as good. */
+/** Finds the column count with the lowest diagram. Keeps the previous count if it is nearly as good. */
 function bestColumns(most: number, heightsOf: (columns: number) => number[], before: number | undefined) {
   let best: { columns: number; heights: number[]; total: number; cost: number } | undefined;
   for (let columns = most; columns >= 1; columns--) {
@@ -114,7 +114,7 @@ function bestColumns(most: number, heightsOf: (columns: number) => number[], bef
   return best!;
 }
 
-/** Nodes as small fields, as large as the room allows. */
+/** Lays out nodes as heat map cells, as large as the room allows. */
 function heat(nodes: readonly NodeLook[], lanes: Lane[], width: number, y: number, room: number): Laid {
   const gap = 2;
   const fits = (size: number) =>
@@ -131,7 +131,7 @@ function heat(nodes: readonly NodeLook[], lanes: Lane[], width: number, y: numbe
   return { lanes, columns, needed: bottom, bottom };
 }
 
-/** Tasks that no node was found for: at most three rows of cards, or else groups. */
+/** Lays out the tasks without a node: as cards if three rows suffice, otherwise as groups. */
 function waitingLane(cast: Cast, format: Format, waiting: number, y: number, options: ArrangeOptions): Lane {
   const rect = { kind: 'waiting', key: 0, x: margin, y, width: options.width - 2 * margin } as const;
   const block = blockIn(rect, { ...formatNamed('cards'), head: 28, pad: 10 }, waiting, { node: 0 });

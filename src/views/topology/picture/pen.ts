@@ -1,16 +1,16 @@
-/** What the picture is drawn with: a canvas or a file. Colours are CSS colours, lengths are pixels. */
+/** The diagram's drawing interface, for a canvas or an SVG file. Colours are CSS colours, and lengths are pixels. */
 export interface Pen {
   box(x: number, y: number, width: number, height: number, look: BoxLook): void;
   line(points: readonly (readonly [number, number])[], look: LineLook): void;
-  /** An arc from one point to another, bent to the left of its way by `bend` of its length. */
+  /** Draws an arc between two points, bent to the left by the fraction `bend` of its length. */
   arc(from: readonly [number, number], to: readonly [number, number], bend: number, look: LineLook): void;
-  /** A line from one point down to another, that leaves and arrives upright. */
+  /** Draws a curve down to another point, which starts and ends vertically. */
   fall(from: readonly [number, number], to: readonly [number, number], look: LineLook): void;
-  /** A form of `shapes`, `size` pixels wide around a point. */
+  /** Draws an icon from `shapes`, `size` pixels wide and centred on a point. */
   shape(name: ShapeName, x: number, y: number, size: number, color: string): void;
-  /** One line of text, cut off with dots after `width` pixels; `y` is its middle. */
+  /** Draws a line of text, with an ellipsis after `width` pixels. `y` is its vertical centre. */
   text(text: string, x: number, y: number, width: number, look: TextLook): void;
-  /** How much is seen of what is drawn next: 0 to 1. */
+  /** Sets the opacity for further drawing, from 0 to 1. */
   fade(alpha: number): void;
 }
 
@@ -30,41 +30,40 @@ export interface LineLook {
 
 export interface TextLook {
   readonly color: string;
-  /** Pixels; 12 when absent. */
+  /** The font size in pixels; 12 by default. */
   readonly size?: number;
   readonly bold?: boolean;
   readonly align?: 'left' | 'center' | 'right';
-  /** What is cut out when there is no room: the end, or the middle where the end tells names apart. */
+  /** The part of a long text to cut: the end, or the middle if names differ at the end. */
   readonly cut?: 'end' | 'middle';
 }
 
 export type ShapeName = keyof typeof shapes;
 
 /**
- * Forms in a field from -6 to 6, as SVG paths, filled by the even-odd rule. States differ in form, so that no colour has to
- * be told.
+ * Icons as SVG paths from -6 to 6, filled by the even-odd rule. Each state has its own shape, so colour isn't needed.
  */
 export const shapes = {
-  /** A full disc: it runs. */
+  /** The icon of a running task is a full disc. */
   running: 'M-4.5 0A4.5 4.5 0 1 0 4.5 0A4.5 4.5 0 1 0-4.5 0Z',
-  /** A ring. */
+  /** The icon of a new task is a ring. */
   new: 'M-5 0A5 5 0 1 0 5 0A5 5 0 1 0-5 0ZM-3.6 0A3.6 3.6 0 1 0 3.6 0A3.6 3.6 0 1 0-3.6 0Z',
-  /** A ring that fills by quarters. */
+  /** The icon of a starting task is a ring that fills by quarters. */
   quarter: 'M-5 0A5 5 0 1 0 5 0A5 5 0 1 0-5 0ZM-3.6 0A3.6 3.6 0 1 0 3.6 0A3.6 3.6 0 1 0-3.6 0ZM0 0V-3A3 3 0 0 1 3 0Z',
   half: 'M-5 0A5 5 0 1 0 5 0A5 5 0 1 0-5 0ZM-3.6 0A3.6 3.6 0 1 0 3.6 0A3.6 3.6 0 1 0-3.6 0ZM0-3A3 3 0 0 1 0 3Z',
   most: 'M-5 0A5 5 0 1 0 5 0A5 5 0 1 0-5 0ZM-3.6 0A3.6 3.6 0 1 0 3.6 0A3.6 3.6 0 1 0-3.6 0ZM0 0H-3A3 3 0 1 0 0-3Z',
-  /** An hourglass: it waits for a node. */
+  /** The icon of a task that waits for a node is an hourglass. */
   pending: 'M-4-5.5H4V-4.2L1 0L4 4.2V5.5H-4V4.2L-1 0L-4-4.2ZM-2.4-4.2L0-.9L2.4-4.2ZM-2.4 4.2H2.4L0 .9Z',
-  /** A square in a ring: it is being stopped. */
+  /** The icon of a stopping task is a square in a ring. */
   stopping: 'M-5 0A5 5 0 1 0 5 0A5 5 0 1 0-5 0ZM-3.6 0A3.6 3.6 0 1 0 3.6 0A3.6 3.6 0 1 0-3.6 0ZM-1.7-1.7H1.7V1.7H-1.7Z',
-  /** A cross. */
+  /** The icon of a failed task is a cross. */
   failed: 'M-4.6-3.2L-3.2-4.6L0-1.4L3.2-4.6L4.6-3.2L1.4 0L4.6 3.2L3.2 4.6L0 1.4L-3.2 4.6L-4.6 3.2L-1.4 0Z',
-  /** A tick. */
+  /** The icon of a completed task is a tick. */
   complete: 'M-5 .4L-3.6-1L-1.6 1L3.6-4.2L5-2.8L-1.6 3.8Z',
-  /** A ring with a bar through it. */
+  /** The icon of a shut-down task is a ring with a bar. */
   shutdown: 'M-5 0A5 5 0 1 0 5 0A5 5 0 1 0-5 0ZM-3.6 0A3.6 3.6 0 1 0 3.6 0A3.6 3.6 0 1 0-3.6 0ZM-3-.7H3V.7H-3Z',
   warning: 'M0-5.5L6 5H-6ZM-.7-2V2H.7V-2ZM-.7 2.8V4.2H.7V2.8Z',
-  /** Fills the upper right corner. */
+  /** A triangle that fills a chip's upper right corner. */
   corner: 'M-5-3H3V5Z',
   leader: 'M0-5.6L1.65-1.9L5.7-1.5L2.65 1.2L3.5 5.2L0 3.1L-3.5 5.2L-2.65 1.2L-5.7-1.5L-1.65-1.9Z',
   manager: 'M0-5.4L5.4 0L0 5.4L-5.4 0ZM0-3L-3 0L0 3L3 0Z',

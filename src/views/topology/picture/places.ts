@@ -4,27 +4,26 @@ import type { Finder } from '../model/query';
 import type { Arrangement, Block, Lane, Pill, Rect } from './arrangement';
 import { chipAt, contains, overlaps } from './arrangement';
 
-/** Something that can be pointed at: a thing by its key, in one of its places. */
+/** A clickable area of the diagram: one appearance of an object. */
 export interface Spot extends Rect {
   readonly key: number;
   readonly kind: 'port' | 'service' | 'network' | 'node' | 'task';
-  /** Of services: the network on whose rail it is; -1 for published ports; none for its group on a node. */
+  /** For a service, the network of its rail: -1 for a published port, and undefined for its group on a node. */
   readonly on?: number;
 }
 
-/** The tasks of a block, in their order; with `only`, those that are looked for. */
+/** Returns a block's tasks in order, filtered by `only`. */
 export function tasksIn(cast: Cast, block: Block, only?: Finder): readonly TaskLook[] {
   const crowd = block.service === undefined ? cast.onNode(block.node ?? 0) : cast.ofService(block.service);
   const tasks = crowd.sorted(cast.order);
   return only ? tasks.filter((task) => only.task(task)) : tasks;
 }
 
-/** Whether tasks stand in a block one by one. */
+/** Returns true if a block draws its tasks individually. */
 export function hasChips({ look }: Block): boolean {
   return look !== 'groups' && look !== 'cells' && look !== 'heat';
 }
 
-/** What is under a point. */
 export function spotAt(cast: Cast, arrangement: Arrangement, x: number, y: number, only?: Finder): Spot | undefined {
   const pill = (list: readonly Pill[], kind: 'port' | 'service', on: number): Spot | undefined => {
     const found = list.find((one) => contains(one, x, y));
@@ -63,7 +62,7 @@ function laneSpot(lane: Lane): Spot | undefined {
   return { ...rectOf(lane), key: lane.key, kind: lane.kind === 'node' ? 'node' : 'network' };
 }
 
-/** All places of a thing, first the one that shows it best. */
+/** Returns all areas in which an object appears, the most telling first. */
 export function spotsOf(cast: Cast, arrangement: Arrangement, key: number, only?: Finder): Spot[] {
   const spots: Spot[] = [];
   const groups: Spot[] = [];
@@ -93,8 +92,8 @@ export function spotsOf(cast: Cast, arrangement: Arrangement, key: number, only?
 export type Direction = 'left' | 'right' | 'up' | 'down';
 
 /**
- * Where an arrow key leads from a place: to the nearest in that direction, with those beside the way counting as further.
- * From a lane's head the way down leads to its tasks.
+ * Returns the nearest area in an arrow key's direction, with a penalty for sideways distance. Down from a lane's header
+ * leads to its tasks.
  */
 export function nextSpot(
   cast: Cast,
@@ -110,7 +109,7 @@ export function nextSpot(
   let least = Number.POSITIVE_INFINITY;
   for (const spot of spots) {
     if (spot.key === from.key && spot.x === from.x && spot.y === from.y) continue;
-    // What is in a lane is below its head, not beside it.
+    // A lane's content counts as below its header, not beside it.
     const aside = direction === 'left' || direction === 'right';
     if (aside && isLane(from) && contains(from, spot.x, spot.y)) continue;
     const there = anchor(spot);
@@ -127,7 +126,7 @@ export function nextSpot(
   return best;
 }
 
-/** Lanes count by their heads: their tasks are below those. */
+/** Returns an area's point for keyboard navigation. A lane's point is in its header, above its tasks. */
 function anchor(spot: Spot): { readonly left: number; readonly y: number } {
   const height = isLane(spot) ? Math.min(spot.height, 20) : spot.height;
   return { left: spot.x, y: spot.y + height / 2 };
@@ -137,12 +136,12 @@ function isLane({ kind }: Spot): boolean {
   return kind === 'node' || kind === 'network';
 }
 
-/** How far two places are apart sideways; 0 where one is above the other. */
+/** Returns the horizontal gap between two areas, which is near 0 if they overlap. */
 function gapBetween(a: Rect, b: Rect): number {
   return Math.max(0, b.x - (a.x + a.width), a.x - (b.x + b.width)) + Math.abs(a.x - b.x) * 0.02;
 }
 
-/** Heads, rails and ports, and the tasks of the lanes around a place. */
+/** Returns the candidates for keyboard navigation: all headers, rails and ports, and the tasks near `from`. */
 function nearby(cast: Cast, arrangement: Arrangement, from: Spot | undefined, only?: Finder): Spot[] {
   const spots: Spot[] = [];
   for (const port of arrangement.ports) spots.push({ ...rectOf(port), key: port.service, kind: 'port', on: -1 });

@@ -5,33 +5,33 @@ import type { Arrangement } from './arrangement';
 import type { Motion } from './motion';
 import type { Theme } from './theme';
 
-/** Everything that decides what the picture looks like at a moment. */
+/** All the inputs for drawing one frame of the diagram. */
 export interface Scene {
   readonly cast: Cast;
   readonly arrangement: Arrangement;
   readonly theme: Theme;
-  /** Texts in the person's language, by name. */
+  /** Returns a translated text by name. */
   readonly say: (name: string, ...values: (string | number)[]) => string;
   readonly motion: Motion<TaskLook>;
   readonly selected: number;
-  /** Where a selected service was chosen: the network of the rail, or -1 for its published port. */
+  /** The rail on which the selected service was clicked: a network's key, or -1 for its published port. */
   readonly selectedOn: number;
   readonly hovered: number;
-  /** Only these are in the picture. */
+  /** A search that hides everything except its matches. */
   readonly only?: Finder;
-  /** What is looked for: the rest steps back. */
+  /** A search that dims everything except its matches. */
   readonly finder?: Finder;
-  /** Things that a question came by, in order. */
+  /** The stops of the traced query or request, in order. */
   readonly path?: readonly PathStop[];
-  /** Where something that is dragged may be let go. */
+  /** The keys of the valid drop targets during a drag. */
   readonly targets?: ReadonlySet<number>;
-  /** Milliseconds. */
+  /** The frame's time, in milliseconds. */
   readonly now: number;
 }
 
 export interface PathStop {
   readonly keys: readonly number[];
-  /** Network on whose rail services are meant; -1 for their published ports, 0 for any place. */
+  /** The network whose rail shows the stop's services: -1 for their published ports, and 0 for any. */
   readonly on: number;
   readonly outcome: 'step' | 'hit' | 'miss';
 }

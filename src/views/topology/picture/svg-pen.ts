@@ -5,17 +5,16 @@ import { shapes } from './pen';
 const round = (value: number): string => String(Math.round(value * 100) / 100);
 const escapes: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 const escapeText = (text: string): string =>
-  // Characters that XML cannot have are left out.
+  // Remove the characters that XML forbids.
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are meant
   text.replace(/[&<>"]/g, (sign) => escapes[sign]!).replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/g, '');
 
-/** Writes the picture down as SVG: the same strokes as on the screen. */
+/** Draws the diagram as SVG, with the same strokes as on the screen. */
 export class SvgPen implements Pen {
   readonly #parts: string[] = [];
   readonly #fit: (text: string, width: number, look: TextLook) => string;
   #alpha = 1;
 
-  /** `fit` cuts a text to a width. */
   constructor(fit: (text: string, width: number, look: TextLook) => string) {
     this.#fit = fit;
   }
@@ -68,7 +67,7 @@ export class SvgPen implements Pen {
     this.#alpha = alpha;
   }
 
-  /** The whole file. `title` is read aloud in its place. */
+  /** Returns the complete SVG file. Screen readers announce `title`. */
   finish(width: number, height: number, title: string, font: string): string {
     const size = `width="${round(width)}" height="${round(height)}" viewBox="0 0 ${round(width)} ${round(height)}"`;
     const head = `<svg xmlns="http://www.w3.org/2000/svg" ${size} font-family="${escapeText(font)}" role="img">`;

@@ -2,7 +2,7 @@ import { hues } from '../model/liveries';
 
 export type ThemeKind = 'dark' | 'light' | 'contrast-dark' | 'contrast-light';
 
-/** The editor's colours, as the picture uses them. */
+/** The editor's colours, as the diagram uses them. */
 export interface Theme {
   readonly kind: ThemeKind;
   readonly background: string;
@@ -19,8 +19,8 @@ export interface Theme {
 }
 
 /**
- * Colours of stacks, chosen by a search so that people with any kind of colour blindness tell them apart. None is near the
- * red and yellow of trouble.
+ * The stacks' colours, found by a search to be distinguishable with any colour blindness. None is near the red and
+ * yellow of trouble.
  */
 export const palettes: Readonly<Record<'dark' | 'light', readonly string[]>> = {
   dark: ['#2588ff', '#06d286', '#d7a4fe', '#a6731f', '#88ffff', '#e128c3', '#d0f94d', '#626b7b'],
@@ -31,7 +31,7 @@ export function serviceColour(theme: Theme, hue: number): string {
   return palettes[theme.kind === 'dark' || theme.kind === 'contrast-dark' ? 'dark' : 'light'][hue % hues]!;
 }
 
-/** A mix of two colours `#rrggbb`: `share` of the first. */
+/** Mixes two `#rrggbb` colours. `share` is the fraction of the first. */
 export function mix(a: string, b: string, share: number): string {
   const part = (at: number) => {
     const value = (text: string) => Number.parseInt(text.slice(at, at + 2), 16);

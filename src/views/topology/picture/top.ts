@@ -4,12 +4,12 @@ import type { ArrangeOptions, Pill, Rail } from './arrangement';
 import type { Format } from './formats';
 import { margin } from './formats';
 
-/** Width of the names of networks in front of their rails. */
+/** The width of the network names before their rails. */
 const railName = 168;
 const pillHeight = 24;
 const pillGap = 8;
 
-/** Published ports at the edge of the cluster, and below it a rail for each network with its services. */
+/** Lays out the published ports, and below them a rail for each network with its services. */
 export function arrangeTop(cast: Cast, format: Format, options: ArrangeOptions) {
   const { width, height, view, unfolded } = options;
   const services = cast.sortedServices().filter(({ key }) => isWanted(cast, key, options));
@@ -30,7 +30,7 @@ export function arrangeTop(cast: Cast, format: Format, options: ArrangeOptions) 
     const step = format.chip.height > 30 ? 36 : 30;
     const most = unfolded ? Number.POSITIVE_INFINITY : Math.max(1, Math.floor((height * 0.32) / step));
     const all = railsOf(cast, services);
-    // Where not all fit, networks with a wanted or a sick service stay. Its own network shows it better than ingress.
+    // If not all rails fit, keep networks with a prioritized or sick service. Prefer its own network to ingress.
     const rank = ({ network, on }: (typeof all)[number]) => {
       const least = on.reduce((best, named) => Math.min(best, rankOf(named, options)), 2);
       return least < 2 && cast.networks.get(network)?.ingress ? least + 0.5 : least;
@@ -52,16 +52,16 @@ export function arrangeTop(cast: Cast, format: Format, options: ArrangeOptions) 
   return { edge, ports: ports.pills, morePorts: ports.more, rails, moreRails, foot, bottom: y };
 }
 
-/** The height that pills need below their first row. */
+/** Returns the extra height of pills that wrap below their first row. */
 const furtherRows = (pills: readonly Pill[]): number => (pills.at(-1)?.y ?? 0) - (pills[0]?.y ?? 0);
 
 type Named = { readonly service: ServiceLook; readonly text: string; readonly detail: string };
 
-/** Lower ranks keep their places where not all have room. */
+/** Ranks a service for a full rail. Lower ranks are kept. */
 const rankOf = ({ service }: Named, { first }: ArrangeOptions): number =>
   first?.(service.key) ? 0 : service.sickness ? 1 : 2;
 
-/** Networks that services are on; those on none stand on a rail of their own, so that each service is seen. */
+/** Groups services by network. Services without a network get their own rail, so that all are visible. */
 function railsOf(cast: Cast, services: readonly ServiceLook[]): { network: number; on: Named[] }[] {
   const on = new Map<number, Named[]>();
   const put = (network: number, service: ServiceLook, detail: string) => {
@@ -81,7 +81,7 @@ function railsOf(cast: Cast, services: readonly ServiceLook[]): { network: numbe
   return none ? [...rails, { network: 0, on: none }] : rails;
 }
 
-/** Pills one after another, as many as there is room for; where not all have room, first those that are asked for, then sick ones. */
+/** Lays out as many pills in a row as fit. If some don't, prioritized services come first, then sick services. */
 function row(
   items: readonly Named[],
   x: number,
@@ -104,11 +104,11 @@ function pillsOf(items: readonly Named[], x: number, y: number, width: number, {
   const pills: Pill[] = [];
   let at = x;
   for (const [index, { service, text, detail: more }] of items.entries()) {
-    // In a narrow picture the name stands alone.
+    // In a narrow diagram, show only the name.
     const detail = pillWidth(text, more, measure) > width ? '' : more;
     const size = pillWidth(text, detail, measure);
     const last = index === items.length - 1;
-    // The count of the rest needs room as well.
+    // Leave room for the "+N" count of the remaining pills.
     if (at + size > x + width - (last || unfolded ? 0 : 44) && pills.length > 0) {
       if (!unfolded) break;
       at = x;
@@ -128,7 +128,7 @@ function portText({ published, protocol, host }: PortLook): string {
   return `${published || '?'}${protocol === 'tcp' ? '' : `/${protocol}`}${host ? ' host' : ''}`;
 }
 
-/** Whether a service is in the picture: where only what is found is shown, it or one of its tasks has to be found. */
+/** Returns true if a service is shown. With a filtering search, it or one of its tasks must match. */
 export function isWanted(cast: Cast, service: number, { only }: ArrangeOptions): boolean {
   if (!only || only.thing(service)) return true;
   for (const task of cast.ofService(service)) if (only.task(task)) return true;

@@ -2,7 +2,7 @@ import { Cast } from '../model/cast';
 import type { NodeLook, ServiceLook, TaskLook } from '../model/look';
 import type { ArrangeOptions } from '../picture/arrangement';
 
-/** Keys: networks from 1, nodes from 101, services from 2001, tasks from 10001. */
+/** The first key of each kind of object. */
 const keys = { network: 1, node: 101, service: 2_001, task: 10_001 };
 
 export function node(index: number, more: Partial<NodeLook> = {}): NodeLook {
@@ -52,7 +52,7 @@ export function task(index: number, more: Partial<TaskLook> = {}): TaskLook {
   };
 }
 
-/** A cluster of so many things, with the tasks of each service spread over the nodes. */
+/** Builds a cluster of the given size, with each service's tasks spread over the nodes. */
 export function makeCast(nodes: number, services: number, tasks: number): Cast {
   const cast = new Cast();
   cast.takeThings({
@@ -85,7 +85,7 @@ export function makeCast(nodes: number, services: number, tasks: number): Cast {
   return cast;
 }
 
-/** 120 tasks on 5 nodes: 8 stacks of 7 or 8 services, whose two tasks share a node. `stack7_web` is sick. */
+/** Builds 120 tasks on 5 nodes: 8 stacks of 7 or 8 services, whose two tasks share a node. `stack7_web` is sick. */
 export function stackedCast(): Cast {
   const cast = makeCast(5, 60, 120);
   const names = ['web', 'db', 'api', 'cache', 'queue', 'worker', 'search', 'scheduler'];

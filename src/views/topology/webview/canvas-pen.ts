@@ -5,10 +5,9 @@ import { shapes } from '../picture/pen';
 const paths = new Map<ShapeName, Path2D>();
 const dashes = [4, 3];
 const none: number[] = [];
-/** Cut texts are remembered, as measuring is the slowest part of drawing. */
+/** The size of the cache of truncated texts. Measuring is the slowest part of drawing. */
 const mostFitted = 20_000;
 
-/** Draws on a canvas. */
 export class CanvasPen implements Pen {
   readonly #context: CanvasRenderingContext2D;
   readonly #fitted = new Map<string, string>();
@@ -21,7 +20,7 @@ export class CanvasPen implements Pen {
     this.#context = context;
   }
 
-  /** Begins a frame: `scale` device pixels a pixel, with `top` at the upper edge. */
+  /** Begins a frame with `scale` device pixels per pixel, scrolled down to `top`. */
   begin(scale: number, top: number): void {
     this.#font = '';
     this.#context.setTransform(scale, 0, 0, scale, 0, -top * scale);
@@ -32,7 +31,7 @@ export class CanvasPen implements Pen {
     const context = this.#context;
     const { fill, stroke, line = 1, radius = 0, dash } = look;
     if (!stroke && radius < 2.5) {
-      // Most boxes are small marks, for which no path is worth its time.
+      // Most boxes are small marks, for which `fillRect` is faster than a path.
       if (!fill) return;
       context.fillStyle = fill;
       context.fillRect(x, y, width, height);
@@ -97,7 +96,7 @@ export class CanvasPen implements Pen {
     this.#context.globalAlpha = alpha;
   }
 
-  /** The text, cut off with dots where it is wider than there is room; empty where there is room for nothing. */
+  /** Truncates a text to a width with an ellipsis. Returns '' if nothing fits. */
   readonly fit = (text: string, width: number, { size = 12, bold, cut = 'end' }: TextLook): string => {
     const font = `${bold ? '600 ' : ''}${size}px ${this.family}`;
     if (font !== this.#font) {

@@ -1,4 +1,4 @@
-/** The pane beside the picture: what is known of the thing that was chosen, or the way of a question. */
+/** The pane beside the diagram, with the selected object's details or a traced path. */
 
 import { element, make, say } from '../../webview/dom';
 import type { Details, Path } from '../protocol';
@@ -18,7 +18,7 @@ export class DetailsPane {
   readonly #actions = element<HTMLElement>('details-actions');
   readonly #facts = element<HTMLElement>('details-facts');
   readonly #stops = element<HTMLElement>('details-stops');
-  /** What is shown, as text: it is written anew only when that changes, so that focus and selection stay. */
+  /** The displayed content as JSON. The pane is rebuilt only on a change, to keep focus and selection. */
   #shown = '';
 
   constructor(options: DetailsOptions) {
@@ -35,7 +35,7 @@ export class DetailsPane {
     this.#shown = '';
   }
 
-  /** Puts the keyboard to the first thing that can be done. */
+  /** Focuses the first action, or else the title. */
   focus(): void {
     (this.#actions.querySelector('button') ?? this.#title).focus();
   }

@@ -1,4 +1,4 @@
-/** Buttons over "+2" and "3 more networks", which show what had no room, and one that folds it away again. */
+/** The buttons over "+2" and "3 more networks" that expand the diagram, and the button that collapses it. */
 
 import { element, make, say } from '../../webview/dom';
 import type { Arrangement, Pill } from '../picture/arrangement';
@@ -11,12 +11,12 @@ export class Folds {
   constructor(toggle: () => void) {
     this.#toggle = toggle;
     element('ground').append(this.#host);
-    // The picture below would take the click as a choice.
+    // Keep the diagram below from treating the click as a selection.
     for (const name of ['pointerdown', 'pointerup'])
       this.#host.addEventListener(name, (event) => event.stopPropagation());
   }
 
-  /** The buttons would cover the numbers of a traced path. */
+  /** Hides the buttons, which would cover the numbers of a traced path. */
   set hidden(hidden: boolean) {
     this.#host.hidden = hidden;
   }

@@ -1,4 +1,4 @@
-/** Pointer and keyboard on the picture: look, choose, open menus, drag. */
+/** Handles pointer and keyboard input on the diagram: hovering, selecting, menus and dragging. */
 
 import { element, make, say } from '../../webview/dom';
 import type { Cast } from '../model/cast';
@@ -15,7 +15,7 @@ const directions: Readonly<Record<string, Direction>> = {
   ArrowDown: 'down',
 };
 
-/** Pixels that the pointer has to go before it drags. */
+/** The pixels that the pointer must move before a drag starts. */
 const dragStart = 6;
 
 interface Grip {
@@ -29,7 +29,7 @@ export interface HandsOptions {
   readonly cast: () => Cast;
   readonly stage: Stage;
   readonly send: (message: FromPage) => void;
-  /** Something was chosen, or nothing (0). `open`: its details are wanted in the keyboard's reach. */
+  /** Selects an object, or nothing for 0. `open` moves the focus to its details. */
   readonly choose: (key: number, open: boolean, on?: number) => void;
 }
 
@@ -40,7 +40,7 @@ export class Hands {
   readonly #ghost = element<HTMLElement>('ghost');
   readonly #drops = element<HTMLElement>('drops');
   readonly #ground = element<HTMLElement>('ground');
-  /** The place where the keyboard is: a button, so that it is found, read and seen like any other. */
+  /** A real button over the focused object, so that keyboards and screen readers treat it like any control. */
   #here: HTMLButtonElement | undefined;
   #spot: Spot | undefined;
   #grip: Grip | undefined;
@@ -64,13 +64,13 @@ export class Hands {
     options.stage.onArranged = () => this.#settle();
   }
 
-  /** Puts the keyboard's place on a thing, and shows it. */
+  /** Moves the focus marker to an object, and scrolls it into view. */
   goTo(key: number, focus: boolean): void {
     const [spot] = this.#stage.spots(key);
     if (spot) this.#put(spot, focus);
   }
 
-  /** Opens the menu of a thing where it was asked for, with what menus look at. */
+  /** Opens an object's context menu at the requested position, with the keys for its `when` clauses. */
   openMenu(key: number, context: string): void {
     const at = this.#menuAt;
     if (!at || at.key !== key) return;
@@ -81,7 +81,7 @@ export class Hands {
     delete at.target.dataset.vscodeContext;
   }
 
-  /** Asks for the menu of a thing; it opens once the extension has said what is in it. */
+  /** Requests an object's context menu, which opens when the host replies. */
   askMenu(key: number, target: HTMLElement, x: number, y: number): void {
     this.#menuAt = { key, target, x, y };
     this.#options.send({ kind: 'menu', key });
@@ -89,7 +89,7 @@ export class Hands {
 
   #menuAt: { key: number; target: HTMLElement; x: number; y: number } | undefined;
 
-  /** After things moved, the keyboard's place goes with its thing; one that is gone leaves it to the nearest. */
+  /** Moves the focus marker with its object after a layout, or to another object if that one is gone. */
   #settle(): void {
     const was = this.#spot;
     const spots = was ? this.#stage.spots(was.key) : [];
@@ -115,7 +115,7 @@ export class Hands {
     return nextSpot(this.#options.cast(), this.#stage.arrangement, from, direction, only ? finder : undefined);
   }
 
-  /** A new button for each place: then what is there is read out. */
+  /** Moves the focus marker. It creates a new button each time, so that screen readers announce the object. */
   #put(spot: Spot, focus: boolean, reveal = true): void {
     const here = make('button', 'here');
     here.type = 'button';
@@ -154,7 +154,7 @@ export class Hands {
     }
   }
 
-  /** With the control key the wheel makes tasks larger and smaller, a step for each turn. */
+  /** Zooms by one format for each notch of the wheel, while Ctrl is held. */
   #wheel(event: WheelEvent): void {
     if (!event.ctrlKey) return;
     event.preventDefault();
@@ -165,7 +165,7 @@ export class Hands {
   }
 
   #menu(event: MouseEvent): void {
-    // The one that `openMenu` makes has its context, and is for VS Code.
+    // The synthetic event from `openMenu` has its context, and must reach VS Code.
     if ((event.target as HTMLElement).dataset.vscodeContext) return;
     event.preventDefault();
     event.stopPropagation();
@@ -261,7 +261,7 @@ export class Hands {
     }
   }
 
-  /** The network under the pointer on which what is dragged may be let go. */
+  /** Returns the network under the pointer, if it is a valid drop target. */
   #networkAt(event: PointerEvent): Spot | undefined {
     const { targets } = this.#stage.showing;
     if (!targets) return undefined;

@@ -1,4 +1,4 @@
-/** The topology's page: takes what changed, and passes it to the picture, its tables and the pane beside them. */
+/** The topology's webview. It passes the host's changes to the diagram, the tables and the details pane. */
 
 import { element, say, showReal, speak } from '../../webview/dom';
 import { Cast } from '../model/cast';
@@ -27,9 +27,9 @@ declare function acquireVsCodeApi(): {
 
 const vscode = acquireVsCodeApi();
 const send = (message: FromPage): void => vscode.postMessage(message);
-/** The page asks again when it has heard nothing for so long, in milliseconds. */
+/** The milliseconds after which the webview repeats an unanswered `ready`. */
 const asking = 1_000;
-/** Tables are written at most so often, in milliseconds. */
+/** The minimum milliseconds between two updates of the tables. */
 const writing = 400;
 
 let cast = new Cast();
@@ -39,7 +39,7 @@ let view: View = vscode.getState()?.view ?? 'nodes';
 let details: Details | undefined;
 let path: Path | undefined;
 let writeTimer: number | undefined;
-/** Where the search for the next match goes on. */
+/** The key of the last search match, after which the search continues. */
 let lastFound = 0;
 
 const find = element<HTMLInputElement>('find');
@@ -78,7 +78,7 @@ const pane = new DetailsPane({
   },
 });
 
-/** Chooses a thing, or nothing: its details come by message. */
+/** Selects an object, or nothing for 0. The host then sends its details. */
 function choose(key: number, open: boolean, on = 0): void {
   openDetails = open;
   if (path) showPath(undefined);
@@ -103,8 +103,6 @@ function showPath(next: Path | undefined): void {
   else pane.hide();
 }
 
-// --- What is looked for
-
 function search(): void {
   const query = { text: find.value, trouble: trouble.getAttribute('aria-pressed') === 'true' };
   stage.showing.finder = finder(cast, query);
@@ -113,7 +111,7 @@ function search(): void {
   write();
 }
 
-/** The next match after the last one, by name. */
+/** Selects the next search match, in name order. */
 function findNext(): void {
   const { finder: fits } = stage.showing;
   if (!fits) return;
@@ -133,8 +131,6 @@ function press(button: HTMLButtonElement): void {
   button.setAttribute('aria-pressed', String(button.getAttribute('aria-pressed') !== 'true'));
   search();
 }
-
-// --- Counts and tables
 
 function write(): void {
   writeTimer ??= window.setTimeout(writeNow, writing);
@@ -167,8 +163,6 @@ function writeNow(): void {
   if (view === 'table') tables.show(cast, fits, selected);
 }
 
-// --- Views
-
 function show(next: View): void {
   view = next;
   vscode.setState({ view });
@@ -191,8 +185,6 @@ async function save(format: 'svg' | 'png'): Promise<void> {
   if (view === 'table') show('nodes');
   send({ kind: 'save', format, data: await stage.save(format) });
 }
-
-// --- Messages
 
 window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
   switch (data.kind) {
@@ -269,7 +261,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       hands.goTo(data.key, false);
       break;
     case 'told':
-      // What was answered at another moment does not hold for this one.
+      // A path traced at another moment isn't valid for this moment.
       if (path) showPath(undefined);
       story.write(data.message);
       traceForm.answered();
@@ -306,7 +298,7 @@ document.addEventListener('keydown', (event) => {
 });
 show(view);
 send({ kind: 'ready' });
-// What was sent before the page was there may be lost.
+// Repeat `ready`, since messages sent before the webview loaded may be lost.
 setTimeout(() => {
   if (!begun) send({ kind: 'ready' });
 }, asking);

@@ -15,16 +15,15 @@ import { CanvasPen } from './canvas-pen';
 import { Folds } from './folds';
 import { readTheme } from './theme';
 
-/** How long the points on a path go round, in milliseconds. */
+/** The milliseconds for which the dots on a traced path keep moving. */
 const pathMoves = 9_000;
-/** A task without a node for longer than this has a place of its own, in milliseconds. */
+/** Tasks get the waiting lane after this many milliseconds without a node. */
 const patience = 1_500;
-/** Widths of texts that are remembered. */
 const mostWidths = 10_000;
-/** Browsers draw no larger canvas for certain. */
+/** The largest canvas side, in pixels, that browsers reliably draw. */
 const mostPixels = 16_000;
 
-/** What the picture shows, apart from the cluster itself. */
+/** The diagram's UI state, without the cluster's data. */
 export interface Showing {
   view: 'nodes' | 'networks';
   format: number | undefined;
@@ -37,7 +36,7 @@ export interface Showing {
   targets: ReadonlySet<number> | undefined;
 }
 
-/** The canvas with the picture. Draws when something changed or moves, and rests otherwise. */
+/** The topology's canvas. It redraws only after a change or during an animation. */
 export class Stage {
   readonly scroller = element<HTMLElement>('stage');
   readonly motion = new Motion<TaskLook>();
@@ -65,13 +64,13 @@ export class Stage {
   #unfolded = false;
   #theme = readTheme();
   #arrangement: Arrangement | undefined;
-  /** The view that it is of: another one has other places. */
+  /** The view that the current layout was made for. */
   #arranged: Showing['view'] = 'nodes';
   #stale = true;
   #asked = false;
   #pathUntil = 0;
   #waitingSince: number | undefined;
-  /** Called after things found their places anew. */
+  /** Called after each new layout. */
   onArranged = (): void => {};
 
   constructor(cast: () => Cast) {
@@ -97,7 +96,7 @@ export class Stage {
     return this.#arrangement!;
   }
 
-  /** Finds places anew before the next drawing. */
+  /** Schedules a new layout and a redraw. */
   refresh(): void {
     this.#stale = true;
     this.redraw();
@@ -118,18 +117,16 @@ export class Stage {
     this.redraw();
   }
 
-  /** What is under the pointer. */
   at(event: MouseEvent): Spot | undefined {
     const { left, top } = this.#ground.getBoundingClientRect();
     return spotAt(this.#cast(), this.arrangement, event.clientX - left, event.clientY - top, this.#only());
   }
 
-  /** The places of a thing. */
   spots(key: number): Spot[] {
     return spotsOf(this.#cast(), this.arrangement, key, this.#only());
   }
 
-  /** Scrolls as little as possible so that a place is seen. */
+  /** Scrolls as little as possible to make a rectangle visible. */
   reveal({ y, height }: Rect): void {
     const { scrollTop, clientHeight } = this.scroller;
     const end = y + Math.min(height, clientHeight - 24) + 12;
@@ -137,7 +134,7 @@ export class Stage {
     else if (end > scrollTop + clientHeight) this.scroller.scrollTop = end - clientHeight;
   }
 
-  /** Makes tasks larger or smaller by one format; `0` fits everything again. */
+  /** Zooms in or out by one format. `0` fits the diagram to the screen. */
   resize(by: -1 | 0 | 1): void {
     const formats = formatsOf(this.showing.view);
     const now = formats.indexOf(this.arrangement.format);
@@ -145,7 +142,7 @@ export class Stage {
     this.refresh();
   }
 
-  /** The whole picture as a file: SVG as text, PNG as base 64. */
+  /** Exports the whole diagram: SVG as text, or PNG as base64. */
   async save(format: 'svg' | 'png'): Promise<string> {
     const { width, height } = this.arrangement;
     const whole = { x: 0, y: 0, width, height };
@@ -215,7 +212,10 @@ export class Stage {
     this.onArranged();
   }
 
-  /** Whether tasks without a node are worth a place: each new task has none for a moment. */
+  /**
+   * Returns true if tasks without a node should be shown. Every new task briefly has none, so they appear after a
+   * delay.
+   */
   #isWaiting(): boolean {
     const crowd = this.#cast().onNode(0);
     if (crowd.size === 0) {

@@ -1,4 +1,4 @@
-/** What just happened: moved on the picture, and told in a line below it. */
+/** Animates task changes in the diagram, and announces them in a line below it. */
 
 import { element, say } from '../../webview/dom';
 import type { Cast, TaskChange } from '../model/cast';
@@ -6,7 +6,7 @@ import type { Happening } from '../model/story';
 import { Story, sentences } from '../model/story';
 import type { Stage } from './stage';
 
-/** Happenings within this time are told together, in milliseconds. */
+/** Events within this many milliseconds are announced together. */
 const telling = 700;
 
 export class StoryLine {
@@ -22,7 +22,7 @@ export class StoryLine {
     this.#stage = stage;
   }
 
-  /** What is there now is no news. */
+  /** Takes the current tasks as the baseline, so that only later changes are announced. */
   begin(): void {
     this.#story.begin(this.#cast().tasks.values());
   }
@@ -32,7 +32,7 @@ export class StoryLine {
     this.#line.title = text;
   }
 
-  /** Moves what changed on the picture, and tells it. */
+  /** Animates and announces task changes. */
   follow(changes: readonly TaskChange[]): void {
     const now = performance.now();
     const happenings = this.#story.tell(changes);

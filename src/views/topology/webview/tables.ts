@@ -1,4 +1,4 @@
-/** The picture's twin: the same things as tables of text, kept in step with it. */
+/** Shows the topology's objects as text tables, in sync with the diagram. */
 
 import { element, make, say } from '../../webview/dom';
 import type { Cast } from '../model/cast';
@@ -8,12 +8,11 @@ import type { Finder } from '../model/query';
 import { stateText } from '../picture/draw-tasks';
 import { addresses, crowdText, nodeStateText, roleText } from './words';
 
-/** Tasks on one page of the table. */
 const pageSize = 100;
 
 interface Cell {
   readonly text: string;
-  /** Thing that a click on the text chooses. */
+  /** The key of the object that a click on the cell selects. */
   readonly key?: number;
 }
 
@@ -42,7 +41,7 @@ class Table {
     });
   }
 
-  /** Writes rows over those that are there, so that what has the focus keeps it. */
+  /** Updates the existing rows in place, so that the focus is kept. */
   show(rows: readonly (readonly Cell[])[], count: string, selected: number): void {
     this.#caption.textContent = `${this.title} · ${count}`;
     while (this.#body.rows.length > rows.length) this.#body.deleteRow(-1);
@@ -68,7 +67,7 @@ class Table {
   }
 }
 
-/** The tables of nodes, services, networks and tasks, with what is looked for in them. */
+/** The tables of nodes, services, networks and tasks, filtered by the search. */
 export class Tables {
   readonly #place = element<HTMLElement>('tables');
   readonly #choose: (key: number) => void;
@@ -94,7 +93,7 @@ export class Tables {
     }
   }
 
-  /** Texts changed, or another cluster began. */
+  /** Removes the tables after the texts or the cluster changed. */
   clear(): void {
     this.#tables = undefined;
     this.#page = 0;

@@ -1,6 +1,6 @@
 import type { Theme, ThemeKind } from '../picture/theme';
 
-/** Reads the editor's colours from the page's style variables. Colours with transparency are laid on the background. */
+/** Reads the editor's colours from CSS variables, and blends transparent colours with the background. */
 export function readTheme(): Theme {
   const style = getComputedStyle(document.documentElement);
   const { classList } = document.body;
@@ -39,7 +39,7 @@ export function readTheme(): Theme {
 
 let probe: CanvasRenderingContext2D | null | undefined;
 
-/** Any CSS colour as `#rrggbb`, as it looks on a ground. */
+/** Converts any CSS colour to `#rrggbb`, blended with a background. */
 function solid(colour: string, ground: string): string {
   probe ??= document.createElement('canvas').getContext('2d', { willReadFrequently: true });
   if (!probe) return ground;

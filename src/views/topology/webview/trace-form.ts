@@ -1,16 +1,16 @@
-/** The form that asks for a way through the cluster: from a running task or from outside, a name or a URL. */
+/** The form that traces a name or URL through the cluster, from a running task or from outside. */
 
 import { element, make, say } from '../../webview/dom';
 import type { Cast } from '../model/cast';
 import type { TaskLook } from '../model/look';
 
-/** Tasks that are offered of each service; any other can be chosen in the picture. */
+/** The most tasks of a service that the list offers. Others can be selected in the diagram. */
 const mostOfService = 10;
 const mostServices = 100;
 
 export interface TraceFormOptions {
   readonly cast: () => Cast;
-  /** Key of what is chosen in the picture. */
+  /** Returns the key of the object that is selected in the diagram. */
   readonly chosen: () => number;
   readonly ask: (from: number, question: string) => void;
   readonly close: () => void;
@@ -24,7 +24,7 @@ export class TraceForm {
   readonly #what = element<HTMLInputElement>('trace-what');
   #asked: { readonly from: number; readonly question: string } | undefined;
   #waits = false;
-  /** Another moment came while an answer was waited for. */
+  /** True if the displayed moment changed while a trace was pending. */
   #isLate = false;
 
   constructor(options: TraceFormOptions) {
@@ -37,19 +37,19 @@ export class TraceForm {
     });
   }
 
-  /** A real cluster cannot be asked. */
+  /** Shows or hides the form. A real swarm can't be traced. */
   set available(available: boolean) {
     this.#open.hidden = !available;
     if (!available) this.#form.hidden = true;
   }
 
-  /** Another moment is on show: its answer may be another one. */
+  /** Repeats the trace for another moment, where the result may differ. */
   askAgain(): void {
     if (this.#waits) this.#isLate = true;
     else if (this.#asked) this.#ask(this.#asked);
   }
 
-  /** The answer came, or why there is none. */
+  /** Ends the wait after a trace's result or error arrived. */
   answered(): void {
     this.#waits = false;
     if (this.#isLate) this.askAgain();
@@ -62,7 +62,7 @@ export class TraceForm {
     this.#options.ask(asked.from, asked.question);
   }
 
-  /** Lets a task ask, if it runs. */
+  /** Selects a task as the sender, if it is running. */
   choose(task: TaskLook): void {
     if (this.#offer(task)) this.#from.value = String(task.key);
   }
@@ -95,7 +95,7 @@ export class TraceForm {
     else this.#from.selectedIndex = Math.min(1, this.#from.options.length - 1);
   }
 
-  /** Puts a task into the list if it runs; says whether it does. */
+  /** Adds a running task to the list of senders. Returns false if the task isn't running. */
   #offer(task: TaskLook): boolean {
     if (task.state !== 'running') return false;
     const value = String(task.key);

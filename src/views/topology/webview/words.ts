@@ -1,4 +1,4 @@
-/** What things of the picture are called: for tooltips, the keyboard's button and the tables. */
+/** Labels for the diagram's objects, used in tooltips, the focus marker and the tables. */
 
 import { say } from '../../webview/dom';
 import type { Cast } from '../model/cast';
@@ -24,7 +24,7 @@ export function containersText(count: number): string {
   return count === 1 ? say('container') : say('containers', count);
 }
 
-/** Tasks on a node, and containers that are none if there are any. */
+/** Formats a node's count of tasks, and of standalone containers if it has any. */
 export function crowdText({ size, alone }: Crowd): string {
   return [countText(size - alone), ...(alone > 0 ? [containersText(alone)] : [])].join(' · ');
 }
@@ -39,7 +39,6 @@ export function addresses(task: TaskLook): string[] {
   return task.addresses.filter((_, index) => index % 2 === 1).map(addressText);
 }
 
-/** Name and facts of a thing. */
 export function describe(cast: Cast, key: number): { readonly name: string; readonly facts: readonly string[] } {
   const task = cast.tasks.get(key);
   if (task) return { name: cast.taskName(task), facts: taskFacts(cast, task) };
@@ -73,7 +72,7 @@ export function describe(cast: Cast, key: number): { readonly name: string; read
   return { name: network.name, facts: [network.driver, network.subnet, ...more].filter(Boolean) };
 }
 
-/** What somebody hears who comes to a thing by keyboard. */
+/** Returns the text that a screen reader announces for an object. */
 export function spoken(cast: Cast, key: number): string {
   const kind = cast.isContainer(key)
     ? 'containerColumn'
