@@ -1,4 +1,7 @@
-/** One simulated dockerd a node: images, containers, volumes, health checks, programs inside, and the swarm agent. */
+/**
+ * One simulated dockerd per node: images, containers, volumes, health checks, programs in containers, and the swarm
+ * agent.
+ */
 
 export { DaemonError, messageOf } from '../api/errors';
 export { familiarName, parseReference, withTag } from '../formats/reference';

@@ -1,4 +1,5 @@
-// The guests of this thread. Without any, a server only writes the log and gives the pages of its image's description.
+// The guests installed in this thread. Without guests, a server only logs and serves the texts in its image's
+// description.
 import type { Applications, Guest, GuestServer } from './guest';
 import type { Behaviour, ImageDefinition } from './images/definition';
 
@@ -12,7 +13,7 @@ export function addGuest(guest: Guest): void {
   ofLanguages ??= guest.applications;
 }
 
-/** The first answer that a guest has. */
+/** Asks each guest in turn, and returns the first answer. */
 export function askGuests<Answer>(ask: (guest: Guest) => Answer | undefined): Answer | undefined {
   for (const guest of guests) {
     const answer = ask(guest);
@@ -27,7 +28,7 @@ export const guestOf = ({ site, server }: Behaviour): GuestServer | undefined =>
 
 export const applications = (): Applications | undefined => ofLanguages;
 
-/** An image with the server of the guest that names it. */
+/** Gives an image the server of the guest that lists that image, if there is one. */
 export function withGuest(image: ImageDefinition): ImageDefinition {
   const [site] = [...servers].find(([, { images }]) => images?.includes(image.name)) ?? [];
   return site ? { ...image, behaviour: { site, ...image.behaviour } } : image;

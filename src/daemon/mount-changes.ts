@@ -3,19 +3,19 @@ import { isAtOrBelow } from '../formats/paths';
 import type { FileSystem, Writer } from '../unix/files/file-system';
 import { normalizePath } from '../unix/files/file-system';
 
-/** Bytes of the largest file whose text is given out. */
+/** The size in bytes of the largest file whose text is reported. */
 const largest = 16 * 1024 ** 2;
 
 /**
- * The changes that containers make to a machine's disk through their mounts. They are noted from the first `take` on, which isn't part of
- * the journal. So a cluster that is played again, looked back at or copied has none, and they influence no state.
+ * Tracks the changes that containers make to a machine's disk through their mounts. Tracking starts with the first
+ * `take`, which isn't in the journal, so a replayed, past or copied cluster has no changes and they affect no state.
  */
 export class MountChanges {
   readonly #waiting = new Map<string, { readonly before: LabEntry; readonly writers: Set<Writer> }>();
 
   constructor(private readonly files: FileSystem) {}
 
-  /** The changes at or below some paths since the last call. Others are forgotten. */
+  /** Returns the changes at or below `sources` since the last call, and discards all others. */
   take(sources: readonly string[]): LabMountChanges {
     const isFirst = this.files.beforeChange === undefined;
     this.files.beforeChange ??= (path, writer) => this.#note(path, writer);
@@ -28,7 +28,7 @@ export class MountChanges {
     return { isFirst, changes };
   }
 
-  /** A user puts something else at a path, or takes all away there: no container made that change. */
+  /** Drops the pending change of a path that a user, not a container, has replaced or removed. */
   forget(path: string, withAllBelow: boolean): void {
     this.#waiting.delete(path);
     if (withAllBelow)
@@ -37,7 +37,7 @@ export class MountChanges {
 
   #note(path: string, writer: Writer): void {
     const named = normalizePath(path.slice(path.lastIndexOf('/') + 1), this.files.resolve(normalizePath('..', path)));
-    // Where a link is, either it changes or the file that it leads to.
+    // A write to a link changes either the link or its target, so both are tracked.
     for (const place of [named, this.files.resolve(path)]) {
       const known = this.#waiting.get(place) ?? { before: this.#entry(place), writers: new Set() };
       this.#waiting.set(place, known);

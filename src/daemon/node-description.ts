@@ -6,10 +6,10 @@ const plugins: readonly EnginePlugin[] = [
   { Type: 'Volume', Name: 'local' },
 ];
 
-/** All nodes of a kind share theirs. */
+/** Caches the plugin list that all nodes with the same profile share. */
 const pluginsOfProfile = new Map<Profile, readonly EnginePlugin[]>();
 
-/** Drivers that an engine brings (SCHED-62). */
+/** Returns an engine's built-in drivers (SCHED-62). */
 function pluginsOf(profile: Profile): readonly EnginePlugin[] {
   const known = pluginsOfProfile.get(profile);
   if (known) return known;
@@ -18,7 +18,7 @@ function pluginsOf(profile: Profile): readonly EnginePlugin[] {
   return all;
 }
 
-/** What an engine says of itself to the managers (SCHED-61, SCHED-62). */
+/** Returns the node description that an engine sends to the managers (SCHED-61, SCHED-62). */
 export function describeNode(options: {
   readonly profile: Profile;
   readonly hostname: string;

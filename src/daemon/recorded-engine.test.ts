@@ -1,4 +1,5 @@
-// Commands as scripts put them together. Most expectations follow what a real engine 28.5.2 printed, with the docker command 28.2.2.
+// Tests commands as scripts combine them. Most expectations are the output of a real engine 28.5.2 with the docker
+// command 28.2.2.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../swarmscope/sh/testing/run';
 

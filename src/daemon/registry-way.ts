@@ -1,4 +1,4 @@
-// The way of an engine to registries that run in the cluster.
+// The parts of an engine that are needed to reach registries in the cluster.
 import type { HttpOutcome, HttpRequest } from '../unix';
 import { hostAddresses } from '../unix/programs/dns-client';
 import { hostLines } from '../unix/programs/getent';
@@ -18,7 +18,7 @@ interface Asker {
   readonly wire: Wire;
 }
 
-/** The machine behind a registry's name: its own name, or one that /etc/hosts gives it. */
+/** Returns the address of the machine that a registry's host refers to, by its own name or through /etc/hosts. */
 function machineAddress(asker: Asker, host: string, port: number): string | undefined {
   const { files } = asker.disk;
   const isPlain = isInsecure(engineSettings(files).insecureRegistries, `${host}:${port}`, undefined);
@@ -27,14 +27,15 @@ function machineAddress(asker: Asker, host: string, port: number): string | unde
     isLoopback(name) || name === 'host.docker.internal' ? asker.address : asker.wire.addressOf(name);
   const address = addressOf(given);
   if (isPlain || given === host || address === undefined) return address ?? (isPlain ? undefined : addressOf(host));
-  // Otherwise the line counts where a simulated registry answers by TLS, also behind a proxy.
+  // For a secure registry, the /etc/hosts entry counts only if a simulated registry answers there over TLS, possibly
+  // through a proxy.
   const outcome = asker.containers.httpToNode(address, port, greeting(host, port), asker.hostname);
   return isOfRegistry(outcome) && outcome.kind === 'answer' && outcome.secure ? address : addressOf(host);
 }
 
-/** An engine within a container reaches a registry beside it as that container does. */
+/** Sends a request from an engine that runs in a container, using that container's network. */
 function askedBeside(asker: Asker, host: string, port: number, request: HttpRequest): HttpOutcome | undefined {
-  // Other names are those of registries outside, and most pulls have one.
+  // Names with dots are outside registries, which most pulls use.
   if (!/^(?:[\w-]+|[\d.]+)$/.test(host)) return undefined;
   const process = asker.wire.around(asker.address, asker.hostname)?.serverProcess();
   const [address] = process ? hostAddresses(process, host) : [];

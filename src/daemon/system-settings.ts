@@ -1,6 +1,6 @@
 const selinux = 'SELINUX=disabled\nSELINUXTYPE=targeted\n';
 
-/** Files of a machine with Debian, CentOS or Alpine that scripts change with `sed` when they set it up, in short. */
+/** Shortened Debian, CentOS and Alpine files that setup scripts edit with `sed`. */
 export const systemSettings: Readonly<Record<string, string>> = {
   '/etc/apk/repositories':
     'https://dl-cdn.alpinelinux.org/alpine/latest-stable/main\nhttps://dl-cdn.alpinelinux.org/alpine/latest-stable/community\n',

@@ -10,7 +10,7 @@ import type { Exchange, Tap } from '../unix/capture';
 import { inBatches } from '../unix/capture';
 import { packetsOn } from '../unix/programs/tcpdump/packets';
 
-/** The part of the wire that tunnels need. */
+/** The parts of `Wire` that tunnels need. */
 interface Cables {
   nodeOf(networkID: string, address: string): string | undefined;
   addressOf(hostname: string): string | undefined;
@@ -18,7 +18,7 @@ interface Cables {
   swarm(hostname: string, asked: 'a manager'): Store | undefined;
 }
 
-/** The way of an exchange through an overlay: from the address `own` on the node `sender` to the container at `peer`. */
+/** A path through an overlay, from the address `own` on the node `sender` to the container at `peer`. */
 export interface Crossing {
   readonly networkID: string;
   readonly sender: string;
@@ -28,7 +28,7 @@ export interface Crossing {
 
 type Tunnelled = Exchange & Crossing & { readonly receiver: string };
 
-/** Bytes of the headers of VXLAN, Ethernet and IP, and of the inner protocol. */
+/** Returns the size in bytes of the VXLAN, Ethernet, IP and inner protocol headers. */
 const headersOf = ({ protocol, text }: LabPacket): number =>
   8 + 14 + 20 + (protocol !== 'tcp' ? 8 : text.startsWith('Flags [S') ? 40 : 32);
 
@@ -41,7 +41,7 @@ export class Tunnels {
     return this.#taps.size > 0;
   }
 
-  /** Shows an exchange to the captures on both nodes. The sender alone sees packets that get lost. */
+  /** Reports an exchange to the packet captures on both nodes. Only the sender sees lost packets. */
   carry(exchange: Exchange & Crossing): void {
     const { networkID, sender, peer } = exchange;
     const receiver = this.wire.nodeOf(networkID, peer);
@@ -62,7 +62,9 @@ export class Tunnels {
     };
   }
 
-  /** `counts` has the number of encrypted packets in each direction so far. */
+  /**
+   * Returns the outer packets of an exchange. `counts` holds the number of encrypted packets so far in each direction.
+   */
   #packets(exchange: Tunnelled, hostname: string, sim: Simulation, counts: Map<string, number>): LabPacket[] {
     const { networkID, sender, receiver, own } = exchange;
     const store = this.wire.swarm(sender, 'a manager');
@@ -87,7 +89,7 @@ export class Tunnels {
         const direction = `${from} ${to}`;
         const sequence = (counts.get(direction) ?? 0) + 1;
         counts.set(direction, sequence);
-        // ESP pads the datagram and its own trailer, and adds a header, a vector and a checksum.
+        // ESP pads the datagram and its own trailer, and adds a header, an IV and a checksum.
         const size = 4 * Math.ceil((8 + length + 2) / 4) + 24;
         const index = hashText(direction).toString(16).padStart(8, '0');
         return {
@@ -104,7 +106,7 @@ export class Tunnels {
         from: { address: from, port: 32_768 + (hashText(JSON.stringify([inner.from, inner.to])) % 28_231) },
         to: { address: to, port },
         length,
-        // tcpdump knows VXLAN by its usual port.
+        // tcpdump recognises VXLAN only on its default port.
         ...(port === 4_789
           ? { text: `VXLAN, flags [I] (0x08), vni ${vni}`, inner }
           : { text: `UDP, length ${length}` }),

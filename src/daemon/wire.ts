@@ -9,10 +9,13 @@ import type { HostDisk } from './host-disk';
 import type { Crossing } from './tunnels';
 import { Tunnels } from './tunnels';
 
-/** What a node's address stands for when a container asks it for a published port. */
+/** A node as other nodes and containers reach it by its address. */
 export interface WireNode {
   readonly hostname: string;
-  /** The container behind a published port, with the hops to it; no `container` when packets get lost on the way. */
+  /**
+   * Returns the container behind a published port, and the hops to it. `container` is undefined if packets are lost on
+   * the way.
+   */
   published(
     protocol: 'tcp' | 'udp',
     port: number,
@@ -22,24 +25,26 @@ export interface WireNode {
         readonly container: Container | undefined;
         readonly port: number;
         readonly hops: readonly string[];
-        /** Where its packets seem to come from. */
+        /** The source address that the container sees. */
         readonly client?: string | undefined;
-        /** The port is the container's own, so packets from other machines keep their sender. */
+        /**
+         * True if the container publishes the port itself, so packets from other machines keep their source address.
+         */
         readonly isDirect?: boolean;
-        /** The way through the ingress network. */
+        /** The path through the ingress network. */
         readonly crossing?: Crossing | undefined;
         readonly route?: Route;
-        /** It is published on loopback alone. */
+        /** True if the port is published only on loopback. */
         readonly isLocal?: boolean;
       }
     | undefined;
-  /** Its disk, whose folders others mount by NFS. */
+  /** The node's disk, whose folders other machines mount over NFS. */
   readonly disk?: HostDisk;
-  /** The answer of a server that runs on the machine itself; undefined where none has the port. */
+  /** Returns the answer of a server on the machine itself, or undefined if none listens on the port. */
   serve?(port: number, request: HttpRequest): HttpOutcome | undefined;
-  /** The address of its balancer on an overlay, while it has power. */
+  /** Returns the node's load balancer address on an overlay, while the node has power. */
   balancerOn?(networkID: string): string | undefined;
-  /** The ports where its engine takes requests and shows its metrics. */
+  /** The ports on which the node's engine serves its API and metrics. */
   readonly ownPorts?: Pick<EngineSettings, 'api' | 'metricsPort'> | undefined;
 }
 
@@ -48,41 +53,41 @@ interface Attached {
   readonly node: WireNode;
 }
 
-/** The cables between all nodes' containers: which container has which address on which network. */
+/** Connects the containers of all nodes, by tracking which container has which address on which network. */
 export class Wire {
   readonly #networks = new Map<string, Map<string, Attached>>();
   readonly #nodes = new Map<string, WireNode>();
-  /** Commands of containers that run outside of the simulation. */
+  /** Containers' commands that are run outside the simulation. */
   readonly remoteCommands = new RemoteCommands();
   readonly tunnels: Tunnels = new Tunnels(this);
-  /** The machine that an engine within a container is; `hostname`: the container's node. */
+  /** Returns the machine that represents the engine inside a container. `hostname` is the container's node. */
   engineWithin: (container: Container, hostname: string) => string = (_, hostname) => hostname;
-  /** Whether packets of a network get from one node to another; the cluster puts its faults here. */
+  /** Returns true if a network's packets get from one node to another. The cluster injects its faults here. */
   reachable: (fromHostname: string, toHostname: string, networkID: string) => boolean = () => true;
-  /** Whether one machine reaches the other's own address. */
+  /** Returns true if one machine can reach another's own address. */
   connected: (fromHostname: string, toHostname: string) => boolean = () => true;
-  /** Whether a node reaches the world outside. */
+  /** Returns true if a node can reach the internet. */
   internet: (fromHostname: string) => boolean = () => false;
-  /** The share of packets between containers of two nodes that gets lost. */
+  /** Returns the fraction of packets that are lost between the containers of two nodes. */
   lost: (fromHostname: string, toHostname: string) => number = () => 0;
-  /** Whether a machine itself listens on a port, as a manager does on 2377. */
+  /** Returns true if a machine itself listens on a port, as a manager does on 2377. */
   listens: (hostname: string, port: number) => boolean = () => false;
-  /** The page of metrics of a node's engine. */
+  /** Returns the metrics page of a node's engine. */
   metrics: (hostname: string) => string = () => '';
-  /** Knowledge of the managers of a node's swarm, if it is a manager or one is asked. */
+  /** Returns the store of a node's swarm. With `here`, the node itself must be a manager. */
   swarm: (hostname: string, asked: 'here' | 'a manager') => Store | undefined = () => undefined;
-  /** The address of the machine that tells its swarm another one: the machine has both. */
+  /** Returns the main address of the machine that advertises this other address to its swarm. */
   advertisedBy: (address: string) => string | undefined = () => undefined;
-  /** The address of the machine that has got a new name. */
+  /** Returns the address of the machine that was renamed to `name`. */
   renamedTo: (name: string) => string | undefined = () => undefined;
-  /** Whether the swarm's services name a port of a service: in its own labels, or beside its name in their settings. */
+  /** Returns true if a service's port appears in its own labels, or next to its name in other services' settings. */
   namesPort: (serviceID: string, port: number) => boolean = () => false;
-  /** Whether a service of a swarm has this name or alias. */
+  /** Returns true if a swarm service has this name or alias. */
   isService: (name: string) => boolean = () => false;
 
   /**
-   * Looks for who has an address, on these networks or on any, among what was stored and not looked at yet. False when nothing came
-   * of it.
+   * Restores the not yet loaded owner of an address from storage, searching these networks or all. Returns false if
+   * nothing was restored.
    */
   wake: (address: string, networkIDs?: readonly string[]) => boolean = () => false;
 
@@ -99,13 +104,13 @@ export class Wire {
     return known ?? (this.wake(address, []) ? this.#nodes.get(address) : undefined);
   }
 
-  /** The address of a machine, by that or by its name; undefined for what is neither. */
+  /** Resolves a machine's address or name to its address. Returns undefined for an unknown host. */
   addressOf(host: string): string | undefined {
     if (this.node(host)) return host;
     return [...this.#nodes].find(([, { hostname }]) => hostname === host)?.[0] ?? this.renamedTo(host);
   }
 
-  /** The container that a machine is within, as those of `docker:dind` are: it has the machine's address and name. */
+  /** Returns the container in which a machine runs, as with `docker:dind`. It has the machine's address and name. */
   around(address: string, hostname: string): Container | undefined {
     const found = [...this.#networks.values()].map((network) => network.get(address)?.container);
     return (
@@ -114,13 +119,13 @@ export class Wire {
     );
   }
 
-  /** Whether it is the first address of a network that machines are in. */
+  /** Returns true for the first address of a network that machines are in. */
   isRouter(address: string): boolean {
     const network = address.slice(0, address.lastIndexOf('.') + 1);
     return address === `${network}1` && [...this.#nodes.keys()].some((one) => one.startsWith(network));
   }
 
-  /** `address` with or without prefix length. */
+  /** Registers a container's address on a network. `address` may have a prefix length. */
   attach(networkID: string, address: string, container: Container, node: WireNode): void {
     let network = this.#networks.get(networkID);
     if (!network) {
@@ -135,7 +140,7 @@ export class Wire {
     if (network?.get(hostOf(address))?.container === container) network.delete(hostOf(address));
   }
 
-  /** The container with an address on one of these networks, if packets get there from the node. */
+  /** Returns the container with an address on one of these networks, if the node's packets reach it. */
   find(networkIDs: readonly string[], address: string, fromHostname: string): Container | undefined {
     for (const networkID of networkIDs) {
       const found = this.#networks.get(networkID)?.get(hostOf(address));
@@ -144,18 +149,18 @@ export class Wire {
     return this.wake(hostOf(address), networkIDs) ? this.find(networkIDs, address, fromHostname) : undefined;
   }
 
-  /** The node of the container with an address on a network. */
+  /** Returns the node of the container with an address on a network. */
   nodeOf(networkID: string, address: string): string | undefined {
     return this.#networks.get(networkID)?.get(address)?.node.hostname;
   }
 
-  /** Whether a node's balancer has an address on an overlay, and packets get there from a node. */
+  /** Returns true if a load balancer has this address on an overlay, and the node's packets reach it. */
   hasBalancer(networkID: string, address: string, fromHostname: string): boolean {
     const owner = [...this.#nodes.values()].find((node) => node.balancerOn?.(networkID) === address);
     return owner !== undefined && this.reachable(fromHostname, owner.hostname, networkID);
   }
 
-  /** The share of packets lost between a node and the container with an address on one of these networks. */
+  /** Returns the fraction of packets lost between a node and the container with an address on one of these networks. */
   lostTo(networkIDs: readonly string[], address: string, fromHostname: string): number {
     for (const networkID of networkIDs) {
       const found = this.#networks.get(networkID)?.get(hostOf(address));

@@ -15,7 +15,7 @@ import type { LocalImage } from './image-store';
 import { layersOf, manifestOf, ofIndex, ofManifest, turned } from './layers';
 import { asBase, withMain, withWritten } from './made-image';
 
-/** An image of an archive: its names and what it is. */
+/** An image read from an archive, with its tags. */
 export interface LoadedImage {
   readonly id: string;
   readonly tags: readonly string[];
@@ -43,7 +43,7 @@ function file(name: string, data: Uint8Array | FarBytes, mode = 0o644): TarEntry
   return { name, kind: 'file', mode, time: 0, data };
 }
 
-/** Empty files for the programs of an image that have none: an archive knows a program by its name. */
+/** Returns empty files for an image's programs that have no file, since an archive identifies a program by its name. */
 export function programFiles(definition: ImageDefinition): TarEntry[] {
   const { tools, files } = contentsOf(definition);
   return [...tools]
@@ -56,7 +56,7 @@ function layerOf(definition: ImageDefinition): Uint8Array | FarBytes {
   const { facts = {}, links = {} } = definition;
   const { files } = contentsOf(definition);
   const all = new FileSystem({ base: files });
-  // A folder with files in it is known by its owner and mode alone.
+  // A non-empty folder has no entry of its own, only an owner and mode.
   const folders = Object.keys(facts)
     .filter((path) => !files.has(path) && !files.has(`${path}/`) && !links[path] && all.isFolder(path))
     .map((path) => [`${path}/`, ''] as const);
@@ -94,7 +94,7 @@ const isStep = (step: Partial<Record<keyof BuildStep, unknown>> | null): step is
   (step!.instructions === undefined ||
     (Array.isArray(step!.instructions) && step!.instructions.every((text) => typeof text === 'string')));
 
-/** The facts of a build in an archive, as far as they have their form. */
+/** Reads the build details stored in an archive, skipping malformed fields. */
 function readBuild(value: unknown): Partial<ImageDefinition> {
   const { madeFromTag, size, anyTool, complete, steps } = (value ?? {}) as Readonly<Record<string, unknown>>;
   return {
@@ -113,7 +113,7 @@ function configurationOf(
 ): Uint8Array {
   const { created, madeFromTag, size, anyTool, complete, steps } = definition;
   const rootfs = { type: 'layers', diff_ids: layers };
-  // The servers of an image that was made here are those of its base.
+  // An image made in the simulation records its base, from which it gets its servers.
   const made = definition.servers && {
     [baseKey]: definition.madeFrom ?? definition.name,
     [systemKey]: definition.base,
@@ -122,7 +122,7 @@ function configurationOf(
   return json({ architecture, os: 'linux', created, config: writeConfiguration(definition), rootfs, ...made });
 }
 
-/** The images as one archive in the form of `docker save`. */
+/** Packs images into one archive in the format of `docker save`. */
 export function saveImages(
   images: readonly Saved[],
   profile: Profile,
@@ -131,7 +131,7 @@ export function saveImages(
   return farTar((profile.savesBlobs ? blobsOf : foldersOf)(images, architecture, profile.containerdStore));
 }
 
-/** A folder for each layer. */
+/** Returns the entries of the legacy archive layout, with a folder for each layer. */
 function foldersOf(images: readonly Saved[], architecture: Architecture): TarEntry[] {
   const entries = new Map<string, TarEntry>();
   const add = (entry: TarEntry) => entries.set(entry.name, entry);
@@ -143,7 +143,7 @@ function foldersOf(images: readonly Saved[], architecture: Architecture): TarEnt
       add(folder(id));
       add(file(`${id}/VERSION`, bytesOf('1.0')));
       add(file(`${id}/json`, json({ id, ...(index > 0 && { parent: folders[index - 1] }), os: 'linux' })));
-      // The files that the simulation knows are in the last one.
+      // All files that the simulation knows go into the last layer.
       if (index === folders.length - 1) add(file(`${id}/layer.tar`, layerOf(image.definition)));
       else if (!entries.has(`${id}/layer.tar`)) add(file(`${id}/layer.tar`, writeTar([])));
     }
@@ -166,19 +166,19 @@ const place = (digest: string) => `blobs/${digest.replace(':', '/')}`;
 const ofConfiguration = 'application/vnd.oci.image.config.v1+json';
 const ofLayer = 'application/vnd.oci.image.layer.v1.tar';
 
-/** The layout of OCI, with what older engines look for beside it. */
+/** Returns the entries of the OCI archive layout, plus the files that older engines expect. */
 function blobsOf(images: readonly Saved[], architecture: Architecture, containerdStore: boolean): TarEntry[] {
   const blobs = new Map<string, Uint8Array | FarBytes>();
   const index: object[] = [];
   const repositories: Repositories = {};
   const manifest = images.map(({ image, tags }) => {
     const unpacked = layersOf(image).map(({ digest }) => digest);
-    // Containerd keeps layers as they came: packed, and so with other digests.
+    // Containerd keeps layers compressed, so their digests differ.
     const layers = containerdStore ? unpacked.map((digest) => turned(digest, 5)) : unpacked;
-    // The files that the simulation knows are in the last one.
+    // All files that the simulation knows go into the last layer.
     for (const [index, layer] of layers.entries()) {
       blobs.set(layer, writeTar([]));
-      // The configuration that images had of old, one for each layer.
+      // Each layer also gets a legacy configuration.
       const old = (digest: string) => turned(digest, 9);
       const parent = index > 0 ? { parent: old(layers[index - 1]!).slice(7) } : {};
       if (!containerdStore) blobs.set(old(layer), json({ id: old(layer).slice(7), ...parent, os: 'linux' }));
@@ -226,7 +226,7 @@ function blobsOf(images: readonly Saved[], architecture: Architecture, container
   ];
 }
 
-/** Files and programs of a root file system, over those of an image that is like it. */
+/** Adds the files and programs of a root file system to a similar image. */
 export function withFiles(definition: ImageDefinition, entries: readonly TarEntry[]): ImageDefinition {
   const files: Record<string, Content> = { ...definition.files };
   const tools = new Set(definition.tools);
@@ -237,7 +237,7 @@ export function withFiles(definition: ImageDefinition, entries: readonly TarEntr
     size += data.length;
     const program = kind === 'folder' ? undefined : inBinaries.exec(name)?.[1];
     if (program !== undefined) tools.add(program);
-    // Binaries cannot run here; their names are enough. The simulation has its own places for them.
+    // Binaries can't run in the simulation, so only their names are kept, and it chooses their paths itself.
     const isScript = kind === 'file' && data.length < longestText && asText(data).startsWith('#!');
     if (program === undefined ? ofSystem.test(name) : !isScript) continue;
     if (kind === 'link') links[path] = target;
@@ -250,10 +250,13 @@ export function withFiles(definition: ImageDefinition, entries: readonly TarEntr
   return { ...definition, files, facts, ...linked, tools: [...tools], size: Math.max(size, definition.size) };
 }
 
-/** An index names manifests and other indexes; no archive has more floors than this. */
+/** The maximum nesting depth of an archive's indexes. */
 const deepest = 4;
 
-/** What containerd's store calls the image with that configuration: its manifest, or the index that has it. */
+/**
+ * Returns the ID that containerd's store gives to the image with this configuration: the digest of its manifest or
+ * enclosing index.
+ */
 function topOf(
   configuration: string,
   read: (name: string) => unknown,
@@ -269,8 +272,8 @@ function topOf(
 }
 
 /**
- * The images of an archive. `likeness` finds what a name, or a command, is known to do. Throws a plain Error for what is
- * no such archive.
+ * Reads the images of an archive. `likeness` finds a known image by name or command. Throws a plain Error for an
+ * invalid archive.
  */
 export function loadImages(
   bytes: Uint8Array | FarBytes,
@@ -283,7 +286,7 @@ export function loadImages(
     if (!entry) throw new Error(`open ${name}: no such file or directory`);
     return JSON.parse(asText(entry.data));
   };
-  // Without a manifest the engine takes each folder for a layer, as with an archive of `docker export`.
+  // Without a manifest the engine treats each folder as a layer, which fails for an archive from `docker export`.
   if (!containerdStore && !entries.has('manifest.json')) {
     const [folder] = [...entries.keys()].flatMap((name) => /^(?:\.\/)?(\w[^/]*)\//.exec(name)?.[1] ?? []).sort();
     if (folder) read(`/var/lib/docker/tmp/docker-import-2718281828/${folder}/json`);
@@ -315,7 +318,7 @@ export function loadImages(
       ...((system === 'alpine' || system === 'debian') && { base: system }),
     };
     const filled = { ...withFiles(configured, layers), ...made };
-    // Its programs show which servers it has installed.
+    // The image's installed servers are derived from its programs.
     const definition = base ? withMain(withWritten(filled, {}), base) : filled;
     const hex = /([0-9a-f]{64})/.exec(name)?.[1];
     if (!hex) throw new Error(`invalid image ID ${name}`);

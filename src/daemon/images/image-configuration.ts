@@ -16,15 +16,15 @@ const parts = [
   'shell',
 ] as const;
 
-/** What an image says of the containers that are made of it, apart from what its programs do. */
+/** An image's default settings for its containers. */
 type Configuration = Pick<ImageDefinition, (typeof parts)[number]>;
 
-/** Go writes a set as an object with empty members. */
+/** Encodes a set as Go does: an object with empty objects as values. */
 function set(names: readonly string[]): Readonly<Record<string, object>> {
   return Object.fromEntries(names.map((name) => [name, {}]));
 }
 
-/** `config` of an image's file of configuration. */
+/** Returns the `config` section of an image's configuration file. */
 export function writeConfiguration(image: Configuration): object {
   return {
     Cmd: image.command ?? null,
@@ -42,7 +42,7 @@ export function writeConfiguration(image: Configuration): object {
   };
 }
 
-/** Reads what `writeConfiguration` or an engine wrote. What is missing or has another form is left out. */
+/** Parses a configuration written by `writeConfiguration` or a real engine. Missing or malformed fields are skipped. */
 export function readConfiguration(value: unknown): Configuration {
   const config = fields(value);
   const text = (name: string) => (typeof config[name] === 'string' ? config[name] : '');
@@ -74,7 +74,7 @@ function readHealthcheck(value: unknown): HealthConfig | undefined {
   return { Test: test, ...Object.fromEntries(numbers.map((name) => [name, check[name]])) };
 }
 
-/** What an image does, with another configuration. */
+/** Returns an image with the same behaviour and a different configuration. */
 export function withConfiguration(image: ImageDefinition, configuration: Configuration): ImageDefinition {
   const own: Partial<ImageDefinition> = { ...image };
   for (const part of parts) delete own[part as keyof typeof own];
@@ -85,7 +85,7 @@ function fields(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Record<string, unknown>) : {};
 }
 
-/** The texts of a list. */
+/** Returns the strings in a list, or none for any other value. */
 export function texts(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.filter((one): one is string => typeof one === 'string') : [];
 }

@@ -16,48 +16,47 @@ import { identity } from './registry';
 import type { ImageUser, RemovalStep } from './removal';
 import { partsOf, planContainerdRemoval, planRemoval } from './removal';
 
-/** What `docker commit` says of an image. */
+/** The details of an image that `docker commit` created. */
 export interface Commit {
   readonly parent: LocalImage;
   readonly comment: string;
   readonly author: string;
-  /** The container, as it was then. */
+  /** The container at the time of the commit. */
   readonly container: { readonly id: string; readonly argv: readonly string[]; readonly config: ContainerConfig };
 }
 
 /** An image that is on a node. */
 export interface LocalImage {
-  /** `sha256:...` */
+  /** The image's ID, as `sha256:...`. */
   readonly id: string;
-  /** Of one that was made of a container. */
+  /** Set if the image was committed from a container. */
   readonly commit?: Commit;
   readonly definition: ImageDefinition;
-  /** `repository:tag`; several names may stand for one image. */
+  /** The image's tags, as `repository:tag`. */
   tags: readonly string[];
-  /** `repository@sha256:...` */
+  /** The image's digests, as `repository@sha256:...`. */
   digests: readonly string[];
-  /** Processors other than the machine's for which it was pulled as well. */
+  /** The other architectures for which the image was also pulled. */
   variants?: readonly Architecture[];
 }
 
-/** An image as it is stored. */
 export interface StoredImage extends Omit<LocalImage, 'commit'> {
-  /** Names by which it is found besides its tags and digests. */
+  /** Further names that refer to the image, besides its tags and digests. */
   readonly names?: readonly string[];
   readonly commit?: Omit<Commit, 'parent'> & { readonly parent: StoredImage };
 }
 
-/** An image that isn't in a store, as it is stored. */
+/** Converts an image for storage, without the extra names that an image store has for it. */
 export function storedImage({ commit, ...image }: LocalImage): StoredImage {
   return { ...image, ...(commit && { commit: { ...commit, parent: storedImage(commit.parent) } }) };
 }
 
-/** An image that is on its way. */
+/** A pull in progress. */
 export interface PullTransfer {
   readonly imageID: string;
-  /** Bytes. */
+  /** The image's size in bytes. */
   readonly size: number;
-  /** Time until it is here. */
+  /** The time that the transfer takes. */
   readonly duration: Micros;
 }
 
@@ -70,16 +69,16 @@ interface Clock {
   after(delay: Micros, run: () => void): { cancel(): void };
 }
 
-/** A registry with a port of its own is of people who need no account there. */
+/** Matches a registry with an explicit port, which is assumed to need no login. */
 const namesPort = /^[^/]+:\d+\//;
 
-/** The images of one node: what was pulled, under which names (ORCH-114). */
+/** The images of one node, with their tags and digests (ORCH-114). */
 export class ImageStore {
-  /** Images whose last pull failed for want of a login. */
+  /** Images whose last pull failed because it had no login. */
   readonly refusedLogins = new Set<string>();
   readonly #images = new Map<string, LocalImage>();
   readonly #names = new Map<string, LocalImage>();
-  /** Pulls under way, by familiar name: who asks again waits for the same one. */
+  /** The listeners of pulls in progress, by image name. A repeated request waits for the same pull. */
   readonly #pulls = new Map<string, ((result: PullResult) => void)[]>();
   readonly architecture: Architecture;
   readonly #clock: Clock;
@@ -94,11 +93,11 @@ export class ImageStore {
       readonly clock: Clock;
       readonly random: Random;
       readonly events: EventLog;
-      /** What the machine can run; `amd64` when absent. */
+      /** The machine's architecture. The default is `amd64`. */
       readonly architecture?: Architecture;
-      /** Images are in containerd's store: the digest of an image is its ID, and none is without one. */
+      /** True for containerd's image store, where every image has a digest and that digest is its ID. */
       readonly containerd?: boolean;
-      /** Reaches registries that run in the cluster. */
+      /** Connects to registries that run in the cluster. */
       readonly own?: OwnRegistries;
     },
   ) {
@@ -122,7 +121,7 @@ export class ImageStore {
     });
   }
 
-  /** Takes over an image that was stored. */
+  /** Adds a stored image to the store. */
   restore(stored: StoredImage): LocalImage {
     const { names = [] } = stored;
     const image = this.restored(stored);
@@ -131,17 +130,17 @@ export class ImageStore {
     return image;
   }
 
-  /** An image that was stored, but isn't to be found here. */
+  /** Rebuilds a stored image without adding it to the store. */
   restored({ names: _, commit, ...image }: StoredImage): LocalImage {
     if (!commit) return { ...image };
     const there = this.#images.get(commit.parent.id);
-    // One that was removed has no names, though it may have come again since.
+    // A removed parent has no tags, so it differs from an image with the same ID that was added again later.
     const same = there?.tags.join() === commit.parent.tags.join();
     const parent = there && same ? there : this.restored(commit.parent);
     return { ...image, commit: { ...commit, parent } };
   }
 
-  /** Forgets the images of a new engine. */
+  /** Removes all images, such as those preloaded on a new engine. */
   clear(): void {
     this.#images.clear();
     this.#names.clear();
@@ -155,13 +154,13 @@ export class ImageStore {
     return [...this.#images.values()];
   }
 
-  /** Puts an image there as if it had always been; for nodes that begin with images. */
+  /** Adds an image from the registry without a pull, for nodes that start with images. */
   preload(name: string): void {
     const manifest = this.registry.known(parseReference(name));
     if (manifest) this.#keep(manifest);
   }
 
-  /** Puts an image there that came from no registry, under these names. */
+  /** Adds an image that didn't come from a registry, under these names. */
   add(
     definition: ImageDefinition,
     names: readonly string[],
@@ -177,12 +176,12 @@ export class ImageStore {
     return image;
   }
 
-  /** Takes an image away that nobody was to see. */
+  /** Removes an internal image without any event. */
   forget(image: LocalImage): void {
     this.#images.delete(image.id);
   }
 
-  /** By name, digest, ID or ID prefix; undefined when it is not here. */
+  /** Finds a local image by name, digest, ID or ID prefix. */
   find(name: string): LocalImage | undefined {
     const id = name.startsWith('sha256:') ? name.slice(7) : name;
     const mayBeId = /^[0-9a-f]{1,64}$/.test(id);
@@ -208,19 +207,22 @@ export class ImageStore {
     return matches.length === 1 ? matches[0] : undefined;
   }
 
-  /** What a registry has under a name: one that runs in the cluster, else the one of the world. Throws the engine's pull error. */
+  /** Resolves a name at a registry in the cluster, or else at the outside registry. Throws the engine's pull error. */
   resolve(reference: Reference): Manifest {
     return pulledFromOwn(reference, this.#own) ?? this.registry.resolve(reference);
   }
 
-  /** The tags that were pushed to a repository. The simulation doesn't know all tags of the others. */
+  /** Returns the tags that were pushed to a repository. The simulation doesn't know all tags of other repositories. */
   pushedTags(reference: Reference): readonly string[] {
     const start = `${reference.repository}:`;
     const names = Object.entries(this.registry.given).filter(([name, image]) => image && name.startsWith(start));
     return tagsInOwn(reference, this.#own) ?? names.map(([name]) => name.slice(start.length)).sort();
   }
 
-  /** Whether a registry has an image under one of its digests. A new one in the cluster hasn't, and containerd gives each name a digest. */
+  /**
+   * Returns true if a registry has an image under one of its digests. A new registry in the cluster doesn't, and
+   * containerd gives even unpushed names a digest.
+   */
   isInRegistry({ tags }: LocalImage, pinned: Reference): boolean {
     try {
       if (pulledFromOwn(pinned, this.#own) || !this.#containerd) return true;
@@ -232,12 +234,14 @@ export class ImageStore {
       .some((tag) => tag.repository === pinned.repository && this.registry.known(tag)?.digest === pinned.digest);
   }
 
-  /** Throws when a registry that runs in the cluster refuses an account, `NAME:PASSWORD`. */
+  /** Throws if a registry in the cluster rejects an account, given as `NAME:PASSWORD`. */
   logIn(server: string, account: string): void {
     logInToOwn(server, account, this.#own, this.registry.failures.get(loginImage(server)));
   }
 
-  /** Gives an image to a registry, and its digest there; undefined where only people with an account may. Throws its refusal. */
+  /**
+   * Pushes an image and returns its digest, or undefined if the registry requires a login. Throws the registry's error.
+   */
   push(image: LocalImage, reference: Reference, authorization: string | undefined): string | undefined {
     const { id, definition } = image;
     const given = this.#containerd ? id : identity('pushed', id);
@@ -246,7 +250,7 @@ export class ImageStore {
       !digest &&
       (authorization || namesPort.test(reference.repository)) &&
       this.registry.down === undefined &&
-      // Nobody may write among the official images.
+      // Official images can't be pushed to.
       reference.repository.includes('/') &&
       !this.registry.catalogue.has(reference.repository)
     ) {
@@ -261,7 +265,7 @@ export class ImageStore {
     return digest;
   }
 
-  /** As `find`; throws 404 `No such image: <name with tag>`, and 400 for what names no image. */
+  /** Finds an image, or throws 404 `No such image: <name with tag>`, or 400 for an invalid name. */
   get(name: string): LocalImage {
     const image = this.find(name);
     if (image) return image;
@@ -270,9 +274,8 @@ export class ImageStore {
   }
 
   /**
-   * Pulls an image in virtual time: long when it is not here yet, short when the registry only confirms it.
-   * `done` is called once; before it, `found` when the registry has said what there is and bytes begin to come. The
-   * result takes both listeners away; the pull itself goes on.
+   * Pulls an image in virtual time, which is quick if it is already up to date. Calls `found` when the transfer starts,
+   * then `done` once. Returns a function that removes both listeners; the pull itself continues.
    */
   pull(
     name: string,
@@ -294,7 +297,8 @@ export class ImageStore {
       this.#clock.after(0, () => tell({ error: refused }));
       return stop;
     }
-    // A pull without a login may fail where one with a login works. Docker Hub has no private images here.
+    // A pull without a login may fail where one with a login works, so the two aren't merged. The simulated Docker Hub
+    // has no private images.
     const mayBeRefused = isAnonymous && /^[^/]*[.:][^/]*\//.test(familiarName(reference));
     const key = [familiarName(reference), reference.digest, variant, mayBeRefused].join(' ');
     const underway = this.#pulls.get(key);
@@ -326,7 +330,8 @@ export class ImageStore {
       const there = this.#images.get(this.#idOf(manifest));
       const fresh = !there || (variant !== undefined && !there.variants?.includes(variant));
       const end = () => {
-        // A pull by digest, as that of a task, gives no tag. The registry remembers the name that it heard first.
+        // A pull by digest, such as a task's, adds no tag. The manifest may carry the name of an earlier request, so it
+        // is replaced.
         const image = this.#keep(this.#containerd ? manifest : { ...manifest, reference });
         if (variant && !image.variants?.includes(variant)) image.variants = [...(image.variants ?? []), variant];
         this.#events.emit('image', 'pull', familiarName(reference), { name: reference.repository });
@@ -349,7 +354,7 @@ export class ImageStore {
     throw new DaemonError('not found', `no matching manifest for ${own} in the manifest list entries`);
   }
 
-  /** The machine lost power: pulls that were under way never end, and whoever asks again starts a new one. */
+  /** Abandons all pulls after a power cut. They never finish, and a new request starts a new pull. */
   powerCut(): void {
     this.#pulls.clear();
   }
@@ -366,14 +371,14 @@ export class ImageStore {
     this.#events.emit('image', 'tag', image.id, { name: familiar });
   }
 
-  /** Whether `docker commit` has made another image of this one, which needs it. */
+  /** Returns true if `docker commit` has created a child image that depends on this one. */
   isParent({ id }: LocalImage): boolean {
     return !this.#containerd && this.list().some(({ commit }) => commit?.parent.id === id);
   }
 
   /**
-   * Removes a name, and with the last one the image and its parents that have no name or use. `users` are the containers of
-   * it: `running` decides the text. Answers as `DELETE /images/{name}`.
+   * Implements `DELETE /images/{name}`. Removing the last name also removes the image and its unnamed, unused parents.
+   * `users` finds a container that uses an image.
    */
   remove(name: string, force: boolean, users: (image: LocalImage) => ImageUser | undefined): RemovalStep[] {
     const image = this.get(name);
@@ -397,7 +402,7 @@ export class ImageStore {
     this.#images.delete(image.id);
     result.push({ Deleted: image.id });
     this.#events.emit('image', 'delete', image.id, { name: image.id });
-    // BuildKit's cache holds on to the layers of an image that it has built.
+    // BuildKit's cache retains the layers of the images that it built.
     if (this.#containerd || user || cachedSteps(this).has(image.definition.steps?.[0]?.id ?? '')) return result;
     for (const { id, isImage } of partsOf(image, this.list())) {
       result.push({ Deleted: id });
@@ -409,7 +414,7 @@ export class ImageStore {
     return result;
   }
 
-  /** The digests of a repository go with its last tag. Gives those that went. */
+  /** Removes a repository's digests along with its last tag. Returns the removed digests. */
   #forgetDigests(image: LocalImage, removed: readonly string[]): readonly string[] {
     const isIn = (names: readonly string[], digest: string) =>
       names.some((name) => digest.startsWith(`${parseReference(name).repository}@`));
@@ -419,7 +424,7 @@ export class ImageStore {
     return gone;
   }
 
-  /** The ID by which an image of the registry is kept. */
+  /** Returns the local ID of an image from a registry. */
   #idOf({ id, digest }: Manifest): string {
     return this.#containerd ? digest : id;
   }
@@ -437,7 +442,7 @@ export class ImageStore {
     return image;
   }
 
-  /** Gives an image a tag, which any other image loses. */
+  /** Tags an image, and removes that tag from any other image. */
   #name(image: LocalImage, tag: string): void {
     const old = this.#names.get(tag);
     if (old && old !== image) {
@@ -448,14 +453,14 @@ export class ImageStore {
     this.#names.set(tag, image);
   }
 
-  /** Gives an image the name that its digest makes. */
+  /** Adds the name `repository@digest` to an image. */
   #pin(image: LocalImage, repository: string, digest = image.id): void {
     const pinned = `${repository}@${digest}`;
     if (!image.digests.includes(pinned)) image.digests = [...image.digests, pinned];
     this.#names.set(pinned, image);
   }
 
-  /** 20 to 60 MB a second, and half a second for unpacking. */
+  /** Returns the time of a download at 20 to 60 MB/s, plus half a second for unpacking. */
   #transferTime(size: number): Micros {
     return (
       (second / 2 + Math.floor((size / 3 / (this.#random.integer(20, 60) * 1_000_000)) * second)) *

@@ -1,12 +1,12 @@
 import { overlaps } from '../../network/ipam';
 
-/** Whether a registry is on the machine that asks. */
+/** Returns true if a registry's host is the local machine. */
 export const isLoopback = (host: string): boolean => host === 'localhost' || host.startsWith('127.');
 
-/** Whether a name in a list of registries is a block of addresses. */
+/** Returns true if an entry in a list of registries is a CIDR block. */
 export const isBlock = (name: string): boolean => /^[\d.]+\/\d+$/.test(name);
 
-/** Whether a list has a registry by its name with the port, or by a block that its address is in. */
+/** Returns true if a list contains a registry, by `host:port` or by a CIDR block that contains its address. */
 export const isInsecure = (list: readonly string[], registry: string, address: string | undefined): boolean =>
   list.some((one) =>
     isBlock(one)

@@ -1,6 +1,6 @@
 import type { ImageDefinition } from './definition';
 
-/** The instructions that gave an image of the catalogue its settings, the last first, in BuildKit's words. */
+/** Returns the instructions that would produce a catalogue image's settings, newest first, in BuildKit's format. */
 export function instructionsOf(image: ImageDefinition): readonly string[] {
   const list = (words: readonly string[] = []) =>
     words.length > 0 && `[${words.map((word) => JSON.stringify(word)).join(' ')}]`;
@@ -13,7 +13,7 @@ export function instructionsOf(image: ImageDefinition): readonly string[] {
     ['USER', image.user],
     ['WORKDIR', image.workingDir],
     ['VOLUME', volumes.length > 0 && `[${volumes.join(' ')}]`],
-    // The builder sets the usual PATH without an instruction.
+    // The builder sets the default PATH without an instruction.
     ...env
       .filter((one) => !/^PATH=\/usr\/local\/sbin:.*:\/bin$/.test(one))
       .map((one) => ['ENV', one])

@@ -4,10 +4,10 @@ import { Catalogue } from './catalogue';
 import type { ImageDefinition } from './definition';
 import { readDescription } from './description';
 
-/** Images by the text of a label that describes them further. */
+/** Caches images extended by a description label, by the label's text. */
 const described = new WeakMap<ImageDefinition, Map<string, ImageDefinition>>();
 
-/** An image as a container's own label describes it further; one that cannot be read changes nothing. */
+/** Extends an image with the description in a container's label. An invalid label is ignored. */
 export function describedBy(labels: Labels | null | undefined, image: ImageDefinition): ImageDefinition {
   const text = labels?.[descriptionLabel];
   if (text === undefined) return image;
@@ -24,7 +24,7 @@ export function describedBy(labels: Labels | null | undefined, image: ImageDefin
         image,
       );
     } catch {
-      // Whoever wrote the label was told what is wrong when the stack was read.
+      // The error was already reported when the stack file was read.
     }
     known.set(text, result);
   }

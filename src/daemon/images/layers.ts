@@ -1,19 +1,19 @@
 import type { Architecture } from '../../api';
 import type { LocalImage } from './image-store';
 
-/** A layer of an image; other images may have it as well. */
+/** A layer of an image, which other images may share. */
 export interface Layer {
-  /** The digest of its files. */
+  /** The digest of the layer's files. */
   readonly digest: string;
-  /** Bytes of its files. */
+  /** The size of the layer's files in bytes. */
   readonly size: number;
 }
 
 export const layerOf = (id: string): string => `sha256:${[...id.slice(7)].reverse().join('')}`;
 
 /**
- * An image's layers, the lowest first: an image of a container has those of the container's image, and what that wrote; one that was
- * built has one for each step that wrote something.
+ * Returns an image's layers, lowest first. A committed image adds one layer to its parent's, and a built image has one
+ * for each step that wrote files.
  */
 export function layersOf({ id, definition, commit }: LocalImage): readonly Layer[] {
   const own = layerOf(id);
@@ -28,16 +28,16 @@ export function layersOf({ id, definition, commit }: LocalImage): readonly Layer
   return [...layersOf(commit.parent), { digest: own, size: definition.size - commit.parent.definition.size }];
 }
 
-/** Bytes that a layer takes in containerd's store: packed as it came from the registry, and as files in whole blocks. */
+/** Returns a layer's size in containerd's store: compressed as pulled, and unpacked in whole blocks. */
 function keptSize({ size }: Layer): { readonly packed: number; readonly unpacked: number } {
   return { packed: Math.round(size * 0.42110442), unpacked: Math.ceil((size * 1.00284) / 4_096) * 4_096 };
 }
 
-/** Bytes of an image's manifest and of its configuration. */
+/** The sizes in bytes of an image's manifest and configuration. */
 const manifestSize = 406;
 const configurationSize = 382;
 
-/** Bytes of an image in containerd's store: what came from the registry, and the files that containers use. */
+/** Returns an image's size in containerd's store: the pulled content, and the unpacked files. */
 export function keptSizes(image: LocalImage): { readonly content: number; readonly unpacked: number } {
   const layers = layersOf(image).map(keptSize);
   return {
@@ -47,8 +47,8 @@ export function keptSizes(image: LocalImage): { readonly content: number; readon
 }
 
 /**
- * Bytes that several of the images have in common, by image, and that all of them take together. `unpacked`: with the files that
- * containers use, which containerd's store has beside what came from the registry.
+ * Returns the bytes that each image shares with others, and the total size of all. With `unpacked`, containerd's
+ * unpacked files count in addition to the pulled content.
  */
 export function sharedSizes(
   images: readonly LocalImage[],
@@ -75,7 +75,7 @@ export function sharedSizes(
   return { shared: new Map(shared), total: sum(sizes.values()) + own };
 }
 
-/** What names an image's content in containerd's store. */
+/** An OCI descriptor, which identifies an image's content in containerd's store. */
 export interface Descriptor {
   readonly mediaType: string;
   readonly digest: string;
@@ -89,24 +89,24 @@ export function isFromRegistry({ definition, commit }: LocalImage): boolean {
   return !commit && !definition.imported && !definition.steps;
 }
 
-/** An image of a registry is an index of manifests, one for each platform; others are a manifest alone. */
+/** Returns an image's descriptor: an index of manifests for an image from a registry, otherwise a single manifest. */
 export function descriptorOf(image: LocalImage): Descriptor {
   return isFromRegistry(image)
     ? { mediaType: ofIndex, digest: image.id, size: indexSize }
     : { mediaType: ofManifest, digest: image.id, size: manifestSize };
 }
 
-/** Bytes of the index that a registry has of an image. */
+/** The size in bytes of an image's index in a registry. */
 export const indexSize = 1_638;
 
-/** The manifest of an image for a platform. */
+/** Returns the descriptor of an image's manifest for a platform. */
 export function manifestOf(image: LocalImage, platform: Architecture): Descriptor {
   if (!isFromRegistry(image)) return descriptorOf(image);
   const turn = { amd64: 9, arm64: 19, arm: 29 }[platform];
   return { mediaType: ofManifest, digest: turned(image.id, turn), size: manifestSize };
 }
 
-/** Another digest that belongs to one. */
+/** Derives another digest by rotating a digest's hex digits. */
 export function turned(digest: string, turn: number): string {
   const hex = digest.slice(7);
   return `sha256:${hex.slice(turn)}${hex.slice(0, turn)}`;

@@ -8,10 +8,10 @@ import { contentsOf, isBaseTool } from './contents';
 import type { Behaviour, ImageDefinition } from './definition';
 import { programFile, systemFiles } from './system-files';
 
-/** What an image has and the simulation does not know: it runs until it is stopped, as most first processes do. */
+/** The behaviour of an image's unknown program: it runs until it is stopped, as most main processes do. */
 export const assumedServer: Behaviour = { onTerm: 'ignored', readyAfter: second / 2, anyPort: true };
 
-/** An image with what was written and installed in a container of it. */
+/** Adds the files and programs that a container wrote and installed to its image. */
 export function withWritten(
   image: ImageDefinition,
   { files: written = {}, folders = [], links, facts }: StoredFiles,
@@ -32,7 +32,7 @@ export function withWritten(
     }
     files[path] = content;
     if (content === programFile) tools.add(toolName(path));
-    // Scripts of images can be run unless somebody says otherwise, and files that are written can't.
+    // An image's scripts are executable by default, but written files aren't, so the mode is set explicitly.
     modes[path] = { mode: 0o644, ...modes[path] };
     size += content.length;
   }
@@ -51,7 +51,10 @@ export function withWritten(
   };
 }
 
-/** An image to make others of: what its programs do is known by their names, whatever will be started first. `name` led to it. */
+/**
+ * Prepares an image as the base of others, keeping its servers' behaviour by program name. `name` is the reference by
+ * which it was found.
+ */
 export function asBase(image: ImageDefinition, name = ''): ImageDefinition {
   const {
     entrypoint = [],
@@ -66,7 +69,7 @@ export function asBase(image: ImageDefinition, name = ''): ImageDefinition {
     ...rest
   } = image;
   const runsCommand = entrypoint.length === 0 || image.entrypointRunsArguments;
-  // Shells and interpreters end without a terminal, and not when they have something to do.
+  // Shells and interpreters exit only when they have no terminal and no work, so their behaviour isn't kept.
   const words = behaviour.runsFor === undefined ? [entrypoint[0], runsCommand ? command[0] : undefined] : [];
   const names = words.filter((name) => name !== undefined).map(toolName);
   names.push(...names.flatMap((one) => secondNames.get(one) ?? []));
@@ -83,28 +86,31 @@ export function asBase(image: ImageDefinition, name = ''): ImageDefinition {
   };
 }
 
-/** A command line without `tini`, `gosu` and their like, which only run the rest. In the catalogue's images they stand for the server. */
+/**
+ * Strips wrappers such as `tini` and `gosu` from a command line. In catalogue images they stand for the server, and are
+ * kept.
+ */
 export function withoutInit(argv: readonly string[], image: ImageDefinition): readonly string[] {
   const { servers } = image;
   const name = toolName(argv[0] ?? '');
   if (!servers || servers[name]) return argv;
-  // Simulated programs run as the user that these name. Servers don't look at their user.
+  // The wrapper stays for simulated programs, which must run as its user. Servers ignore their user.
   if (/^(?:gosu|su-exec)$/.test(name) && argv.length > 2 && !isBaseTool(toolName(argv[2]!), image))
     return withoutInit(argv.slice(2), image);
   if (!/^(?:tini|dumb-init)$/.test(name)) return argv;
   const at = argv.findIndex((word, at) => at > 0 && !word.startsWith('-'));
   if (at < 0) return argv;
   const rest = withoutInit(argv.slice(at), image);
-  // A script of the image keeps the user that `gosu` gives it.
+  // The image's own script must also run as the user that `gosu` names.
   const file = `/${toolName(rest[0]!)}`;
   const isScript = rest.length < argv.length - at && Object.keys(image.files ?? {}).some((one) => one.endsWith(file));
   return isScript ? argv.slice(at) : rest;
 }
 
-/** Whether an entry script puts its server in front of a word: a flag, or Redis's file of settings. */
+/** Returns true if an entrypoint script puts its server before this argument: a flag, or Redis's config file. */
 export const isForServer = (word = ''): boolean => /^-|\.conf$/.test(word);
 
-/** An image's command, behind the server's name where a build left only the server's arguments. */
+/** Returns an image's command, prefixed with the server's name if a build left only its arguments. */
 export function wholeCommand({ command = [], entrypoint = [], servers = {} }: ImageDefinition): readonly string[] {
   if (!isForServer(command[0])) return command;
   const names = Object.keys(servers);
@@ -112,10 +118,10 @@ export function wholeCommand({ command = [], entrypoint = [], servers = {} }: Im
   return server === undefined ? command : [server, ...command];
 }
 
-/** An image that starts another program than the one that it was made of. */
+/** Updates an image's behaviour if it starts a different program than its base image `before`. */
 export function withMain(image: ImageDefinition, before: ImageDefinition): ImageDefinition {
   const same = (one: readonly string[] = [], other: readonly string[] = []) => one.join('\0') === other.join('\0');
-  // A build may have put a script of its own in the place of the image's.
+  // A build may have replaced the image's entrypoint script.
   const script = `/${toolName(image.entrypoint?.[0] ?? '')}`;
   const isReplaced = ['', '/usr/local/bin'].some((at) => image.files?.[at + script] !== before.files?.[at + script]);
   const sameEntrypoint = same(image.entrypoint, before.entrypoint) && !(isReplaced && script !== '/');

@@ -10,11 +10,11 @@ import type { LocalImage } from './image-store';
 import { layersOf } from './layers';
 import type { Manifest } from './registry';
 
-/** The way of an engine to registries that run in the cluster. */
+/** An engine's connection to the registries that run in the cluster. */
 export interface OwnRegistries {
-  /** Asks a machine of the cluster; undefined when no machine has the name. */
+  /** Sends a request to a machine of the cluster. Returns undefined if no machine has that name. */
   ask(host: string, port: number, request: HttpRequest): HttpOutcome | undefined;
-  /** Whether a registry may speak plain HTTP. */
+  /** Returns true if a registry may use plain HTTP. */
   mayBePlain(host: string, port: number): boolean;
 }
 
@@ -37,20 +37,23 @@ const mediaType = 'application/vnd.docker.distribution.manifest.v2+json';
 const needsTls = ({ host, port }: Place): DaemonError =>
   new DaemonError('system', `Get "https://${host}:${port}/v2/": http: server gave HTTP response to HTTPS client`);
 
-/** The request by which an engine finds out whether a registry is there. */
+/** Returns the `/v2/` request with which an engine detects a registry. */
 export const greeting = (host: string, port: number): HttpRequest =>
   httpRequest('/v2/', { headers: { host: `${host}:${port}`, authorization: engineLogin }, isProbe: true });
 
 export const isOfRegistry = (outcome: HttpOutcome | undefined): boolean =>
   outcome?.kind === 'answer' && 'docker-distribution-api-version' in outcome.headers;
 
-/** The header `Authorization` for `NAME:PASSWORD`. */
+/** Returns the `Authorization` header for `NAME:PASSWORD`. */
 export const basicLogin = (account: string): string => `Basic ${toBase64(new TextEncoder().encode(account))}`;
 
-/** The name of an image that stands for a whole registry. Where its pulls fail and nothing answers, logins fail, too. */
+/**
+ * Returns a placeholder image name for a whole registry. If its pulls fail and the registry doesn't answer, logins fail
+ * too.
+ */
 export const loginImage = (server: string): string => `${server.replace(/^https?:\/\/|\/.*$/g, '')}/v2:latest`;
 
-/** Shows an account to a registry that runs in the cluster. Throws its refusal, or `failure` where its machine doesn't answer. */
+/** Logs in to a registry in the cluster. Throws the registry's error, or `failure` if its machine doesn't answer. */
 export function logInToOwn(server: string, account: string, registries: OwnRegistries, failure?: string): void {
   const place = placeOf({ repository: loginImage(server) });
   if (!place) return;
@@ -59,7 +62,7 @@ export function logInToOwn(server: string, account: string, registries: OwnRegis
   const outcome = registries.ask(host, port, httpRequest('/v2/', { headers }));
   if (outcome && outcome.kind !== 'answer' && failure) throw new DaemonError('system', failure);
   if (outcome?.kind !== 'answer') return;
-  // A proxy in front of the registry may refuse the account itself.
+  // A proxy in front of the registry may reject the account itself.
   if (!isOfRegistry(outcome) && !isOfRegistry(registries.ask(host, port, greeting(host, port)))) return;
   if (!registries.mayBePlain(host, port) && !outcome.secure) throw needsTls(place);
   if (outcome.status !== 401) return;
@@ -67,7 +70,9 @@ export function logInToOwn(server: string, account: string, registries: OwnRegis
   throw new DaemonError('system', `login attempt to ${address} failed with status: 401 Unauthorized`);
 }
 
-/** The engine's error for a pull without a login; undefined where no registry in the cluster asks for one. */
+/**
+ * Returns the engine's error for a pull without a login, or undefined if no registry in the cluster requires a login.
+ */
 export function anonymousRefusal(reference: Reference, registries: OwnRegistries): DaemonError | undefined {
   const place = placeOf(reference);
   if (!place) return undefined;
@@ -83,7 +88,10 @@ export function anonymousRefusal(reference: Reference, registries: OwnRegistries
   );
 }
 
-/** What a registry that runs in the cluster has under a name; undefined where none answers. Throws the engine's pull error. */
+/**
+ * Fetches a manifest from a registry in the cluster. Returns undefined if no registry answers, and throws the engine's
+ * pull error.
+ */
 export function pulledFromOwn(reference: Reference, registries: OwnRegistries): Manifest | undefined {
   const place = placeOf(reference);
   if (!place) return undefined;
@@ -106,7 +114,7 @@ export function pulledFromOwn(reference: Reference, registries: OwnRegistries): 
   return { ...known, reference, digest };
 }
 
-/** The tags that a registry in the cluster has of a repository; undefined where none lists any. */
+/** Returns a repository's tags from a registry in the cluster, or undefined if no registry lists any. */
 export function tagsInOwn(reference: Reference, registries: OwnRegistries): readonly string[] | undefined {
   const place = placeOf(reference);
   if (!place) return undefined;
@@ -116,7 +124,10 @@ export function tagsInOwn(reference: Reference, registries: OwnRegistries): read
   return /"tags":\[(.*?)\]/.exec(outcome.body)?.[1]?.match(/\w[\w.-]*/g) ?? undefined;
 }
 
-/** Gives an image to a registry that runs in the cluster, which has it by a digest then; undefined for a name elsewhere. Throws its refusal. */
+/**
+ * Pushes an image to a registry in the cluster and returns its digest, or undefined for an outside registry. Throws the
+ * registry's error.
+ */
 export function pushedToOwn(
   image: LocalImage,
   digest: string,
@@ -161,7 +172,7 @@ export function pushedToOwn(
   return digest;
 }
 
-/** An image as `pushedToOwn` wrote it; undefined for what somebody else put there. */
+/** Parses a manifest that `pushToClusterRegistry` wrote. Returns undefined for any other manifest. */
 function readManifest(text: string): Pick<Manifest, 'definition' | 'id'> | undefined {
   try {
     const { config, annotations } = JSON.parse(text) as {

@@ -5,17 +5,22 @@ import { readDescription } from './description';
 import { isBefore, releaseOf } from './releases';
 import { variablesOf } from './words';
 
-/** Settings that only the named images have, and not those that are `like` them. Other keys are those of a description. */
+/** Settings that only the named images have, not images that are `like` them. Other keys are those of a description. */
 interface Row {
   readonly images: string;
   /** A pattern for the image's system, first program and tag, as in `debian php-fpm 8.3-fpm`. */
   readonly where?: string;
-  /** The first release with these settings. Several name the first of each series; the last counts for later series. */
+  /**
+   * The first release with these settings. A list names the first release of each series, and its last entry also
+   * covers later series.
+   */
   readonly since?: string;
   readonly before?: string;
-  /** Values of variables from a release on: `13.9=1.16 13.14=1.17 14.0=`. The empty value means that there is none. */
+  /**
+   * Values of variables from a release on, such as `13.9=1.16 13.14=1.17 14.0=`. An empty value removes the variable.
+   */
   readonly byRelease?: Readonly<Record<string, string | undefined>>;
-  /** They follow those by release. A name alone moves its variable to that place. */
+  /** Variables that follow those of `byRelease`. A bare name moves an existing variable to that position. */
   readonly environment?: readonly string[];
 }
 
@@ -27,7 +32,10 @@ function hasReached(release: string, since: string): boolean {
   return !isBefore(release, first);
 }
 
-/** An image's variables with those of a row. Values may name `$OTHERS`, and `{{version}}`, `{{series}}` or `{{major}}` of the release. */
+/**
+ * Merges a row's variables into an image's. Values may use `$OTHER` variables and the release's `{{version}}`,
+ * `{{series}}` or `{{major}}`.
+ */
 function variablesWith({ env }: ImageDefinition, { byRelease = {}, environment = [] }: Row, release: string): string[] {
   const variables = variablesOf(env);
   const set = (name: string, value: string | undefined) => {
@@ -43,7 +51,7 @@ function variablesWith({ env }: ImageDefinition, { byRelease = {}, environment =
   for (const pair of environment) {
     const [name = '', text = `$${name}`] = pair.split(/=(.*)/);
     const length = lengths[/\{\{(\w+)/.exec(text)?.[1] ?? ''] ?? 0;
-    // A tag such as `5` doesn't say the whole version.
+    // A tag such as `5` doesn't give the full version.
     if (numbers.length < length) continue;
     const value = text.replace(/\{\{\w+\}\}/, numbers.slice(0, length).join('.'));
     set(
@@ -54,13 +62,13 @@ function variablesWith({ env }: ImageDefinition, { byRelease = {}, environment =
   return [...variables].map((pair) => pair.join('='));
 }
 
-/** An image with the settings of its release. `extended` adds a description to an image. */
+/** Applies the settings of an image's release. `extended` adds a description to an image. */
 export function withOwnSettings(
   image: ImageDefinition,
   tag: string,
   extended: (image: ImageDefinition, description: Description) => ImageDefinition,
 ): ImageDefinition {
-  // The variable has the release that the image's programs print. It is PHP's for an application that has one.
+  // The first `_VERSION` variable is the release that the image's programs print. For a PHP application it is PHP's.
   const named = image.env?.find((pair) => /^\w+_VERSION=/.test(pair))?.split('=')[1];
   const release = named ?? releaseOf(image, tag) ?? '';
   const kind = `${image.base} ${image.command?.[0]} ${tag}`;

@@ -8,20 +8,22 @@ import { isElastic, named, noVersion, tagWords, withOwnSystem } from './catalogu
 import type { ImageDefinition } from './definition';
 import type { Description } from './description';
 
-/** What a registry says about one image name. */
+/** A registry's answer for one image name. */
 export interface Manifest {
   readonly definition: ImageDefinition;
   readonly reference: Reference;
-  /** `sha256:` ID of the image's configuration. */
+  /** The `sha256:` ID of the image's configuration. */
   readonly id: string;
-  /** `sha256:` digest of its manifest. */
+  /** The `sha256:` digest of the image's manifest. */
   readonly digest: string;
 }
 
-/** An image that was pushed, as it is stored. */
+/** The stored form of a pushed image. */
 export type PushedImage = Pick<Manifest, 'definition' | 'id' | 'digest'>;
 
-/** By familiar name, or by digest after its tag has moved on; null: it is on the machines that have it and nowhere else. */
+/**
+ * Users' images by familiar name, or by digest after their tag has moved. Null means that the image was never pushed.
+ */
 export type GivenImages = Readonly<Record<string, PushedImage | null>>;
 
 export interface RegistryOptions {
@@ -31,23 +33,26 @@ export interface RegistryOptions {
   readonly images?: readonly (Description | ImageDefinition)[];
 }
 
-/** IDs depend on the name alone, so that every cluster shows the same ones. */
+/** IDs depend only on the name, so every cluster shows the same IDs. */
 const identities = new Random(0x1d5);
 
 export function identity(kind: string, name: string): string {
   return `sha256:${identities.stream(`${kind} ${name}`).hexId()}`;
 }
 
-/** Whether an image may have a tag: `nginx:broken`, `nginx:9.9` and `redis:nosuch` are there to fail. Only tags of official images are known. */
+/**
+ * Returns true if an image may have this tag. Tags like `nginx:broken`, `nginx:9.9` and `redis:nosuch` are meant to
+ * fail. Only official images' tags are known.
+ */
 function mayBeTag(repository: string, tag: string): boolean {
   if (/^v?99+\b|\.999/.test(tag) || meantToFail.test(tag) || noVersion.test(`${repository}:${tag}`)) return false;
   if (repository.includes('/') || named.has(repository)) return true;
-  // Consul is the only other official image whose tags began with a `v`.
+  // Consul is the only other official image whose tags started with `v`.
   if (/\d/.test(tag)) return !/^v\d/.test(tag) || repository === 'consul';
   return tag.split(/[-_.]/).every((word) => tagWords.has(word));
 }
 
-/** Whether a tag begins as those of an image's makers do. Users call their own `nginx:v1` and `httpd:1.0`. */
+/** Returns true if a tag looks like an upstream tag of the image, unlike a user's own `nginx:v1` or `httpd:1.0`. */
 function isUsualTag(repository: string, tag: string, listed: readonly string[]): boolean {
   // The catalogue lists only some versions.
   if (/^\d/.test(tag)) return mayBeTag(repository, tag);
@@ -55,11 +60,13 @@ function isUsualTag(repository: string, tag: string, listed: readonly string[]):
   return tagWords.has(start(tag)) || listed.some((one) => start(one) === start(tag));
 }
 
-/** Names that say that there is no such image, with which scripts try a failed update. */
+/** Matches image names that are meant not to exist, with which scripts try a failed update. */
 const meantToFail =
   /non-?exist|not-?exist|inexist|no-?such|^(?:bad|broken|fake|wrong)[/_-]image\b|(?:^|[/:_-])invalid(?:$|[/:_-])/;
 
-/** An image that isn't described fails after its start when its tag says so: scripts try a rollback with `acme/app:1.6-broken`. */
+/**
+ * Makes an unknown image fail after its start if its tag says so. Scripts try a rollback with `acme/app:1.6-broken`.
+ */
 function asTagSays(image: ImageDefinition, tag = ''): ImageDefinition {
   if (!/^(?:v?[\d.]*-|start-)?(?:bad|broken|buggy|crash(?:ing)?|fail(?:ing|ure)?|faulty)(?:-v?[\d.]+)?$/.test(tag))
     return image;
@@ -67,36 +74,39 @@ function asTagSays(image: ImageDefinition, tag = ''): ImageDefinition {
   return { ...image, behaviour: { onTerm: 0, runsFor: 500_000, exitCode: 1, logs } };
 }
 
-/** Whether one letter sets a name apart from a popular image's: `ngnix`, and the owner in `dockersample/visualizer`. */
+/**
+ * Returns true if a name is one letter away from a popular image's, like `ngnix` or the account in
+ * `dockersample/visualizer`.
+ */
 function isMisspelt(repository: string, popular: readonly string[]): boolean {
   const [, first, rest] = /^([a-z]{5,})(\/[^/]+|)$/.exec(repository) ?? [];
   if (first === undefined) return false;
-  // `jruby` isn't a mistake.
+  // The first letter must match, so that `jruby` isn't taken for a typo.
   const alike = popular.filter((name) => name[0] === first[0] && name.replace(/^[a-z]+/, '') === rest);
   return closest(repository, alike, 1) !== undefined;
 }
 
-/** Registries in which people keep copies of Docker Hub's images below an account of their own. */
+/** Registries in which users keep copies of Docker Hub's images under their own accounts. */
 const mirrors = /^[^/]*\b(?:aliyuncs\.com|daocloud\.io|myhuaweicloud\.com|tencentyun\.com)\/|\/docker\.io\//;
 
-/** The registry that all nodes pull from, with its faults. */
+/** The registry that all nodes pull from, with its injected faults. */
 export class Registry {
   readonly #mode: 'any' | 'strict';
   readonly catalogue: Catalogue;
   readonly #manifests = new Map<string, Manifest>();
   readonly #byDigest = new Map<string, Manifest>();
-  /** Text of the error while the registry cannot be reached; undefined while all is well. */
+  /** The error text while the registry is unreachable, otherwise undefined. */
   down: string | undefined;
-  /** Decides whether an image exists that wasn't pushed here. Without it, most names do. */
+  /** Decides whether an image that wasn't pushed here exists. Without this callback, most names exist. */
   assumes: ((reference: Reference) => boolean) | undefined;
-  /** Pulls take this many times as long. */
+  /** The factor by which pulls are slowed down. */
   slowness = 1;
-  /** Familiar `repository:tag` -> error text of every pull of it. */
+  /** The error text for every pull of an image, by familiar `repository:tag`. */
   readonly failures = new Map<string, string>();
 
-  /** Names that images were given in the cluster, and what was pushed under them to a registry of the world. */
+  /** The image names that were assigned in the cluster, each with the image pushed under it to an outside registry. */
   readonly #given = new Map<string, PushedImage | null>();
-  /** All that was pushed, by `repository@digest`. */
+  /** All pushed images, by `repository@digest`. */
   readonly #pushed = new Map<string, PushedImage>();
 
   constructor(options: RegistryOptions = {}) {
@@ -117,7 +127,10 @@ export class Registry {
     if (image) this.#pushed.set(`${parseReference(name).repository}@${image.digest}`, image);
   }
 
-  /** An image got a name on a machine, or failed to be built under it. Unless it is pushed, no other machine can pull it. */
+  /**
+   * Notes that an image was tagged on a machine, or failed to build under this name. Other machines can't pull it until
+   * it is pushed.
+   */
   named(name: string): void {
     const { repository, tag = 'latest' } = parseReference(name);
     if (this.#given.has(name)) return;
@@ -125,13 +138,16 @@ export class Registry {
     if (!listed || (listed.tags && !isUsualTag(repository, tag, listed.tags))) this.#given.set(name, null);
   }
 
-  /** Whether a digest is of the image that was assumed before a user built it. Without an account in its name, a real one has no digest. */
+  /**
+   * Returns true if a digest belongs to the image that was assumed before a user built it. A real image without an
+   * account in its name has no digest.
+   */
   wasAssumed(reference: Reference): boolean {
     const name = familiarName(reference);
     return this.#given.get(name) === null && !name.includes('/') && reference.digest === identity('manifest', name);
   }
 
-  /** A registry keeps the image that had the tag before, by its digest. */
+  /** Records a push. The image that had the tag before stays available by its digest. */
   pushed(name: string, image: PushedImage): void {
     const before = this.#given.get(name);
     if (before && before.digest !== image.digest)
@@ -148,11 +164,13 @@ export class Registry {
     return this.catalogue.names;
   }
 
-  /** What the registry has under a name, without asking whether it can be reached; undefined: nothing. */
+  /**
+   * Looks up a name without checking whether the registry is reachable. Returns undefined if there is no such image.
+   */
   known(reference: Reference): Manifest | undefined {
     const name = familiarName(reference);
     const given = this.#pushed.get(`${reference.repository}@${reference.digest}`) ?? this.#given.get(name);
-    // A service may have the digest of the image that was assumed before the first push.
+    // A service may still have the digest of the image that was assumed before the first push.
     if (given && reference.digest !== identity('manifest', name)) return { ...given, reference };
     if (given === null) return undefined;
     const found = this.#manifests.get(name);
@@ -162,11 +180,11 @@ export class Registry {
       if (manifest) return manifest;
     }
     const { repository, tag } = reference;
-    // The ID of an image means one that is on the machine.
+    // An image ID refers only to a local image.
     if (repository === 'sha256' && /^[a-f0-9]{64}$/.test(tag ?? '')) return undefined;
     if (tag === 'latest' && isElastic.test(repository)) return undefined;
     const newest = this.catalogue.find(repository, tag);
-    // A digest alone may mean any version, so only that is refused which all versions refuse.
+    // A bare digest may be any version, so only settings that all versions reject are rejected.
     const listed =
       newest?.refuses && tag === undefined
         ? { ...newest, refuses: newest.refuses.filter(({ from }) => !from) }
@@ -190,12 +208,15 @@ export class Registry {
     return this.#pinned(manifest, reference);
   }
 
-  /** Whether a user gave this name to an image. Without an account in it, no registry has other tags of it. */
+  /**
+   * Returns true if a user tagged an image with this repository and it has no account, so no registry has other tags of
+   * it.
+   */
   #isOwn(repository: string): boolean {
     return !repository.includes('/') && [...this.#given.keys()].some((name) => name.startsWith(`${repository}:`));
   }
 
-  /** A digest that somebody wrote down elsewhere is taken to be that of an earlier image of the same name. */
+  /** An unknown digest is assumed to be that of an earlier image with the same name. */
   #pinned(manifest: Manifest, { repository, digest }: Reference): Manifest {
     if (digest === undefined || digest === manifest.digest || this.#mode === 'strict') return manifest;
     const key = `${repository}@${digest}`;
@@ -204,28 +225,31 @@ export class Registry {
     return known;
   }
 
-  /** The image that a name at another registry is most likely a copy of: `localhost:5000/nginx`, `mirror.example/hub/prom/prometheus`. */
+  /**
+   * Returns the image that a name at another registry most likely mirrors, as for `localhost:5000/nginx` or
+   * `mirror.example/hub/prom/prometheus`.
+   */
   #copied({ repository, tag }: Reference): ImageDefinition | undefined {
     const path = /^(?:localhost|[^/]*[.:][^/]*)\/(.+)$/.exec(repository)?.[1]?.split('/') ?? [];
     const isOfficial = path.length === 1 || path.at(-2) === 'library' || mirrors.test(repository);
     const found =
       this.catalogue.find(path.slice(-2).join('/'), tag) ??
       (isOfficial ? this.catalogue.find(path.at(-1)!, tag) : undefined);
-    // A language does nothing by itself: who calls an image of their own so has an application in it.
+    // A language image does nothing by itself, so a user's image with that name is assumed to contain an application.
     const isLanguage = found?.behaviour.runsFor !== undefined && !/sh$/.test(found.command?.[0] ?? '');
     if (repository.includes('/library/') || !found) return found;
-    // Somebody's own `ubuntu`, below an account or with a tag of their own, has the programs that they added.
+    // A user's own `ubuntu`, under an account or with a custom tag, may have added programs.
     const isChanged = isOfficial && (path.length > 1 || !mayBeTag(found.name, tag ?? 'latest'));
     return isLanguage ? undefined : isChanged ? { ...found, anyTool: true } : found;
   }
 
-  /** What is known of an image by its name, or by the command that it runs; a plain server where neither says anything. */
+  /** Finds the known image with this name, or else with this command. Falls back to a plain server. */
   like(name: string | undefined, command: readonly string[]): ImageDefinition {
     const { repository, tag } = name === undefined ? { repository: '' } : parseReference(name);
     const named = this.catalogue.find(repository, tag);
     if (named) return named;
     const line = command.join(' ');
-    // Commands of demos, such as `node app.js`, start countless other programs.
+    // Demo images are skipped, since commands such as `node app.js` start countless other programs.
     for (const other of line === '' ? [] : this.repositories.filter((one) => !isDemo(one))) {
       const image = this.catalogue.get(other);
       if ([...(image.entrypoint ?? []), ...(image.command ?? [])].join(' ') === line) return image;
@@ -233,7 +257,7 @@ export class Registry {
     return { ...this.catalogue.get(repository || 'loaded'), unknown: false };
   }
 
-  /** Asks for an image; throws the engine's pull error. */
+  /** Returns an image's manifest, or throws the engine's pull error. */
   resolve(reference: Reference): Manifest {
     if (this.down !== undefined) throw new DaemonError('system', this.down);
     const failure = this.failures.get(familiarName(reference));

@@ -3,16 +3,16 @@ import { familiarName, parseReference } from '../../formats/reference';
 import type { LocalImage } from './image-store';
 import { layerOf, layersOf } from './layers';
 
-/** A container of an image. */
+/** A container that uses an image. */
 export interface ImageUser {
   readonly id: string;
   readonly running: boolean;
 }
 
-/** What `DELETE /images/{name}` tells. */
+/** One entry in the response of `DELETE /images/{name}`. */
 export type RemovalStep = { readonly Untagged: string } | { readonly Deleted: string };
 
-/** The names that go, and whether the image goes with them. */
+/** The tags to remove, and whether the image is deleted too. */
 export interface Removal {
   readonly tags: readonly string[];
   readonly whole: boolean;
@@ -22,7 +22,7 @@ function conflict(text: string): DaemonError {
   return new DaemonError('conflict', `conflict: unable to ${text}`);
 }
 
-/** What a removal by `name` takes away. Throws 409 for an image that is needed. */
+/** Decides what removing an image by `name` deletes. Throws 409 if the image is still needed. */
 export function planRemoval(
   image: LocalImage,
   name: string,
@@ -49,11 +49,11 @@ export function planRemoval(
     if (!force)
       throw conflict(`delete ${short} (must be forced) - image is being used by stopped container ${container}`);
   }
-  // A parent, or the image of a container that runs, stays without a name.
+  // A parent image, or the image of a running container, is only untagged.
   return { tags, whole: whole ? !user?.running && !isParent : familiar === undefined };
 }
 
-/** The same of an image in containerd's store. */
+/** Decides what removing an image from containerd's store deletes. Throws 409 if the image is still needed. */
 export function planContainerdRemoval(
   image: LocalImage,
   name: string,
@@ -83,17 +83,20 @@ export function planContainerdRemoval(
       `delete ${shown} (must be forced) - container ${user.id.slice(0, 12)} is using its referenced image ${short}`,
     );
   }
-  // The image of a container stays, without a name.
+  // An image that a container uses is only untagged.
   return { tags, whole: user === undefined };
 }
 
 interface Part {
   readonly id: string;
-  /** A step of the classic builder, which is an image without a name. */
+  /** True for a step of the classic builder, which is an unnamed image. */
   readonly isImage: boolean;
 }
 
-/** Everything that goes with an image, from the top: steps and layers, down to one that is part of another image. */
+/**
+ * Returns the steps and layers that are deleted with an image, from the top down to the first that another image
+ * shares.
+ */
 export function partsOf(image: LocalImage, others: readonly LocalImage[]): readonly Part[] {
   const { steps = [] } = image.definition;
   const kept = new Set(

@@ -1,4 +1,4 @@
-// Servers of images write to the streams that the real ones use, and answer as their descriptions say.
+// Tests that the servers of images write to the same streams as the real ones, and answer as described.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../swarmscope/sh/testing/run';
 

@@ -1,7 +1,7 @@
 import { homes } from './catalogue/programs';
 import type { ImageDefinition } from './definition';
 
-/** Lines of /etc/passwd: name, number, home, and shell if any. */
+/** Builds /etc/passwd from entries with a name, ID, home and optional shell. */
 function accounts(lines: string): string {
   const users = lines.split(';').map((line) => line.trim().split(' '));
   const shell = (given: string | undefined) => given ?? '/sbin/nologin';
@@ -18,7 +18,7 @@ const ofBusybox = accounts(
   'root 0 /root /bin/sh; daemon 1 /usr/sbin /bin/false; bin 2 /bin /bin/false; sys 3 /dev /bin/false; mail 8 /var/spool/mail /bin/false; www-data 33 /var/www /bin/false; operator 37 /var /bin/false; nobody 65534 /home /bin/false',
 );
 
-/** Lines of /etc/group: name, number, and members if any. */
+/** Builds /etc/group from entries with a name, ID and optional members. */
 function groups(...lines: readonly string[]): string {
   return lines
     .flatMap((line) => line.split(', '))
@@ -53,10 +53,10 @@ const ofWhole = `${ofAll} /media /mnt /opt /run/lock /sbin /srv /usr/lib /usr/lo
 /** Symbolic links of Alpine and Debian. */
 export const systemLinks: ReadonlyMap<string, string> = new Map([['/var/run', '/run']]);
 
-/** The content of a program's file. Machine code doesn't run here, so the name says which program it is. */
+/** The placeholder content of a binary. Machine code doesn't run here, so the file's name identifies the program. */
 export const programFile = '\x7fELF\x02\x01\x01';
 
-/** The files that name a release of Alpine. */
+/** Returns the files that identify a release of Alpine. */
 function alpineRelease(version: string): Readonly<Record<string, string>> {
   const series = version.split('.').slice(0, 2).join('.');
   const links =
@@ -68,7 +68,9 @@ function alpineRelease(version: string): Readonly<Record<string, string>> {
   };
 }
 
-/** The same for the series in a name such as `alpine318` or `alpine-3.8`, or else for the newest. */
+/**
+ * Returns Alpine's release files for the series in a name such as `alpine318` or `alpine-3.8`, or else for the newest.
+ */
 export function alpineNamed(name: string): Readonly<Record<string, string>> {
   const minor = /alpine\D*3\.?(\d+)/i.exec(name)?.[1];
   return alpineRelease(alpineReleases.find((one) => one.startsWith(`3.${minor}.`)) ?? alpineReleases.at(-1)!);
@@ -88,7 +90,7 @@ const debianReleases = {
   trixie: '13.1',
 };
 
-/** The files that name a release of Debian. */
+/** Returns the files that identify a release of Debian. */
 function debianRelease(name: string, version: string): Readonly<Record<string, string>> {
   const major = Number.parseInt(version, 10);
   const links =
@@ -100,14 +102,17 @@ function debianRelease(name: string, version: string): Readonly<Record<string, s
   };
 }
 
-/** The files that name a release of Oracle Linux. */
+/** Returns the files that identify a release of Oracle Linux. */
 export const oracleRelease = (version: string): Readonly<Record<string, string>> => ({
   '/etc/issue': '\\S\nKernel \\r on an \\m\n\n',
   '/etc/oracle-release': `Oracle Linux Server release ${version}\n`,
   '/etc/os-release': `NAME="Oracle Linux Server"\nVERSION="${version}"\nID="ol"\nID_LIKE="fedora"\nVERSION_ID="${version}"\nPRETTY_NAME="Oracle Linux Server ${version}"\n`,
 });
 
-/** The files of the system's release that a tag names, as in `alpine:3.18`, `node:20-alpine3.19` and `python:3-bullseye`. */
+/**
+ * Returns the release files of the system that a tag names, as in `alpine:3.18`, `node:20-alpine3.19` or
+ * `python:3-bullseye`.
+ */
 export function releaseFiles(
   { name, base }: ImageDefinition,
   tag: string,
@@ -124,7 +129,7 @@ export function releaseFiles(
   if (base !== 'alpine' || !given?.includes('.')) return undefined;
   const whole = given.split('.').length > 2 ? given : `${given}.0`;
   const files = alpineRelease(alpineReleases.find((release) => release.startsWith(`${given}.`)) ?? whole);
-  // Alpine has had this group since 3.14. Older Dockerfiles add it.
+  // Alpine has had the group `www-data` since 3.14. Older Dockerfiles add it themselves.
   const isOld = own !== undefined && Number(own.split('.')[1]) < 14;
   return isOld ? { ...files, '/etc/group': groupsOfAlpine.replace(/^www-data:.*\n/m, '') } : files;
 }
@@ -160,14 +165,14 @@ const baseFiles: Readonly<Record<ImageDefinition['base'], Readonly<Record<string
   scratch: {},
 };
 
-/** Files that each image of a system has, without its programs. A path that ends in a slash is a folder. */
+/** Returns the files of a base system, without its programs. A path that ends in a slash is a folder. */
 export const systemFiles = (base: ImageDefinition['base']): Readonly<Record<string, string>> => baseFiles[base];
 
-/** The same for Java, whose folder differs among its makers and versions. */
+/** Matches the `JAVA_HOME` of Java images, which differs between vendors and versions. */
 const javaHome = /^JAVA_HOME=(?:\/opt\/java\/openjdk|\/(?:opt|usr\/java|usr\/local)\/openjdk-\d+)$/;
 const ofJava = /^(?:jar|javac?|jdeps|jlink|jshell|keytool)$/;
 
-/** The folder of one of those programs; undefined for others. */
+/** Returns the folder in which an official image installs a program, or undefined for other programs. */
 export const homeOf = (name: string, { env = [] }: ImageDefinition): string | undefined =>
   ofJava.test(name)
     ? env.find((pair) => javaHome.test(pair))?.replace(/.*=(.*)/, '$1/bin')

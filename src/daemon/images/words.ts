@@ -1,11 +1,14 @@
 import { DaemonError } from '../../api/errors';
 import { removeFitting } from '../../unix/shell/pattern';
 
-/** Reads the words of a Dockerfile: their quotes, backslashes and variables. */
+/** Parses the words of a Dockerfile, with their quotes, backslashes and variables. */
 
 type Variables = ReadonlyMap<string, string>;
 
-/** `$NAME`, `${NAME:-other}`, `${NAME:+other}`, `${NAME:?message}`, `${NAME#prefix}`, `${NAME%suffix}`, `${NAME/old/new}`. */
+/**
+ * Matches `$NAME`, `${NAME:-other}`, `${NAME:+other}`, `${NAME:?message}`, `${NAME#prefix}`, `${NAME%suffix}` and
+ * `${NAME/old/new}`.
+ */
 const variable = /\$(?:\{(\w+)(?:(:?[-+?]|##?|%%?|\/\/?)((?:[^{}]|\{[^{}]*\})*))?\}|(\w+|[@*#?$!-]))/.source;
 const inDocuments = new RegExp(`\\\\.|${variable}`, 'gs');
 const inQuotes = new RegExp(`\\\\["$\\\\]|${variable}`, 'g');
@@ -40,17 +43,17 @@ function read(text: string, pattern: RegExp, variables: Variables): string {
   });
 }
 
-/** A word without its quotes, and with the values of its variables. In single quotes nothing is replaced. */
+/** Removes a word's quotes and expands its variables, except inside single quotes. */
 export const wordOf = (text: string, variables: Variables): string => read(text, inWords, variables);
 
-/** A document with the values of its variables. Its quotes stay, and a backslash gives way to the letter behind it. */
+/** Expands the variables in a heredoc. Quotes are kept, and a backslash escapes the next character. */
 export const substituted = (text: string, variables: Variables): string => read(text, inDocuments, variables);
 
-/** The words of a line as they are written. The value of a variable never splits one. */
+/** Splits a line into words before expansion, so a variable's value never splits a word. */
 export const writtenWords = (text: string): readonly string[] =>
   text.match(/(?:\\.|'[^']*'|"(?:[^"\\]|\\.)*"|\S)+/gs) ?? [];
 
-/** `a=b c="d e"` or the older `a b c`. Throws 400 for a word without `=` among pairs. */
+/** Parses `a=b c="d e"` or the older form `a b c`. Throws 400 for a word without `=` among pairs. */
 export function pairs(text: string, variables: Variables): readonly (readonly [string, string])[] {
   const words = writtenWords(text);
   const [first = ''] = words;
@@ -63,7 +66,7 @@ export function pairs(text: string, variables: Variables): readonly (readonly [s
   });
 }
 
-/** The variables of an image by name. */
+/** Converts a list of `NAME=value` strings to a map. */
 export function variablesOf(env: readonly string[] = []): Map<string, string> {
   const variables = new Map<string, string>();
   for (const pair of env) {

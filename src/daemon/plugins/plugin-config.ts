@@ -1,4 +1,4 @@
-/** What a plugin is made of, as its `config.json` says. */
+/** A plugin's `config.json`. */
 export interface PluginConfig {
   readonly Args: Settable & { readonly Description: string; readonly Value: readonly string[] | null };
   readonly Description: string;
@@ -71,7 +71,7 @@ const fields = new Map(
     .map((name) => [name.toLowerCase(), name]),
 );
 
-/** The configuration of a plugin that somebody wrote: fields may have small letters. Throws where it is no JSON. */
+/** Parses a user's plugin configuration, whose field names may be in lower case. Throws for invalid JSON. */
 export function readPluginConfig(text: string): PluginConfig {
   const given = JSON.parse(text, (_, value: unknown) =>
     typeof value !== 'object' || value === null || Array.isArray(value)
@@ -86,7 +86,10 @@ export function readPluginConfig(text: string): PluginConfig {
   };
 }
 
-/** A plugin of a registry, of which the name alone is known: most are volume drivers, and ask for what those need. */
+/**
+ * Guesses the configuration of a registry's plugin from its name. Most plugins are volume drivers and request those
+ * privileges.
+ */
 export function usualPluginConfig(repository: string): PluginConfig {
   const name = repository.slice(repository.lastIndexOf('/') + 1);
   const kind = /log|loki|fluent|splunk/.test(name)
@@ -123,7 +126,7 @@ export function usualPluginConfig(repository: string): PluginConfig {
   };
 }
 
-/** What a user has to grant before a plugin is installed. */
+/** Returns the privileges that a user must grant before a plugin is installed. */
 export function privilegesOf(config: PluginConfig): readonly PluginPrivilege[] {
   const { Network, IpcHost, PidHost, Mounts, Linux } = config;
   const one = (Name: string, Description: string, ...Value: string[]) => ({ Name, Description, Value });

@@ -31,7 +31,7 @@ export class PluginStore {
   constructor(
     private readonly random: Random,
     private readonly events: EventLog,
-    /** Hears when the enabled ones are others. */
+    /** Called when the set of enabled plugins changes. */
     private readonly changed: () => void,
   ) {}
 
@@ -43,7 +43,7 @@ export class PluginStore {
     this.#plugins = plugins;
   }
 
-  /** The drivers of those that are enabled, as a node describes them. */
+  /** The drivers of the enabled plugins, for the node's description. */
   get drivers(): readonly EnginePlugin[] {
     return this.#plugins.flatMap(({ Enabled, Name, Config }) =>
       Enabled
@@ -55,7 +55,7 @@ export class PluginStore {
     );
   }
 
-  /** By name, ID or the beginning of an ID. Throws 404, or 400 for a beginning of several. */
+  /** Finds a plugin by name, ID or ID prefix. Throws 404, or 400 for an ambiguous prefix. */
   get(term: string): ManagedPlugin {
     const named = this.#plugins.find(({ Id, Name }) => Id === term || Name === nameOf(term));
     if (named) return named;
@@ -65,7 +65,7 @@ export class PluginStore {
     return found[0];
   }
 
-  /** Throws 409 when there is one of that name. */
+  /** Throws 409 if a plugin already has the name. */
   checkName(name: string): void {
     if (this.#plugins.some(({ Name }) => Name === name)) throw conflict(`plugin ${name} already exists`);
   }
@@ -101,7 +101,7 @@ export class PluginStore {
     this.tell('remove', plugin.Id, term);
   }
 
-  /** `NAME[.FIELD]=VALUE`: variables, sources of mounts, paths of devices, arguments. */
+  /** Applies settings of the form `NAME[.FIELD]=VALUE`: variables, mount sources, device paths and arguments. */
   set(term: string, settings: readonly string[]): void {
     const plugin = this.get(term);
     if (plugin.Enabled)
@@ -145,7 +145,7 @@ function about(Config: PluginConfig): Pick<ManagedPlugin, 'Config' | 'Settings'>
   };
 }
 
-/** The variables of a registry's plugin are unknown, so it takes any. */
+/** The variables of a registry's plugin are unknown, so any variable is accepted. */
 function withAssumed({ Config, PluginReference }: ManagedPlugin, text: string): PluginConfig {
   const Name = /^[A-Z][A-Z\d_]*(?==)/.exec(text)?.[0];
   if (!PluginReference || Name === undefined) return Config;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { exec, run, testNode } from '../testing/node';
 
-/** Output of dig in a container beside one called `web`, whose address is 172.17.0.2. */
+/** Runs dig in a container beside a container `web` with the address 172.17.0.2. */
 function dig(...words: string[]) {
   const { daemon } = testNode();
   run(daemon, 'nginx', [], {}, {}, 'web');

@@ -3,7 +3,7 @@ import { second } from '../../sim';
 import { ContainerProcess } from '../containers/container-process';
 import { exec, run, testNode } from '../testing/node';
 
-/** A container of alpine with curl, and a server `who` beside it on port 8000. */
+/** Starts an Alpine container with curl, and beside it a server `who` on port 8000. */
 function box() {
   const { daemon, sim } = testNode();
   run(daemon, 'jwilder/whoami', [], { Hostname: 'me' }, {}, 'who');
@@ -25,7 +25,7 @@ function box() {
   return { daemon, sim, container, sh };
 }
 
-/** What it takes until a command begins. */
+/** The microseconds until an exec's command starts. */
 const startOfExec = 10_000;
 const who = '172.17.0.2';
 
@@ -316,7 +316,7 @@ describe('packages', () => {
       code: 1,
       err: 'ERROR: unable to select packages:\n  no/such (no such package):\n    required by: world[no/such]\n',
     });
-    // Most packages are listed nowhere, and there all the same.
+    // Packages that the simulation doesn't list can still be installed.
     expect(sh('apk add --virtual .deps apache2-utils "curl>8" zsh').out).toContain('Installing curl (8.12.1-r1)\n');
     expect(sh('which curl ab').code).toBe(0);
   });

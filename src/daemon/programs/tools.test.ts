@@ -5,7 +5,7 @@ import { containerStats } from '../containers/stats';
 import { contentsOf } from '../images/contents';
 import { exec, run, testNode } from '../testing/node';
 
-/** A container of alpine on a network, and a server beside it. */
+/** Starts an Alpine container on a network, and a server beside it. */
 function box(image = 'alpine') {
   const { daemon, sim } = testNode();
   run(daemon, 'jwilder/whoami', [], { Hostname: 'me' }, {}, 'who');
@@ -15,7 +15,7 @@ function box(image = 'alpine') {
   return { daemon, sim, container, sh };
 }
 
-/** What it takes until a command begins. */
+/** The microseconds until an exec's command starts. */
 const startOfExec = 10_000;
 
 /** Programs that run until a signal ends them. */

@@ -2,7 +2,7 @@ import type { NodeDescription, SwarmNetwork, TaskStatus } from '../../api';
 import type { Agent, DispatcherPort, Session, TaskStatusReport } from '../../swarm/dispatcher/ports';
 import type { StoredNode, StoredTask } from '../../swarm/objects';
 
-/** Managers for tests: hear statuses, refuse when told to. */
+/** A dispatcher for tests that records statuses and can be set to refuse registrations. */
 export class FakeDispatcher implements DispatcherPort {
   agent: Agent | undefined;
   refuse = false;
@@ -19,7 +19,7 @@ export class FakeDispatcher implements DispatcherPort {
   describe(): void {}
   setReachable(): void {}
 
-  /** States of a task in the order in which they were told. */
+  /** Returns a task's reported states in order. */
   states(taskID: string): string[] {
     return this.heard.filter((one) => one.taskID === taskID).map(({ status }) => status.State);
   }
@@ -57,7 +57,7 @@ export function nodeWith(attachments: StoredNode['Attachments'] = []): StoredNod
 
 export const nodeOnFront = nodeWith([{ NetworkID: 'net1', Address: '10.0.1.5/24' }]);
 
-/** A task of service `web`, assigned to the node. */
+/** Returns a task of the service `web` that is assigned to the node. */
 export function makeTask(
   id: string,
   changes: Partial<StoredTask> = {},

@@ -10,11 +10,11 @@ import type {
 } from '../../network/libnetwork';
 import { NetworkError } from '../../network/libnetwork';
 
-/** A network of the node for tests: addresses count upward, names are those of containers. */
+/** A node's network for tests: addresses count upward, and container names resolve. */
 export class FakeNetwork implements NetworkController {
   readonly networks = new Map<string, LocalNetwork>();
   readonly sandboxes = new Set<FakeSandbox>();
-  /** What happened, in order: `activate web`, `leave n1`. */
+  /** The calls so far, in order, such as `activate web` or `leave n1`. */
   readonly log: string[] = [];
   readonly #next = new Map<string, number>();
   #ids = 0;

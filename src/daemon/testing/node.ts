@@ -8,7 +8,7 @@ import { FakeNetwork } from './fake-network';
 
 const start = Date.UTC(2026, 0, 1) * 1_000;
 
-/** A node with its clock and a fake network, for tests. Common images are on it. */
+/** Creates a node for tests, with a clock, a fake network and common images. */
 export function testNode(options: Partial<DaemonOptions> = {}) {
   const sim = options.sim ?? new Simulation({ seed: 1, start });
   const networks = (options.networks as FakeNetwork | undefined) ?? new FakeNetwork(options.hostname ?? 'node-1');
@@ -27,7 +27,7 @@ export function testNode(options: Partial<DaemonOptions> = {}) {
   return { sim, networks, daemon };
 }
 
-/** Makes and starts a container at once. */
+/** Creates and starts a container at once. */
 export function run(
   daemon: Daemon,
   image: string,
@@ -45,7 +45,7 @@ export function run(
   return container;
 }
 
-/** Actions of the container events so far. */
+/** Returns the actions of the container events so far. */
 export function actions(daemon: Daemon, type = 'container'): string[] {
   return daemon.events
     .list()
@@ -53,7 +53,7 @@ export function actions(daemon: Daemon, type = 'container'): string[] {
     .map((event: EventMessage) => event.Action);
 }
 
-/** Runs a command inside a container to its end, at most a virtual hour: output and exit code. */
+/** Runs a command in a container for at most a virtual hour, and returns its output and exit code. */
 export function exec(
   daemon: Daemon,
   container: Container,

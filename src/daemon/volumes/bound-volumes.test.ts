@@ -1,4 +1,4 @@
-// Volumes whose options mount a folder of a machine.
+// Tests volumes whose options mount a machine's folder.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../swarmscope/sh/testing/run';
 

@@ -3,12 +3,15 @@ import { contentsOf, resolvedIn } from '../images/contents';
 import type { ImageDefinition } from '../images/definition';
 import type { Place } from './volume-place';
 
-/** Whether an image has a folder. Only then does the engine mount a volume there when it creates a container. */
+/**
+ * Returns true if an image has a folder at a path. Only then does the engine mount a volume there while creating a
+ * container.
+ */
 export const hasFolder = (definition: ImageDefinition, path: string): boolean =>
   treeOf(contentsOf(definition).files).hasFolder(resolvedIn(definition, path)) ||
   (definition.volumes?.includes(path) ?? false);
 
-/** An empty volume begins with what the image has at the place where it is mounted. */
+/** Fills an empty volume with the image's files at its mount point. */
 export function fillVolume({ files, source }: Place, given: string, definition: ImageDefinition): void {
   const target = resolvedIn(definition, given);
   if (files.list(source || '/').length > 0) return;

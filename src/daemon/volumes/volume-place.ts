@@ -8,25 +8,28 @@ import { volumeFolder } from '../host-disk';
 import type { Wire } from '../wire';
 import type { Volume } from './volume-store';
 
-/** A folder of a disk; `source` is empty for all of it. */
+/** A folder on a disk. `source` is empty for the whole disk. */
 export interface Place {
   readonly files: FileSystem;
   readonly source: string;
 }
 
-/** The disks that a machine reaches. */
+/** The disks that a machine can reach. */
 export interface Disks {
   readonly hostFiles: FileSystem;
   readonly wire: Pick<Wire, 'addressOf' | 'node'>;
 }
 
-/** The place of a volume's files: the folder that its options mount, where a machine of the simulation has it, or else its own. */
+/**
+ * Returns the location of a volume's files: the folder that its options mount, if a simulated machine has it, or else
+ * the volume's own.
+ */
 export function placeOf({ name, options, files: own }: Volume, { hostFiles, wire }: Disks): Place {
   const folder = volumeFolder(name);
   // The machine may have mounted another machine's folder over the volume's.
   if (readShares(hostFiles.read(mountTable)).some(({ target }) => overlap(target, folder)))
     return { files: hostFiles, source: folder };
-  // A user may have put a link in the place of the folder.
+  // A user may have replaced the volume's folder with a link.
   const link = own.readLink('/');
   const { path, host } = mountedFolder(options) ?? { path: link && normalizePath(link, `${folder}/..`) };
   if (path === undefined) return { files: own, source: '' };
@@ -38,7 +41,10 @@ export function placeOf({ name, options, files: own }: Volume, { hostFiles, wire
 
 export const whileMounting = (name: string): string => `error while mounting volume '${volumeFolder(name)}': `;
 
-/** Throws where a volume binds a folder that its machine lacks, or names an NFS server by an empty variable. The message begins with `before`. */
+/**
+ * Throws if a volume binds a folder that its machine lacks, or has an empty NFS server address. The message starts with
+ * `before`.
+ */
 export function checkBound({ name, options }: Volume, hostFiles: FileSystem, before = whileMounting(name)): void {
   const { path, host } = mountedFolder(options) ?? {};
   const { type = '', o = '', device = '' } = options ?? {};

@@ -15,16 +15,15 @@ export interface Volume {
   readonly labels: Labels;
   readonly created: Micros;
   readonly files: FileSystem;
-  /** IDs of the containers that have it. */
+  /** The IDs of the containers that use the volume. */
   readonly users: Set<string>;
 }
 
-/** A volume as it is stored. */
 export interface StoredVolume extends Omit<Volume, 'files' | 'users'> {
   readonly files: StoredFiles;
 }
 
-/** A volume that is asked for; without a name it gets one. */
+/** A request for a volume. Without a name, a random one is generated. */
 export interface VolumeRequest {
   readonly name?: string;
   readonly driver?: string;
@@ -32,17 +31,17 @@ export interface VolumeRequest {
   readonly labels?: Labels | null;
 }
 
-/** What the label of an anonymous volume is called. */
+/** The label that marks an anonymous volume. */
 export const anonymousLabel = 'com.docker.volume.anonymous';
 
 const localOptions: readonly string[] = ['type', 'o', 'device', 'size'];
 
-/** What the local driver is not given. Throws 400. */
+/** Throws 400 for options that the local driver rejects. */
 function checkLocalOptions(name: string, options: Labels): void {
   const unknown = Object.keys(options).find((option) => !localOptions.includes(option));
   const refuse = (why: string) => new DaemonError('invalid', `create ${name}: ${why}`);
   if (unknown !== undefined) throw refuse(`invalid option: "${unknown}"`);
-  // None of the options of a mount can be without the others.
+  // Any mount option requires both `device` and `type`.
   const mounts = ['type', 'o', 'device'].some((option) => option in options);
   const missing = mounts ? ['device', 'type'].find((option) => !options[option]) : undefined;
   if (missing) throw refuse(`missing required option: "${missing}"`);
@@ -58,7 +57,7 @@ export class VolumeStore {
     private readonly random: Random,
     private readonly events: EventLog,
     private readonly disk: Pick<HostDisk, 'showVolume' | 'hideVolume'>,
-    /** Volumes without a name of their own carry a label that says so. */
+    /** True if anonymous volumes get a label that marks them. */
     private readonly marksAnonymous = true,
   ) {}
 
@@ -66,7 +65,7 @@ export class VolumeStore {
     return [...this.#volumes.values()].map(({ users: _, files, ...volume }) => ({ ...volume, files: files.state() }));
   }
 
-  /** Takes over a volume that was stored; its containers come afterwards. */
+  /** Adds a stored volume. Its containers are restored later. */
   restore({ files, ...rest }: StoredVolume): void {
     const volume: Volume = { ...rest, files: new FileSystem(), users: new Set() };
     volume.files.restore(files);
@@ -78,26 +77,26 @@ export class VolumeStore {
     this.disk.showVolume(volume.name, volume.files);
   }
 
-  /** By name. */
+  /** Returns the volumes, sorted by name. */
   list(): readonly Volume[] {
     return [...this.#volumes.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 
-  /** Drivers besides the engine's own. */
+  /** The volume drivers in addition to the built-in one. */
   readonly drivers = new Set<string>();
 
   find(name: string): Volume | undefined {
     return this.#volumes.get(name);
   }
 
-  /** Throws 404 `get x: no such volume`. */
+  /** Returns a volume, or throws 404 `get x: no such volume`. */
   get(name: string): Volume {
     const volume = this.#volumes.get(name);
     if (!volume) throw new DaemonError('not found', `get ${name}: no such volume`);
     return volume;
   }
 
-  /** Throws why a volume cannot be made or taken: 400, 404 and 409. */
+  /** Throws 400, 404 or 409 if a volume can't be created or reused. */
   check(request: VolumeRequest): void {
     const driver = request.driver || 'local';
     const { name = '' } = request;
@@ -127,7 +126,7 @@ export class VolumeStore {
     if (driver === 'local') checkLocalOptions(name, request.options ?? {});
   }
 
-  /** The volume of that name, made when it is not there; an empty name makes an anonymous one (TALK-20). */
+  /** Returns the named volume, creating it if necessary. An empty name creates an anonymous volume (TALK-20). */
   create(request: VolumeRequest): Volume {
     const name = request.name || this.random.newHexId('volume');
     const existing = this.#volumes.get(name);
@@ -149,7 +148,7 @@ export class VolumeStore {
     return volume;
   }
 
-  /** Throws 404, or 409 while containers have it. */
+  /** Removes a volume. Throws 404, or 409 while containers use it. */
   remove(name: string, force: boolean): void {
     const volume = this.#volumes.get(name);
     if (!volume) {
@@ -164,7 +163,7 @@ export class VolumeStore {
     this.events.emit('volume', 'destroy', name, { driver: volume.driver });
   }
 
-  /** As `GET /volumes/{name}`. */
+  /** Returns the response of `GET /volumes/{name}`. */
   view(volume: Volume): Record<string, unknown> {
     return {
       CreatedAt: timestamp(volume.created).replace(/\.\d+Z$/, 'Z'),

@@ -9,7 +9,7 @@ const words = (
   "'q' \" \\ * ? [a] ~ /tmp/f read cat grep sed awk sort true false exit return break continue trap kill wait sleep eval set -e shift test [ ] local f() \n"
 ).split(' ');
 
-/** What a script of a fuzz test did within a virtual minute; then it is killed, if it is still under way. */
+/** Runs a fuzzed script for a virtual minute, kills it if it is still running, and returns the outcome. */
 function survives(script: string, host = {}): { readonly length: number; readonly ended: boolean } {
   const { daemon, sim } = testNode();
   const container = run(daemon, 'alpine', ['sleep', '100000'], {}, host);

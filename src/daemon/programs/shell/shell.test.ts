@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { exec, run, testNode } from '../../testing/node';
 import recorded from './recorded.json';
 
-/** Scripts with what BusyBox's ash 1.35 gave for them: its output, its words of error and its exit code. */
+/** Scripts with the stdout, stderr and exit code that BusyBox's ash 1.35 produced. */
 const cases = recorded as unknown as readonly (readonly [script: string, out: string, err: string, code: number])[];
 
 const { daemon } = testNode();

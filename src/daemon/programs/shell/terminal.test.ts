@@ -4,7 +4,7 @@ import { second } from '../../../sim';
 import { TypedInput } from '../../containers/stdin';
 import { run, testNode } from '../../testing/node';
 
-/** A shell on a terminal of a container; `type` gives what the screen shows after it. */
+/** Opens a shell on a container's terminal. `type` returns the screen after the input. */
 function terminal(image = 'alpine', shell = 'sh') {
   const { daemon, sim } = testNode();
   const container = run(daemon, image, ['sleep', '100000'], { Hostname: 'box' });
