@@ -47,7 +47,6 @@ export class Attachments {
     });
   }
 
-  /** Ends the attachment of a container that left a swarm network. */
   detachFrom(container: Container, networkID: string): void {
     const attachments = this.attached.get(container.id) ?? [];
     for (const one of attachments) if (one.networkID === networkID) this.daemon.attacher?.detach(one.taskID);

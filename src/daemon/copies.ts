@@ -64,7 +64,6 @@ export class Copies {
     return this.get(path) !== folderPrint && !hasPrint(this.files, path, this.get(path));
   }
 
-  /** Returns the fingerprints at and below a path. */
   at(path: string): LabPrints {
     return Object.fromEntries([...this.#prints].filter(([one]) => isAtOrBelow(one, path)));
   }

@@ -57,7 +57,6 @@ export interface DaemonOptions {
   readonly cpus: number;
   /** The machine's memory in bytes. */
   readonly memory: number;
-  /** The engine's labels. */
   readonly labels?: Labels;
   readonly genericResources?: readonly GenericResource[];
   /** The CSI drivers for cluster volumes. */
@@ -82,13 +81,11 @@ export interface DaemonOptions {
 /** The stored state of an engine, without its images, volumes, networks, containers and tasks. */
 export interface StoredDaemon extends Counters {
   readonly hostFiles: StoredDisk;
-  /** The IDs of containers whose health checks are forced to fail. */
   readonly unhealthy: readonly string[];
   /** The attachments of standalone containers to swarm networks, by container ID. */
   readonly attached: Readonly<Record<string, readonly Attachment[]>>;
   readonly events: readonly Recorded[];
   readonly agent?: StoredAgent;
-  /** Plugins that users installed. */
   readonly installed?: readonly ManagedPlugin[];
 }
 
@@ -428,7 +425,6 @@ export class Daemon implements WireNode {
     return { container, lines, stop };
   }
 
-  /** Forces a container's health checks to fail, or stops doing so. */
   setUnhealthy(reference: string, on: boolean): void {
     const container = this.containers.get(reference);
     if (on) this.unhealthy.add(container.id);
@@ -436,7 +432,6 @@ export class Daemon implements WireNode {
     container.health?.wake();
   }
 
-  /** Ends a container's process as if it had crashed. */
   crash(reference: string, exitCode: number): void {
     this.containers.crash(this.containers.get(reference), exitCode);
   }

@@ -12,7 +12,6 @@ export interface EngineSettings {
   /** The engine's labels, as `NAME=VALUE`. */
   readonly labels: readonly string[];
   readonly isExperimental?: true;
-  /** The port on which the engine serves its metrics. */
   readonly metricsPort?: number;
   /** The TCP port on which the engine serves its API without TLS, and whether it accepts only local clients. */
   readonly api?: { readonly port: number; readonly isLocal: boolean };

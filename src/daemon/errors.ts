@@ -2,7 +2,6 @@ import type { Profile } from '../api';
 import { DaemonError, messageOf } from '../api/errors';
 import { NetworkError } from '../network/libnetwork';
 
-/** Converts any thrown value to a DaemonError. */
 export function asDaemonError(thrown: unknown): DaemonError {
   if (thrown instanceof DaemonError) return thrown;
   if (thrown instanceof NetworkError) {

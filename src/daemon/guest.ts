@@ -21,7 +21,6 @@ export interface Guest extends GuestPrograms {
   command?(command: Command): Program | undefined;
   /** Returns true if a container with this command runs a program instead of its image's server. */
   isProgram?(argv: readonly string[], image: ImageDefinition): boolean;
-  /** Returns true if a server with this command line goes into the background by itself. */
   daemonizes?(argv: readonly string[], process: Process): boolean;
   titles?(program: string, argv: readonly string[], container: Container): Titles | undefined;
   /** Fills in the placeholders of an image's log or page. Returns undefined for other products' texts. */
@@ -58,7 +57,6 @@ export interface GuestServer {
   lock?(process: Process): Lock | undefined;
   /** Creates the server's initial data and writes `firstLogs`. A non-zero status ends the container. */
   initialize?(host: GuestHost, start: Start): Run;
-  /** Returns true if the server needs more peers before it is ready. */
   awaitsPeers?(host: GuestHost): boolean;
   /** Adapts a part of the image's log to the server's settings. */
   log?(usual: string, host: GuestHost, part: LogPart): string;
@@ -189,7 +187,6 @@ export interface Command {
   readonly first: boolean;
   /** The notes of the health check that runs the command, if any. */
   readonly probe: { guessed: boolean; failed: boolean } | undefined;
-  /** Sends a signal to the container's main process. */
   signalFirst(number: number): void;
 }
 
@@ -237,7 +234,6 @@ export interface Applications {
   /** Returns true if an interpreter runs the command line as it is, even as a main process. */
   isInterpreted(argv: readonly string[]): boolean;
   isFileServer(argv: readonly string[]): boolean;
-  /** Returns true if a command installs a project's modules. */
   installs(argv: readonly string[]): boolean;
   /** Returns the behaviour of a server whose code is on the command line. */
   inlineServer(argv: readonly string[]): Behaviour | undefined;
@@ -251,7 +247,6 @@ export interface Applications {
   job(command: Command): Program;
   /** Returns a failure if the application's script or a library is missing. */
   check(host: GuestHost): FailedStart | undefined;
-  /** Returns true if the application's code may be run. */
   mayRun(host: GuestHost): boolean;
   /** Runs the application, and returns its exit code if it ends. `isStart` is false when a stored swarm is opened. */
   run(host: GuestHost, isStart: boolean): Run<number | undefined>;

@@ -106,7 +106,6 @@ const ofManager = ['raft/snap-v3-encrypted/', wal];
 /** The file that holds the first line of the raft log that the engine last wrote. */
 const ownLog = '/run/docker/swarm.sum';
 
-/** Returns the host path of a volume's data. */
 export const volumeFolder = (name: string): string => `/var/lib/docker/volumes/${name}/_data`;
 
 export interface StoredDisk extends StoredFiles {
@@ -125,7 +124,6 @@ export class HostDisk {
   readonly files = new FileSystem({ base: common, links, mounts: this.#mounts });
   readonly changes = new MountChanges(this.files);
   readonly copies = new Copies(this.files);
-  /** Returns the disk of the machine at an address. */
   diskAt: (address: string) => HostDisk | undefined = () => undefined;
   /** The paths that containers wrote, oldest first, with their sequence numbers. */
   readonly #written = new Map<string, number>();
@@ -154,7 +152,6 @@ export class HostDisk {
     this.files.onChange = (path) => this.#note(path);
   }
 
-  /** The machine's host name, if it has any. */
   get hostname(): string | undefined {
     return this.files.read('/etc/hostname')?.trim() || undefined;
   }

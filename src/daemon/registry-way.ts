@@ -1,4 +1,3 @@
-// The parts of an engine that are needed to reach registries in the cluster.
 import type { HttpOutcome, HttpRequest } from '../unix';
 import { hostAddresses } from '../unix/programs/dns-client';
 import { hostLines } from '../unix/programs/getent';

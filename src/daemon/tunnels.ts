@@ -10,7 +10,6 @@ import type { Exchange, Tap } from '../unix/capture';
 import { inBatches } from '../unix/capture';
 import { packetsOn } from '../unix/programs/tcpdump/packets';
 
-/** The parts of `Wire` that tunnels need. */
 interface Cables {
   nodeOf(networkID: string, address: string): string | undefined;
   addressOf(hostname: string): string | undefined;

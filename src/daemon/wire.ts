@@ -66,13 +66,11 @@ export class Wire {
   reachable: (fromHostname: string, toHostname: string, networkID: string) => boolean = () => true;
   /** Returns true if one machine can reach another's own address. */
   connected: (fromHostname: string, toHostname: string) => boolean = () => true;
-  /** Returns true if a node can reach the internet. */
   internet: (fromHostname: string) => boolean = () => false;
   /** Returns the fraction of packets that are lost between the containers of two nodes. */
   lost: (fromHostname: string, toHostname: string) => number = () => 0;
   /** Returns true if a machine itself listens on a port, as a manager does on 2377. */
   listens: (hostname: string, port: number) => boolean = () => false;
-  /** Returns the metrics page of a node's engine. */
   metrics: (hostname: string) => string = () => '';
   /** Returns the store of a node's swarm. With `here`, the node itself must be a manager. */
   swarm: (hostname: string, asked: 'here' | 'a manager') => Store | undefined = () => undefined;
@@ -149,7 +147,6 @@ export class Wire {
     return this.wake(hostOf(address), networkIDs) ? this.find(networkIDs, address, fromHostname) : undefined;
   }
 
-  /** Returns the node of the container with an address on a network. */
   nodeOf(networkID: string, address: string): string | undefined {
     return this.#networks.get(networkID)?.get(address)?.node.hostname;
   }

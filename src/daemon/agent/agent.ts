@@ -40,9 +40,7 @@ function difference(a: readonly NodeLoadBalancer[], b: readonly NodeLoadBalancer
 /** The stored state of a node's agent, without its tasks. */
 export interface StoredAgent {
   readonly nodeID: string;
-  /** True if the agent has a session with the dispatcher. */
   readonly connected: boolean;
-  /** True from the engine's start until the node has registered with a manager. */
   readonly pending?: true;
   /** True if packets to the managers are dropped. */
   readonly cut: boolean;
@@ -55,7 +53,6 @@ export interface StoredAgent {
   readonly configs: readonly Config[];
 }
 
-/** The parts of the daemon that the agent uses. */
 export interface AgentHost {
   readonly sim: Simulation;
   readonly profile: Profile;
@@ -155,7 +152,6 @@ export class TaskAgent implements Agent, AgentContext {
     return this.#join?.hasPort?.(protocol, port) ?? false;
   }
 
-  /** The task controllers, by task ID. */
   get tasks(): ReadonlyMap<string, TaskController> {
     return this.#tasks;
   }
@@ -231,7 +227,6 @@ export class TaskAgent implements Agent, AgentContext {
     return precedentFor(task, this.#join?.precedents?.(task.ServiceID ?? ''));
   }
 
-  /** Joins a swarm and opens a session. */
   join(options: JoinOptions): void {
     this.#join = options;
     this.#backOff = firstBackOff;

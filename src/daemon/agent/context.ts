@@ -7,7 +7,6 @@ import type { Containers } from '../containers/containers';
 import type { ImageStore } from '../images/image-store';
 import type { TaskController } from './task-controller';
 
-/** The parts of a node that a task controller uses. */
 export interface AgentContext {
   readonly profile: Profile;
   readonly timestamp: Timestamp;

@@ -23,7 +23,7 @@ const gossipDelay = 2 * second;
  * for a moment, and an update moves on to the next slot before it sees the failure.
  */
 const exitNews = 150 * millisecond;
-/** How long a task waits for its node's load balancer address (ORCH-114). */
+/** The time that a task waits for its node's load balancer address (ORCH-114). */
 const attachmentLimit = 30 * second;
 
 const noAttachments: readonly NetworkAttachment[] = [];
@@ -39,10 +39,8 @@ export interface StoredAgentTask {
   readonly ContainerID?: string;
   /** True if the task holds references to its networks on the node. */
   readonly UsesNetworks?: boolean;
-  /** True if the task started its container and the container still runs. */
   readonly Started?: boolean;
   readonly Unhealthy?: boolean;
-  /** The container's exit code, until the agent learns of the exit. */
   readonly Untold?: number;
 }
 

@@ -1,4 +1,3 @@
-// Tests steps that are common in the Dockerfiles of applications.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../swarmscope/sh/testing/run';
 

@@ -260,7 +260,6 @@ export class Build {
     for (const trigger of triggers) yield* this.#step(readInstruction(trigger, instruction.line), stage);
   }
 
-  /** Returns a local image, pulling it if necessary. */
   *#image(name: string, pull: boolean): Steps<LocalImage> {
     const { images } = this.daemon;
     const there = pull ? undefined : images.find(name);
@@ -341,7 +340,6 @@ export class Build {
     this.#keep(stage, this.request.neededOnly ? setting : Cmd.join(' '));
   }
 
-  /** Creates a container from the stage's current image. */
   #container(stage: Stage, config: ContainerConfig, step: string, hostConfig = {}) {
     const { containers, images, sim } = this.daemon;
     const { onBuild: _, healthcheck: __, ...bare } = withCompleteness(stage);
@@ -363,7 +361,6 @@ export class Build {
     this.say({ stream: `${words} intermediate container ${shortId}\n` });
   }
 
-  /** Applies an instruction that changes the image's configuration, such as CMD or ENV. */
   #configure(instruction: Instruction, stage: Stage): void {
     const { name, text } = instruction;
     let line = `${name} ${text}`;

@@ -30,7 +30,6 @@ export interface Copy {
   readonly isClassic?: boolean;
 }
 
-/** Options of COPY and ADD that are simulated. */
 export const copyFlags: ReadonlySet<string> = new Set(['from', 'chown', 'chmod', 'link', 'checksum', 'keep-git-dir']);
 
 /** Creates a folder and its parents. New folders get the owner and mode in `facts`. */
@@ -44,7 +43,6 @@ export function makeFolders(files: FileSystem, path: string, facts: FileFacts): 
   files.change(path, facts);
 }
 
-/** Returns a file's mode after `--chmod` is applied. */
 export const modeAfter = (mode: string | undefined, own: number, isFolder = false): number =>
   mode ? changedMode(mode, own, isFolder, 0) : own;
 

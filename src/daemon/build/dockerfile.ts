@@ -25,7 +25,6 @@ const known = new Set(
     ' ',
   ),
 );
-/** Instructions that may have heredocs. */
 const withDocuments = new Set(['ADD', 'COPY', 'RUN']);
 /** Instructions whose leading flags belong to Docker, not to a command. */
 const withFlags = new Set(['ADD', 'COPY', 'FROM', 'RUN']);
@@ -185,7 +184,6 @@ export function neededStages(
   return needed;
 }
 
-/** Returns an error that names the Dockerfile's line. */
 export function refusal({ line, name }: Instruction, why: string): DaemonError {
   return new DaemonError('invalid', `Dockerfile line ${line}: ${name}: ${why}`);
 }

@@ -5,7 +5,6 @@ export interface BuildRequest {
   /** The archive entries that hold secrets. Empty if the client can't send secrets. */
   readonly secrets: readonly TarEntry[];
   readonly dockerfile: string;
-  /** The tags of the new image. */
   readonly names: readonly string[];
   readonly args: Readonly<Record<string, string | null>>;
   readonly labels: Readonly<Record<string, string>>;

@@ -3,19 +3,14 @@ import type { Instruction } from './dockerfile';
 import type { Plan } from './plan';
 import { wholeName } from './plan';
 
-/** Shows the steps of a build, one after the other. */
 export interface StepDisplay {
   begin(step: string): void;
-  /** Shows a note about the current step's progress. */
   note(text: string): void;
-  /** Shows a line that the step's command printed. */
   printed(line: string): void;
-  /** Marks the current step as cached. */
   cached(): void;
   end(error?: string): void;
 }
 
-/** One line of the engine's build progress. */
 export interface AnswerLine {
   readonly stream?: string;
   readonly status?: string;
@@ -24,13 +19,11 @@ export interface AnswerLine {
   readonly errorDetail?: { readonly message?: string };
 }
 
-/** The error of a failed Dockerfile instruction. */
 export class StepFailure extends Error {
   constructor(
     message: string,
     readonly instruction: Instruction,
     readonly step: string,
-    /** The last lines that the failed command printed. */
     readonly printed: readonly string[],
   ) {
     super(message);

@@ -19,7 +19,6 @@ interface SecretMount {
   readonly facts: FileFacts | undefined;
 }
 
-/** A `--mount` option of a RUN instruction. */
 export interface RunMount {
   readonly type: string;
   readonly target: string;

@@ -14,7 +14,6 @@ const nameOf = (id: string): string => `${folder}/id-${encodeURIComponent(id)}`;
 
 export const isOfSecrets = ({ name }: TarEntry): boolean => isAtOrBelow(name, folder);
 
-/** Adds secrets, keyed by ID, to the entries of a build context. */
 export function withSecrets(entries: readonly TarEntry[], secrets: ReadonlyMap<string, Uint8Array>): TarEntry[] {
   return [
     ...entries.filter((entry) => !isOfSecrets(entry)),

@@ -10,7 +10,6 @@ import { instructionsOf } from '../images/instructions';
 import { isFromRegistry } from '../images/layers';
 import { variablesOf } from '../images/words';
 
-/** The empty image of `FROM scratch`. */
 export const scratch: ImageDefinition = {
   name: 'scratch',
   base: 'scratch',
@@ -35,25 +34,21 @@ export function filesOf(image: ImageDefinition): FileSystem {
 
 export interface Stage {
   readonly name: string;
-  /** The image after the steps so far. */
   image: ImageDefinition;
   /** The image or stage that FROM names. */
   readonly base: ImageDefinition;
-  /** The ID of the stage's last step. */
   id: string;
   /**
    * Programs and archives whose results the simulation doesn't know. The real image may have files that are missing
    * here.
    */
   readonly guessed: Set<string>;
-  /** The ARGs declared in this stage, with their values. */
   readonly args: Map<string, string>;
   hasCommand: boolean;
   /** True if the base, or a stage that was copied from, may have files and users that the simulation lacks. */
   hasGaps: boolean;
 }
 
-/** Returns a placeholder for a stage that the build doesn't need. */
 export const leftOut = (): Stage => ({
   name: '',
   image: scratch,

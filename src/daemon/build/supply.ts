@@ -13,7 +13,6 @@ import type { Instruction } from './dockerfile';
 import { refusal } from './dockerfile';
 import type { Stage } from './stage';
 
-/** A stage or image that a step copies files from. */
 export interface Source {
   readonly files: FileSystem;
   readonly image: ImageDefinition;
@@ -28,7 +27,6 @@ const libraryFolder =
 const variableOf = ({ env }: ImageDefinition, name: string): string | undefined =>
   env?.find((pair) => pair.startsWith(`${name}=`))?.slice(name.length + 1);
 
-/** Returns an image's Java home, or undefined if it has no Java. */
 const javaHomeOf = (image: ImageDefinition): string | undefined =>
   contentsOf(image).tools.has('java') ? (variableOf(image, 'JAVA_HOME') ?? '/opt/java/openjdk') : undefined;
 

@@ -102,7 +102,6 @@ export function readArchive(
   );
 }
 
-/** Packs a container's file system, without its mounts, into a tar archive. */
 export function exportArchive(container: Container, seen: FileSystem): Uint8Array | FarBytes {
   const files = ownLayerOf(container, seen);
   for (const path of ['/.dockerenv', ...nameFiles]) files.write(path, '');

@@ -1,4 +1,3 @@
-// Tests the helper programs that run beside an application: cron, socat, and scripts that start a database.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../swarmscope/sh/testing/run';
 

@@ -26,7 +26,6 @@ export function addServer(container: Container, server: StartedServer): void {
   container.shellServers = all.sort((a, b) => Number(!a.isBehind) - Number(!b.isBehind));
 }
 
-/** Ends a background server. */
 export function endServer(container: Container, server: StartedServer, code = 0): void {
   container.shellServers = container.shellServers?.filter((one) => one !== server);
   server.end?.(code);

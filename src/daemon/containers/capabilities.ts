@@ -14,7 +14,6 @@ const usual = new Set(
 const named = (list: unknown) =>
   new Set(((list as readonly string[] | null | undefined) ?? []).map((one) => one.toUpperCase().replace(/^CAP_/, '')));
 
-/** Returns true if root has a capability in a container. */
 export function hasCapability({ CapAdd, CapDrop, Privileged }: HostConfig, name: string): boolean {
   const [added, dropped] = [named(CapAdd), named(CapDrop)];
   return (

@@ -1,14 +1,12 @@
 import { invalid } from '../../api/errors';
 import { goQuote } from '../../template/literals';
 
-/** `HostConfig.LogConfig`: a container's logging driver and its options. */
 export interface LogConfig {
   readonly Type?: string;
   readonly Config?: Readonly<Record<string, string>> | null;
 }
 
 const attributes = ['env', 'env-regex', 'labels', 'labels-regex', 'tag'];
-/** The options that every logging driver accepts. */
 const ofAll = ['mode', 'max-buffer-size'];
 const files = ['max-file', 'max-size', 'compress'];
 

@@ -53,7 +53,6 @@ export class CheckLog {
   #listeners: readonly ((chunk: Chunk) => void)[] = [];
   #timer: { cancel(): void } | undefined;
 
-  /** Records one health check. */
   add(time: Micros, writes: CheckWrites): void {
     this.#keep({ time, period: 0, count: 1, writes });
     this.#tell(writes, time);

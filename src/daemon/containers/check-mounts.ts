@@ -12,7 +12,6 @@ const modeGroups = [
 ] as const;
 const propagations: readonly string[] = modeGroups[4];
 
-/** Returns true if a text is a valid mount mode, such as `ro,z`. */
 export function isMode(text: string): boolean {
   if (text === '') return true;
   const groups = text
@@ -57,7 +56,6 @@ export function mountProblem(
   return why && `invalid mount config for type ${goQuote(mount.Type ?? '')}: ${why}`;
 }
 
-/** Returns the error message for an invalid mount target. */
 export function targetProblem(target: string): string | undefined {
   if (!target.startsWith('/')) return `invalid mount path: '${target}' mount path must be absolute`;
   return normalizePath(target) === '/' ? "invalid specification: destination can't be '/'" : undefined;

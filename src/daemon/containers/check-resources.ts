@@ -1,7 +1,6 @@
 import type { HostConfig, Profile } from '../../api';
 import { invalid } from '../../api/errors';
 
-/** The facts about a node that resource validation needs. */
 export interface CheckHost {
   readonly profile: Profile;
   readonly cpus: number;

@@ -28,7 +28,6 @@ const runcError = (text: string, { startFailure, failureEnd }: Profile): string 
 export const runtimeError = (text: string, profile: Profile): string =>
   runcError(`unable to start container process: ${profile.initFailure}${text}`, profile);
 
-/** Throws the first error that runc would report when starting the container. */
 export function checkRuntime({ hostConfig, config }: Container, profile: Profile): void {
   const error =
     sysctlError(hostConfig, profile) ??

@@ -97,6 +97,5 @@ export function isUsualProgram(command: string, { unknown, workingDir = '/' }: I
   return !unknown || !ownCommands.has(command);
 }
 
-/** Returns true if a command names a server's helper tool that the image contains. */
 export const isHelperOf = ({ tools = [] }: ImageDefinition, command: string): boolean =>
   serverHelper.test(toolName(command)) && tools.includes(toolName(command));

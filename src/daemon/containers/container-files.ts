@@ -20,7 +20,6 @@ function placed(point: MountPoint, image: ImageDefinition): MountPoint {
   return { mode: image.facts?.[target]?.mode ?? usualFolderMode(target), ...point, target };
 }
 
-/** Creates the file system that a container sees. */
 export function filesOf(container: Container, context: ContainerContext): FileSystem {
   const now = () => context.sim.now;
   const { definition } = container;

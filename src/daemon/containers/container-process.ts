@@ -29,7 +29,6 @@ import { unknownOwners } from './unknown-owners';
 import { UserFiles } from './user-files';
 import { groupID, groupsOf, userID } from './users';
 
-/** The parts of a node that a container's processes use. */
 export interface ProcessHost {
   readonly sim: Simulation;
   readonly powered: boolean;
@@ -50,9 +49,7 @@ export interface ProcessHost {
   /** Returns the `docker` command for a container that has the engine's socket or runs its own engine (`within`). */
   dockerIn(container: Container, within: boolean, way?: EngineWay): Program;
   readonly machineName: string;
-  /** Returns the machine's network interfaces. */
   links(): readonly Link[];
-  /** Sends a signal to a container's main process. */
   signalFirst(container: Container, number: number): void;
 }
 
@@ -88,9 +85,7 @@ export class ContainerProcess implements Process {
       readonly terminal?: Terminal;
       readonly user?: string;
       readonly cwd?: string;
-      /** True for the container's main process. */
       readonly first?: boolean;
-      /** Present if the process is a health check. */
       readonly probe?: ProbeNotes;
     },
   ) {}

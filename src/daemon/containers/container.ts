@@ -28,7 +28,6 @@ import type { Traffic } from './traffic';
 
 const noChunks: readonly Chunk[] = [];
 
-/** A volume, host folder, tmpfs or image mounted in a container. */
 export interface MountPoint {
   /** True for a `--tmpfs` mount, which inspect doesn't list under `Mounts`. */
   readonly unlisted?: boolean;
@@ -62,7 +61,6 @@ export interface MountPoint {
   readonly assumed?: boolean;
 }
 
-/** The settings that a request chose for a container on a network. */
 export interface ChosenEndpoint extends EndpointSettings {
   /** The MAC address that the endpoint will get, if it differs from the one shown until then. */
   readonly DesiredMacAddress?: string;
@@ -76,7 +74,6 @@ export interface PublishedPort {
   readonly hostIP: string;
 }
 
-/** A secret or config mounted as a file. */
 export interface TaskFile {
   /** The ID of the secret or config. Earlier releases didn't store it. */
   readonly id?: string;
@@ -130,7 +127,6 @@ export interface ShellServer {
   readonly isBehind?: boolean;
 }
 
-/** A running server that a container's shell has started. */
 export interface StartedServer extends ShellServer {
   site?: Server | undefined;
   /** The server's process, unless it is the container's main process. */
@@ -139,7 +135,6 @@ export interface StartedServer extends ShellServer {
   end?: (code: number) => void;
 }
 
-/** A program that answers on a port. */
 export interface Listener {
   readonly answer: (request: HttpRequest) => HttpAnswer;
   readonly isOpenTo?: ((client: string) => boolean) | undefined;
@@ -163,14 +158,12 @@ export class Container {
   server: Server | undefined;
   /** The traffic router of the container's node, which its server uses regardless of where a request came from. */
   home: Traffic | undefined = undefined;
-  /** The programs that listen in the container, by port. */
   listeners: Map<number, Listener> | undefined = undefined;
   /** True while the server waits for the lock on its data and isn't listening. */
   isLockedOut = false;
   startedAt: Micros = 0;
   finishedAt: Micros = 0;
   restartCount = 0;
-  /** True if the container's limits or restart policy were updated. */
   updated = false;
   /** True if a user stopped the container. `unless-stopped` and `always` don't restart it until it is started again. */
   stoppedByHand = false;
@@ -243,7 +236,6 @@ export class Container {
     return this.joined?.hostname ?? (this.given.Hostname || this.shortId);
   }
 
-  /** The full configuration, including the image's defaults. */
   get config(): ContainerConfig {
     this.#config ??= mergeConfig(this.given, this.definition, this.id);
     return this.#config;
@@ -320,7 +312,6 @@ export class Container {
     return first;
   }
 
-  /** The path and arguments of the main process. */
   get argv(): readonly string[] {
     this.#argv ??= mergeArgv(this.given, this.definition);
     return this.#argv;
@@ -352,7 +343,6 @@ export class Container {
     };
   }
 
-  /** Calls `listener` when the container is removed. */
   onceRemoved(listener: () => void): () => void {
     this.#removals ??= new Set();
     const removals = this.#removals;

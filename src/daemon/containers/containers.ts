@@ -126,7 +126,6 @@ export class Containers implements StartHost {
     return [...this.#table.values()].reverse();
   }
 
-  /** Finds a container by full ID, name or ID prefix. Returns undefined if none or several match. */
   find(reference: string): Container | undefined {
     return this.#table.find(reference);
   }
@@ -188,7 +187,6 @@ export class Containers implements StartHost {
     return this.#starting.has(container);
   }
 
-  /** Calls `next` when the container's pending start has finished. */
   onceStarted(container: Container, next: () => void): void {
     this.#starting.get(container)?.push(next);
   }
@@ -253,7 +251,6 @@ export class Containers implements StartHost {
     }
   }
 
-  /** Called when a container's main process has exited. */
   ended(container: Container, exitCode: number): void {
     if (container.status === 'paused') {
       container.heldExit = exitCode;
@@ -392,7 +389,6 @@ export class Containers implements StartHost {
     again();
   }
 
-  /** Ends the process as if it had crashed. */
   crash(container: Container, exitCode: number): void {
     container.running?.end(exitCode);
   }
@@ -532,12 +528,10 @@ export class Containers implements StartHost {
     return container.files;
   }
 
-  /** Sends an HTTP request from a container to `host:port`. */
   http(container: Container, host: string, port: number, request: HttpRequest): HttpOutcome {
     return this.#traffic.http(container, host, port, request);
   }
 
-  /** Returns the container on the host network that listens on a port. */
   onMachine(port: number): Container | undefined {
     return this.#traffic.onMachine(port);
   }

@@ -12,13 +12,11 @@ import type { Container } from './container';
 import type { HealthStatus } from './health';
 import type { Networking } from './networking';
 
-/** The parts of a node that its containers use. */
 export interface ContainerContext {
   readonly sim: Simulation;
   readonly random: Random;
   readonly profile: Profile;
   readonly hostname: string;
-  /** The machine's current name. */
   readonly machineName: string;
   /** True if the machine has NAT; see `LabAddNode`. */
   readonly hasNat: boolean;
@@ -32,7 +30,6 @@ export interface ContainerContext {
   readonly networks: NetworkController;
   readonly networking: Networking;
   readonly wire: Wire;
-  /** The machine's own files, for bind mounts. */
   readonly hostFiles: FileSystem;
   /** Host folders whose content is unknown. */
   readonly assumedPaths: readonly string[];
@@ -44,7 +41,6 @@ export interface ContainerContext {
   changing(): void;
   /** Sets a timer that a power cut cancels. */
   after(delay: Micros, run: () => void): { cancel(): void };
-  /** Schedules work, which takes longer on a slow machine. */
   work(delay: Micros, run: () => void): { cancel(): void };
   /** Returns the host's address on the default bridge. */
   hostGateway(): string;
@@ -59,7 +55,6 @@ export interface ContainerContext {
     container: Container,
     then: (error: DaemonError | undefined, addresses: ReadonlyMap<string, string>) => void,
   ): void;
-  /** Ends all of a container's attachments to swarm networks. */
   detachAll(container: Container): void;
   /** Called when a task's container has exited, before the container's own exit listeners. */
   taskExited(container: Container): void;

@@ -31,7 +31,6 @@ export interface CreateRequest {
 const noHostConfig: HostConfig = {};
 const noNetworks: Readonly<Record<string, EndpointSettings>> = {};
 
-/** Returns a request's configuration in the form that a container stores. */
 export function keptConfiguration(
   request: Pick<CreateRequest, 'config' | 'hostConfig'>,
   context: Pick<ContainerContext, 'profile' | 'machineName'>,

@@ -6,7 +6,6 @@ import type { Behaviour } from '../images/definition';
 import type { Container } from './container';
 import { filledByGuests, serverLog } from './server-log';
 
-/** Content types, detected by the start of a page. */
 const kinds: readonly (readonly [RegExp, string])[] = [
   [/^\s*</, 'text/html; charset=UTF-8'],
   [/^\s*[[{]/, 'application/json'],
@@ -20,7 +19,6 @@ function unknownPage({ config }: Container, path: string): string {
   return `Hostname: {{hostname}} (${note})\n`;
 }
 
-/** Returns the variables of a container's server as JSON, sorted by name. */
 function environmentOf(container: Container): string {
   const variables = [...(container.serverProcess()?.env ?? [])].sort(([a], [b]) => (a < b ? -1 : 1));
   return JSON.stringify(Object.fromEntries(variables));
@@ -37,7 +35,6 @@ function withVariables(container: Container, text: string): string {
   });
 }
 
-/** Fills a request's client, method and path into a log line. */
 function withRequest(text: string, { client = '127.0.0.1', method, path }: HttpRequest, now: Micros): string {
   const facts: Record<string, string | number> = { client, clientPort: clientPort(now), method, path };
   return text.replace(/\{\{(\w+)\}\}/g, (all, name: string) => String(facts[name] ?? all));

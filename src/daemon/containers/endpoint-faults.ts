@@ -85,7 +85,6 @@ export function endpointFaults(
   return faults.length > 0 ? `invalid endpoint settings:\n${listFaults(faults)}` : undefined;
 }
 
-/** Validates the endpoint settings of all networks of a new container. */
 export function networkingFaults(
   networks: Readonly<Record<string, EndpointSettings | null>>,
   find: (name: string) => LocalNetwork | undefined,

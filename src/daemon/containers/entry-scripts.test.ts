@@ -1,4 +1,3 @@
-// Tests the entrypoint scripts of images and the applications that they start.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';

@@ -53,10 +53,9 @@ export interface StoredExec extends Pick<Exec, 'id' | 'config' | 'running' | 'st
   readonly detached?: boolean;
 }
 
-/** How long execs can still be inspected after their container has stopped. */
+/** The time for which execs can still be inspected after their container has stopped. */
 const keptFor = 5 * minute;
 
-/** The input, output and callbacks of an exec. */
 export interface ExecStreams {
   readonly input: Input;
   stdout(text: string): void;
@@ -116,7 +115,6 @@ export class Execs {
     }
   }
 
-  /** Returns a container's execs for storage. */
   state(container: Container): readonly StoredExec[] {
     return (container.execs ?? []).map(
       ({ container: _, terminal: __, process: ___, exitCode, detached, ...exec }): StoredExec => ({
@@ -293,7 +291,6 @@ function exitCodeOf(why: string): number {
   return /no such file or directory|executable file not found/.test(why) ? 127 : 128;
 }
 
-/** Formats a command as it appears in exec events. */
 export function commandText([name = '', ...rest]: readonly string[]): string {
   return `${name} ${rest.join(' ')}`;
 }

@@ -1,4 +1,3 @@
-// Tests the files, processes and logs that users inspect in a container.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../swarmscope/sh/testing/run';
 

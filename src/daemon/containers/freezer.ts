@@ -14,7 +14,6 @@ export function freezes(container: Container, step: () => void): boolean {
   return true;
 }
 
-/** Runs the steps that were deferred while a container was paused. */
 export function thaw(container: Container): void {
   const steps = waiting.get(container) ?? [];
   waiting.delete(container);

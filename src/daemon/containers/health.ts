@@ -16,7 +16,6 @@ export interface ProbeResult {
   readonly logged?: CheckWrites;
 }
 
-/** The parts of a node that a health monitor uses. */
 export interface HealthHost {
   readonly now: Micros;
   after(delay: Micros, run: () => void): { cancel(): void };
@@ -29,7 +28,6 @@ export interface HealthHost {
   repeats(since: Micros, period: Micros, result: ProbeResult): () => void;
   /** Returns true if the container runs a program whose next answer may differ. */
   mayChange?(): boolean;
-  /** Called when the health status has changed. */
   changed(status: HealthStatus): void;
 }
 
@@ -43,14 +41,12 @@ interface Sleep {
   readonly began?: Micros;
 }
 
-/** The stored health state of one run of a container. */
 export interface StoredHealth {
   readonly status: HealthStatus;
   readonly streak: number;
   readonly log: readonly HealthLog[];
   readonly began: Micros;
   readonly everHealthy: boolean;
-  /** Set while probes are skipped because their result can't change. */
   readonly asleep?: Sleep;
   /** The time at which the next probe is due. */
   readonly next?: Micros;
@@ -180,7 +176,6 @@ export class HealthMonitor {
   readonly #began: Micros;
   #log: HealthLog[] = [];
   #timer: { cancel(): void } | undefined;
-  /** The time at which the most recently scheduled probe is due. */
   #next: Micros = 0;
   #stopProbe: (() => void) | undefined;
   #everHealthy = false;
@@ -228,7 +223,6 @@ export class HealthMonitor {
     this.status = 'unhealthy';
   }
 
-  /** Resumes probing when the container is unpaused. */
   resume(): void {
     this.#stopped = false;
     this.#schedule(this.#wait());
@@ -330,7 +324,6 @@ export class HealthMonitor {
     if (this.#log.length > shown) this.#log = this.#log.slice(-shown);
   }
 
-  /** Adds the skipped probes to the log. */
   #fillLog(): void {
     const asleep = this.#asleep;
     if (!asleep) return;

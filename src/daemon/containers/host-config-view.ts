@@ -25,7 +25,6 @@ const sortedMaskedPaths = [...maskedPaths].sort();
 const oldMaskedPaths = maskedPaths.filter((path) => !newlyMasked.has(path));
 const readonlyPaths = ['/proc/bus', '/proc/fs', '/proc/irq', '/proc/sys', '/proc/sysrq-trigger'];
 
-/** Returns the name of a container's logging driver. */
 export function logDriverOf({ hostConfig }: Container): string {
   return (hostConfig.LogConfig as LogConfig | undefined)?.Type || 'json-file';
 }

@@ -10,7 +10,6 @@ export function setLinkVariables(container: Container, given: readonly (readonly
   variables.set(container, given);
 }
 
-/** Returns the variables of a container's links. */
 export function linkVariables(container: Container): readonly (readonly [string, string])[] {
   return variables.get(container) ?? [];
 }

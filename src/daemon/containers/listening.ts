@@ -1,5 +1,3 @@
-// Finds which of a container's servers listens on a port.
-
 import type { Micros } from '../../sim';
 import type { HttpRequest } from '../../unix';
 import { toolName } from '../../unix';
@@ -13,7 +11,6 @@ import type { Container, StartedServer } from './container';
 import { mainOf } from './main-process';
 import { hasUnknownSettings } from './unknown-files';
 
-/** The current time and the connection to the cluster's other nodes. */
 export interface Around {
   readonly now: Micros;
   readonly wire: Wire;
@@ -49,7 +46,6 @@ function siteOf(container: Container, name: string, started: StartedServer | und
   return owner.site;
 }
 
-/** Returns the server that answers on a container's port, if any. */
 export function serverOn(
   container: Container,
   port: number,

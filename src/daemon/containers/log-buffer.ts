@@ -64,7 +64,6 @@ export class LogBuffer {
     for (const listener of [...this.#listeners]) listener(lines);
   }
 
-  /** Returns the lines that match a query, oldest first. */
   read(query: LogQuery): LogLine[] {
     const lines: LogLine[] = [];
     for (const chunk of this.#chunks) {
@@ -136,7 +135,6 @@ function continues(last: Chunk, { time, stream, text }: Chunk): boolean {
   return isShort && time - last.time < millisecond && last.stream === stream;
 }
 
-/** Returns the lines that match a query. */
 export function asked(lines: readonly LogLine[], query: LogQuery): LogLine[] {
   const wanted = lines.filter((line) => wants(query, line));
   const { tail = wanted.length, until = Infinity } = query;

@@ -40,7 +40,6 @@ function rotated(container: Container): LogLine[][] | undefined {
   return files.slice(-Number(count));
 }
 
-/** Returns the lines of a container's log that match a query. */
 export function readLog(container: Container, query: LogQuery): LogLine[] {
   const files = rotated(container);
   return files ? asked(files.flat(), query) : container.logs.read(query);

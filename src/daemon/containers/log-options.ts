@@ -90,7 +90,6 @@ function choose(all: Labels, names = '', pattern = ''): Labels {
   );
 }
 
-/** Formats attributes as the prefix of a log line. */
 export function attributesText(attributes: Labels): string {
   const pairs = Object.entries(attributes).sort(([one], [other]) => (one < other ? -1 : 1));
   return `${pairs.map((pair) => pair.map(escaped).join('=')).join(',')} `;

@@ -27,7 +27,6 @@ const ofProcess = ['cgroup', 'cmdline', 'comm', 'environ', 'limits', 'mounts', '
 
 type Machine = Pick<ContainerContext, 'sim' | 'cpus' | 'memory' | 'profile'>;
 
-/** Returns a container's network interfaces, including the gateway's. */
 function linksOf(container: Container) {
   const ends = container.sandbox?.endpoints ?? [];
   const gateway = container.sandbox?.gatewayEndpoint;

@@ -16,10 +16,8 @@ import type { Container, MountPoint } from './container';
 
 const noMounts: readonly MountPoint[] = [];
 
-/** The parts of a node that are needed to create a container's mounts. */
 export interface MountHost {
   readonly volumes: VolumeStore;
-  /** The machine's own files. */
   readonly files: FileSystem;
   readonly wire: Disks['wire'];
   /** Host folders whose content is unknown. */
@@ -156,7 +154,6 @@ function tmpfsOf(options: string): Omit<MountPoint, 'target'> {
   };
 }
 
-/** Returns true for a tmpfs without the `exec` option. */
 export function isNoExec({ type, target }: MountPoint, { Tmpfs, Mounts }: HostConfig): boolean {
   if (type !== 'tmpfs') return false;
   const older = Object.entries((Tmpfs as object | null | undefined) ?? {}).find(([at]) => normalizePath(at) === target);
@@ -250,7 +247,6 @@ export function placeOfMount({ type, source, volume }: MountPoint, disks: Disks)
   return volume && placeOf(volume, disks);
 }
 
-/** Converts mount points into the mounts of a container's file system. */
 export function mountedFiles(
   points: readonly MountPoint[],
   disks: Disks,

@@ -8,19 +8,15 @@ import { usageOf } from './stats';
 
 /** The services and containers that a program can see through its engine's socket. */
 export interface Neighbours {
-  /** The oldest API version that the engine supports. */
   readonly minApiVersion: string;
   /** Returns the swarm's services with their labels, from this node if it is a manager, or from any manager. */
   services(asked: 'here' | 'a manager'): readonly Labelled[];
   /** Returns the managers' store, or undefined if no manager can be asked. */
   swarm(asked: 'here' | 'a manager'): Store | undefined;
-  /** Returns the node's running containers. */
   containers(): readonly Labelled[];
-  /** Returns the node's running containers with their variables, exposed ports and interfaces. */
   settings(): readonly Configured[];
   /** Returns the resource usage until `at` of the node's running containers that had started by then. */
   usage(at: Micros): readonly Usage[];
-  /** Returns the addresses of one of the node's containers. */
   addressesOf(name: string): readonly string[];
 }
 
@@ -29,9 +25,7 @@ export interface Labelled {
   readonly labels: Readonly<Record<string, string>>;
   /** The first port that the container's image exposes. */
   readonly port?: number | undefined;
-  /** Returns true if a task of the service is running. */
   runs?(): boolean;
-  /** True if the container has a health check and isn't healthy. */
   readonly isUnwell?: boolean;
 }
 

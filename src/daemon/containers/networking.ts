@@ -66,7 +66,6 @@ export const noNetwork =
 
 const predefined = new Set(['bridge', 'host', 'none', 'null', 'nat']);
 
-/** Connects containers to their networks, disconnects them, and emits the events. */
 export class Networking {
   constructor(
     private readonly networks: NetworkController,
@@ -157,7 +156,6 @@ export class Networking {
     container.networksChosen = true;
   }
 
-  /** Restores a stored container's sandbox and addresses. */
   restore(container: Container, stored: StoredSandbox): void {
     const sandbox = this.networks.restoreSandbox(stored);
     container.sandbox = sandbox;

@@ -31,7 +31,6 @@ export class NodePorts {
     private readonly context: Pick<ContainerContext, 'ingressPort' | 'profile'>,
   ) {}
 
-  /** Registers the ports of a restored container. */
   restore(container: Container): void {
     for (const { protocol, published } of container.ports ?? []) this.#own(`${protocol}/${published}`, container);
   }
@@ -166,7 +165,6 @@ function unconnected(name: string, endpoint: string): string {
   return `driver failed programming external connectivity on endpoint ${name} (${endpoint})`;
 }
 
-/** Returns the ports that a container publishes, or undefined if there are none. */
 function wantedPorts(container: Container): readonly Wanted[] | undefined {
   const { task, hostConfig } = container;
   if (!task?.ports?.length && !hostConfig.PortBindings && hostConfig.PublishAllPorts !== true) return undefined;

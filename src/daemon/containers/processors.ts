@@ -11,7 +11,6 @@ export const loads = (container: Container) =>
     return load ? { ...load, started } : [];
   });
 
-/** Returns a container's CPU limit. */
 export function quotaOf({ hostConfig: { NanoCpus, CpuQuota, CpuPeriod } }: Container): number {
   if (NanoCpus) return NanoCpus / 1e9;
   return Number(CpuQuota) > 0 ? Number(CpuQuota) / (Number(CpuPeriod) || 100_000) : Number.POSITIVE_INFINITY;

@@ -3,7 +3,6 @@ import { millisecond, minute, second } from '../../sim';
 import type { Container } from './container';
 import type { ContainerContext } from './context';
 
-/** Returns true if an exited container's restart policy starts it again. */
 export function restarts(container: Container, isStopped = container.stoppedByHand): boolean {
   const policy = container.hostConfig.RestartPolicy;
   if (!policy?.Name || policy.Name === 'no' || isStopped) return false;
@@ -27,7 +26,7 @@ function restartDelay(container: Container): Micros {
   return Math.min(minute, 100 * millisecond * 2 ** Math.min(container.restartCount, 12));
 }
 
-/** How long a starting engine waits for its managers to attach containers to swarm networks. */
+/** The time that a starting engine waits for its managers to attach containers to swarm networks. */
 const untilAttached = 20 * second;
 
 /** Restarts a container after its delay. It stays exited if `start` throws or the managers don't attach it. */

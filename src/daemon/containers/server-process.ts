@@ -21,7 +21,6 @@ import { missingVariable } from './required-variables';
 import { awaitsMajority, awaitsOthers, say, sayAndWait, sayReady } from './server-log';
 import { portRefusal } from './taken-ports';
 
-/** Returns a program that runs the image's server. */
 export function serverProgram(container: Container, behaviour: Behaviour, started?: StartedServer): Program {
   return (process) => serve(container, behaviour, process, started);
 }
@@ -103,7 +102,6 @@ function openServer(container: Container, name: string | undefined, process: Pro
   if (name) container.server = guestNamed(name)?.open(new GuestHost(container, process), known);
 }
 
-/** Runs the background work of a container's server. */
 function* workOf(container: Container, name: string, process: Process, started?: StartedServer): Run<void> {
   const guest = guestNamed(name);
   const site = guest?.works?.(process) && guest.open(new GuestHost(container, process));

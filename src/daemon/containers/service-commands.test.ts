@@ -1,4 +1,3 @@
-// Tests the one-line commands that tutorials give to their services.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../swarmscope/sh/testing/run';
 

@@ -20,7 +20,6 @@ export function signalNumber(text: string): number | undefined {
   return index < 0 ? undefined : index + 1;
 }
 
-/** Returns the number of a container's stop signal. */
 export function stopSignal(container: Container): number {
   return signalNumber(container.stopSignal) ?? 15;
 }

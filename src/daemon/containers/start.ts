@@ -30,15 +30,11 @@ import { writeAtStart } from './written-at-start';
 
 const first = { first: true };
 
-/** The parts of `Containers` that starting a container needs. */
 export interface StartHost extends ProcessHost {
   readonly ports: NodePorts;
   find(reference: string): Container | undefined;
-  /** Allocates the PID of a main process. */
   takePid(): number;
-  /** Emits a container event. */
   emit(container: Container, action: string): void;
-  /** Called when a container's main process has exited. */
   ended(container: Container, exitCode: number): void;
 }
 

@@ -7,7 +7,6 @@ import { mainOf } from './main-process';
 import type { Usage } from './neighbours';
 import { loads, processorUse, quotaOf } from './processors';
 
-/** The node's resources, as container statistics need them. */
 export interface StatsHost {
   readonly profile: Profile;
   readonly cpus: number;

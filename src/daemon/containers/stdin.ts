@@ -5,7 +5,6 @@ import { TextQueue } from '../../unix/pipe';
 export class StdinHub {
   readonly #inputs = new Map<string, TypedInput>();
 
-  /** Input that was sent to containers that haven't started yet. */
   readonly #early = new Map<string, TypedInput>();
 
   /** Returns the input of a starting container, including anything sent earlier. */

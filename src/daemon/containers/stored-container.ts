@@ -14,13 +14,10 @@ import type { StoredHealth } from './health';
 import { linkVariables, setLinkVariables } from './link-variables';
 import type { Chunk } from './log-buffer';
 
-/** The stored form of the `TaskPlan` of a task's container. */
 export interface StoredPlan extends Omit<TaskPlan, 'files'> {
-  /** The task's secrets and configs, by path. */
   readonly files?: Readonly<Record<string, TaskFile>>;
 }
 
-/** The stored form of the request that created a container. */
 export interface StoredRequest {
   readonly Config: ContainerConfig;
   readonly HostConfig: HostConfig;
@@ -34,7 +31,6 @@ export interface StoredContainer {
   readonly Id: string;
   readonly Name: string;
   readonly Created: Micros;
-  /** The ID of the container's image. */
   readonly Image: string;
   /** The request that created the container. If absent, it is derived from the task `TaskID`. */
   readonly Request?: StoredRequest;

@@ -4,7 +4,6 @@ import { timestamp } from '../../sim';
 import type { Container } from './container';
 import { processesIn } from './first-processes';
 
-/** The error for an option or column that the host's `ps` doesn't know. */
 class TopError extends DaemonError {
   constructor(message: string) {
     super('system', `ps: ${message}`);
@@ -90,7 +89,6 @@ function starterOf({ pid }: Container): number {
   return Math.max(1, pid - 22);
 }
 
-/** Returns the process entry of a container's shim. */
 export function shimOf(container: Container): Line {
   const line = `/usr/bin/containerd-shim-runc-v2 -namespace moby -id ${container.id} -address /run/containerd/containerd.sock`;
   return { pid: starterOf(container), parent: 1, user: 'root', started: container.startedAt, argv: line.split(' ') };

@@ -63,7 +63,6 @@ function metricsOf(text: string, { path }: HttpRequest, hostname: string): HttpO
 const deepest = 8;
 const installsDocker = '#!/bin/sh\n{ apt-get update && apt-get install -y docker-ce; } >/dev/null 2>&1 || true\n';
 
-/** The initial TTL of ping replies. */
 const ownTtl = 64;
 /** The TTL of ping replies from the internet. */
 const farTtl = 55;
@@ -117,7 +116,6 @@ export class Traffic {
     return { now: this.context.sim.now, wire: this.context.wire };
   }
 
-  /** Sends an HTTP request from a container to `host:port`. */
   http(container: Container, host: string, port: number, request: HttpRequest): HttpOutcome {
     // Packet captures omit health checks, since checks with an unchanged result aren't run.
     if (!isCaptured(container.sandbox) || (request.isProbe && isOwnAddress(container, host)))
@@ -475,7 +473,6 @@ export class Traffic {
     return endpoint ? this.toNode(hostOf(endpoint.address), port, request) : own;
   }
 
-  /** Returns the container on the host network that listens on a port. */
   onMachine(port: number): Container | undefined {
     return this.running().find(
       (one) =>
@@ -484,7 +481,6 @@ export class Traffic {
     );
   }
 
-  /** Returns the answer of the container's own server. */
   #ownAnswer(container: Container, port: number, request: HttpRequest, hops: readonly string[]): HttpOutcome {
     const way = [...hops, `${container.name} port ${port}`];
     const listener = container.status === 'running' ? container.listeners?.get(port) : undefined;
@@ -541,7 +537,6 @@ export class Traffic {
     return described();
   }
 
-  /** Returns the reason why a container's server can't answer now, or undefined if it can. */
   trouble(container: Container): string | undefined {
     const main = mainOf(container);
     const behaviour = main.kind === 'server' ? main.behaviour : container.shellServer?.behaviour;

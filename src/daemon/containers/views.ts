@@ -183,7 +183,6 @@ function portMap(container: Container): Record<string, { HostIp: string; HostPor
   return ports;
 }
 
-/** Returns a container's health status and failing streak. */
 export function healthSummary({ health }: Container) {
   const { Status, FailingStreak } = health?.view() ?? { Status: 'none', FailingStreak: 0 };
   return { Status, FailingStreak };
@@ -247,7 +246,6 @@ function imageManifest({ image }: Container, architecture: Architecture) {
   return { ...manifestOf(image, architecture), platform: manifestPlatform(architecture) };
 }
 
-/** Returns the `State` of an inspect. */
 function containerState(container: Container): ContainerState {
   const { status } = container;
   return {
@@ -273,7 +271,6 @@ export function layerIdOf(imageID: string): string {
   return `${hex.slice(7)}${hex.slice(0, 7)}`;
 }
 
-/** Returns the folder name of a container's writable layer. */
 function ownLayer({ id }: Container): string {
   return layerIdOf(`sha256:${id}`);
 }

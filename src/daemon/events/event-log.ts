@@ -5,7 +5,7 @@ import { second } from '../../sim';
 
 export type LocalEventType = 'container' | 'network' | 'image' | 'volume' | 'plugin' | 'daemon';
 
-/** How many events are kept for replay (API-73). */
+/** The number of events kept for replay (API-73). */
 const kept = 256;
 
 /** A stored event. `shared` holds the attributes common to all events of its actor, and `own` those of this event. */
@@ -114,7 +114,6 @@ export class EventLog {
     return [...this.#ring.slice(this.#first), ...this.#ring.slice(0, this.#first)];
   }
 
-  /** Replaces the log's events with stored ones. */
   restore(events: readonly Recorded[]): void {
     this.#ring = events.slice(-kept);
     this.#first = 0;

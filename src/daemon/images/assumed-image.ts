@@ -17,7 +17,6 @@ export function ubuntuIn(tag: string): string | undefined {
   return found && (name ?? number ?? 'latest');
 }
 
-/** Returns true if a tag names Debian, Ubuntu or one of their releases. */
 export const namesDebian = (tag: string): boolean =>
   /\b(?:debian|(?:jessie|stretch|buster|bullseye|bookworm|trixie)\b)/.test(tag) || ubuntuIn(tag) !== undefined;
 

@@ -27,7 +27,6 @@ function builtIn(name: string): Description | undefined {
   return description;
 }
 
-/** The names of the catalogue's images. */
 export const describedNames: readonly string[] = [...entries.keys()];
 
 export const isDemo = (name: string): boolean => demos.some((demo) => demo.name === name);

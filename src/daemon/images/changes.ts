@@ -27,7 +27,6 @@ function portsOf(word: string): readonly string[] {
   );
 }
 
-/** Maps the options of HEALTHCHECK to the fields that they set. */
 const healthTimes = {
   interval: 'Interval',
   timeout: 'Timeout',

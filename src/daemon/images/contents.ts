@@ -102,13 +102,11 @@ export function layersOf(definition: ImageDefinition): Pick<FileSystemLayers, 'b
   return { base: files, facts: definition.facts, links };
 }
 
-/** Resolves the symbolic links in a path of an image. */
 export function resolvedIn(definition: ImageDefinition, path: string): string {
   const { links } = contentsOf(definition);
   return links ? new FileSystem({ links }).resolve(path) : path;
 }
 
-/** Returns the path of a program in an image. */
 export function placeOf(name: string, definition: ImageDefinition): string {
   return `${homeOf(name, definition) ?? folderOf(name, definition.base)}/${name}`;
 }

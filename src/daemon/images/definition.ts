@@ -37,7 +37,6 @@ export interface Behaviour {
   readonly writesOnce?: boolean;
   /** The time from the start until the server answers on its ports. */
   readonly readyAfter?: Micros;
-  /** The TCP ports on which the server answers. */
   readonly listens?: readonly number[];
   /** True if the server also answers on the ports that its stack uses, and an application among its files is run. */
   readonly anyPort?: boolean;
@@ -62,7 +61,6 @@ export interface Behaviour {
 export interface Requirement {
   /** At least one of these variables must be set. `NAME_FILE` counts too, and `NAME=VALUE` requires that value. */
   readonly any: readonly string[];
-  /** The text that the image logs before it exits. */
   readonly log: string;
   readonly exitCode: number;
 }
@@ -103,7 +101,6 @@ export interface Refusal {
   readonly exitCode: number;
 }
 
-/** The result of one Dockerfile instruction. */
 export interface BuildStep {
   /** The step's ID, which is the same for the same instructions on the same files. */
   readonly id: string;
@@ -116,7 +113,6 @@ export interface BuildStep {
   readonly created: string;
 }
 
-/** One entry of the image catalogue. */
 export interface ImageDefinition {
   /** Familiar repository name: `nginx`, `vfarcic/go-demo`. */
   readonly name: string;
@@ -168,7 +164,6 @@ export interface ImageDefinition {
   readonly removed?: readonly string[];
   /** The modes and owners that were set on the image's files. */
   readonly facts?: Readonly<Record<string, FileFacts>>;
-  /** Symbolic links with their targets. */
   readonly links?: Readonly<Record<string, string>>;
   /** The programs on the image's PATH in addition to those of its base system. */
   readonly tools?: readonly string[];
@@ -181,7 +176,6 @@ export interface ImageDefinition {
   readonly anyTool?: boolean;
   readonly required?: readonly Requirement[];
   readonly refuses?: readonly Refusal[];
-  /** The commands of the image's usual health checks. */
   readonly checks?: readonly string[];
   /** The base system, which determines the common programs and files. */
   readonly base: Userland | 'scratch';
@@ -202,7 +196,6 @@ export interface ImageDefinition {
   readonly unknown?: boolean;
   /** The registry image on which this image is ultimately based. */
   readonly madeFrom?: string;
-  /** The tag of the image in `madeFrom`. */
   readonly madeFromTag?: string;
   /** Set for an image made in the simulation: the behaviour of the servers that it inherited, by program name. */
   readonly servers?: Readonly<Record<string, Behaviour>>;

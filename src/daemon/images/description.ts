@@ -165,7 +165,6 @@ class Reader {
     return value.map((one) => this.written(name, one));
   }
 
-  /** Converts a scalar value to text. */
   written(name: string, value: unknown): string {
     if (value === null || typeof value === 'object') throw this.wrong(name, 'must have a text at each place');
     return String(value);

@@ -15,7 +15,6 @@ import type { LocalImage } from './image-store';
 import { layersOf, manifestOf, ofIndex, ofManifest, turned } from './layers';
 import { asBase, withMain, withWritten } from './made-image';
 
-/** An image read from an archive, with its tags. */
 export interface LoadedImage {
   readonly id: string;
   readonly tags: readonly string[];

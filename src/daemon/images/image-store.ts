@@ -25,7 +25,6 @@ export interface Commit {
   readonly container: { readonly id: string; readonly argv: readonly string[]; readonly config: ContainerConfig };
 }
 
-/** An image that is on a node. */
 export interface LocalImage {
   /** The image's ID, as `sha256:...`. */
   readonly id: string;
@@ -51,12 +50,10 @@ export function storedImage({ commit, ...image }: LocalImage): StoredImage {
   return { ...image, ...(commit && { commit: { ...commit, parent: storedImage(commit.parent) } }) };
 }
 
-/** A pull in progress. */
 export interface PullTransfer {
   readonly imageID: string;
   /** The image's size in bytes. */
   readonly size: number;
-  /** The time that the transfer takes. */
   readonly duration: Micros;
 }
 
@@ -97,7 +94,6 @@ export class ImageStore {
       readonly architecture?: Architecture;
       /** True for containerd's image store, where every image has a digest and that digest is its ID. */
       readonly containerd?: boolean;
-      /** Connects to registries that run in the cluster. */
       readonly own?: OwnRegistries;
     },
   ) {
@@ -121,7 +117,6 @@ export class ImageStore {
     });
   }
 
-  /** Adds a stored image to the store. */
   restore(stored: StoredImage): LocalImage {
     const { names = [] } = stored;
     const image = this.restored(stored);
@@ -359,7 +354,6 @@ export class ImageStore {
     this.#pulls.clear();
   }
 
-  /** Adds a name to an image. */
   tag(image: LocalImage, name: string): void {
     const reference = parseReference(name);
     if (reference.repository === 'sha256')

@@ -1,4 +1,3 @@
-// Tests the prompts, systems and ports of images that tutorials use.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';

@@ -1,9 +1,7 @@
 import { overlaps } from '../../network/ipam';
 
-/** Returns true if a registry's host is the local machine. */
 export const isLoopback = (host: string): boolean => host === 'localhost' || host.startsWith('127.');
 
-/** Returns true if an entry in a list of registries is a CIDR block. */
 export const isBlock = (name: string): boolean => /^[\d.]+\/\d+$/.test(name);
 
 /** Returns true if a list contains a registry, by `host:port` or by a CIDR block that contains its address. */

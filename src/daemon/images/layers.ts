@@ -3,7 +3,6 @@ import type { LocalImage } from './image-store';
 
 /** A layer of an image, which other images may share. */
 export interface Layer {
-  /** The digest of the layer's files. */
   readonly digest: string;
   /** The size of the layer's files in bytes. */
   readonly size: number;
@@ -99,7 +98,6 @@ export function descriptorOf(image: LocalImage): Descriptor {
 /** The size in bytes of an image's index in a registry. */
 export const indexSize = 1_638;
 
-/** Returns the descriptor of an image's manifest for a platform. */
 export function manifestOf(image: LocalImage, platform: Architecture): Descriptor {
   if (!isFromRegistry(image)) return descriptorOf(image);
   const turn = { amd64: 9, arm64: 19, arm: 29 }[platform];

@@ -14,7 +14,6 @@ import type { Manifest } from './registry';
 export interface OwnRegistries {
   /** Sends a request to a machine of the cluster. Returns undefined if no machine has that name. */
   ask(host: string, port: number, request: HttpRequest): HttpOutcome | undefined;
-  /** Returns true if a registry may use plain HTTP. */
   mayBePlain(host: string, port: number): boolean;
 }
 

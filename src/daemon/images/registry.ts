@@ -8,7 +8,6 @@ import { isElastic, named, noVersion, tagWords, withOwnSystem } from './catalogu
 import type { ImageDefinition } from './definition';
 import type { Description } from './description';
 
-/** A registry's answer for one image name. */
 export interface Manifest {
   readonly definition: ImageDefinition;
   readonly reference: Reference;
@@ -18,7 +17,6 @@ export interface Manifest {
   readonly digest: string;
 }
 
-/** The stored form of a pushed image. */
 export type PushedImage = Pick<Manifest, 'definition' | 'id' | 'digest'>;
 
 /**
@@ -159,14 +157,11 @@ export class Registry {
     return [...this.#pushed.keys()].some((name) => name.startsWith(`${repository}@`));
   }
 
-  /** The repositories of the catalogue. */
   get repositories(): readonly string[] {
     return this.catalogue.names;
   }
 
-  /**
-   * Looks up a name without checking whether the registry is reachable. Returns undefined if there is no such image.
-   */
+  /** Looks up an image by name without checking whether the registry is reachable. */
   known(reference: Reference): Manifest | undefined {
     const name = familiarName(reference);
     const given = this.#pushed.get(`${reference.repository}@${reference.digest}`) ?? this.#given.get(name);

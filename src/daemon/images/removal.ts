@@ -3,7 +3,6 @@ import { familiarName, parseReference } from '../../formats/reference';
 import type { LocalImage } from './image-store';
 import { layerOf, layersOf } from './layers';
 
-/** A container that uses an image. */
 export interface ImageUser {
   readonly id: string;
   readonly running: boolean;

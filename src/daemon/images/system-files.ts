@@ -50,13 +50,11 @@ const ofAll = '/bin /etc /home /lib /root /tmp /usr/bin /usr/sbin /var/log /var/
 const ofWhole = `${ofAll} /media /mnt /opt /run/lock /sbin /srv /usr/lib /usr/local/bin /usr/local/lib /usr/local/share /usr/share
   /var/cache /var/lib /var/local /var/mail /var/opt /var/tmp /etc/opt /etc/profile.d`;
 
-/** Symbolic links of Alpine and Debian. */
 export const systemLinks: ReadonlyMap<string, string> = new Map([['/var/run', '/run']]);
 
 /** The placeholder content of a binary. Machine code doesn't run here, so the file's name identifies the program. */
 export const programFile = '\x7fELF\x02\x01\x01';
 
-/** Returns the files that identify a release of Alpine. */
 function alpineRelease(version: string): Readonly<Record<string, string>> {
   const series = version.split('.').slice(0, 2).join('.');
   const links =
@@ -90,7 +88,6 @@ const debianReleases = {
   trixie: '13.1',
 };
 
-/** Returns the files that identify a release of Debian. */
 function debianRelease(name: string, version: string): Readonly<Record<string, string>> {
   const major = Number.parseInt(version, 10);
   const links =
@@ -102,7 +99,6 @@ function debianRelease(name: string, version: string): Readonly<Record<string, s
   };
 }
 
-/** Returns the files that identify a release of Oracle Linux. */
 export const oracleRelease = (version: string): Readonly<Record<string, string>> => ({
   '/etc/issue': '\\S\nKernel \\r on an \\m\n\n',
   '/etc/oracle-release': `Oracle Linux Server release ${version}\n`,

@@ -66,7 +66,6 @@ export function pairs(text: string, variables: Variables): readonly (readonly [s
   });
 }
 
-/** Converts a list of `NAME=value` strings to a map. */
 export function variablesOf(env: readonly string[] = []): Map<string, string> {
   const variables = new Map<string, string>();
   for (const pair of env) {

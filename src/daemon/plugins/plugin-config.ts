@@ -22,7 +22,6 @@ export interface PluginConfig {
 
 interface Settable {
   readonly Name: string;
-  /** The fields that a user may set. */
   readonly Settable: readonly string[] | null;
 }
 

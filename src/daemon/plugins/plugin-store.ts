@@ -24,7 +24,6 @@ const conflict = (message: string) => new DaemonError('conflict', message);
 const settableFields = { env: 'value', mount: 'source', device: 'path', args: 'value' } as const;
 const kinds: Readonly<Record<string, string>> = { volumedriver: 'Volume', networkdriver: 'Network', logdriver: 'Log' };
 
-/** The plugins that users installed on a node. */
 export class PluginStore {
   #plugins: readonly ManagedPlugin[] = [];
 

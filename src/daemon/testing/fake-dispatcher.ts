@@ -19,7 +19,6 @@ export class FakeDispatcher implements DispatcherPort {
   describe(): void {}
   setReachable(): void {}
 
-  /** Returns a task's reported states in order. */
   states(taskID: string): string[] {
     return this.heard.filter((one) => one.taskID === taskID).map(({ status }) => status.State);
   }

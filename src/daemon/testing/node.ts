@@ -27,7 +27,6 @@ export function testNode(options: Partial<DaemonOptions> = {}) {
   return { sim, networks, daemon };
 }
 
-/** Creates and starts a container at once. */
 export function run(
   daemon: Daemon,
   image: string,
@@ -45,7 +44,6 @@ export function run(
   return container;
 }
 
-/** Returns the actions of the container events so far. */
 export function actions(daemon: Daemon, type = 'container'): string[] {
   return daemon.events
     .list()

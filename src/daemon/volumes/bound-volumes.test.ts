@@ -1,4 +1,3 @@
-// Tests volumes whose options mount a machine's folder.
 import { expect, it } from 'vitest';
 import { scriptFolder } from '../../swarmscope/sh/testing/run';
 

@@ -14,7 +14,6 @@ export interface Place {
   readonly source: string;
 }
 
-/** The disks that a machine can reach. */
 export interface Disks {
   readonly hostFiles: FileSystem;
   readonly wire: Pick<Wire, 'addressOf' | 'node'>;

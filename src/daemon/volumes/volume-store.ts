@@ -31,7 +31,6 @@ export interface VolumeRequest {
   readonly labels?: Labels | null;
 }
 
-/** The label that marks an anonymous volume. */
 export const anonymousLabel = 'com.docker.volume.anonymous';
 
 const localOptions: readonly string[] = ['type', 'o', 'device', 'size'];
@@ -48,7 +47,6 @@ function checkLocalOptions(name: string, options: Labels): void {
   if (options.size) throw refuse('quota size requested but no quota support');
 }
 
-/** The volumes of one node. */
 export class VolumeStore {
   readonly #volumes = new Map<string, Volume>();
 
@@ -57,7 +55,6 @@ export class VolumeStore {
     private readonly random: Random,
     private readonly events: EventLog,
     private readonly disk: Pick<HostDisk, 'showVolume' | 'hideVolume'>,
-    /** True if anonymous volumes get a label that marks them. */
     private readonly marksAnonymous = true,
   ) {}
 

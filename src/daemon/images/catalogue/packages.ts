@@ -21,7 +21,6 @@ function packagedRedis(): Behaviour {
 
 const [nginx, apache] = [webServer('nginx'), webServer('httpd')];
 
-/** The servers that packages install, by program name. */
 const installable = new Map<string, () => Behaviour>([
   ['nginx', () => nginx],
   ...['apache2', 'apachectl', 'apache2ctl', 'httpd'].map((name) => [name, () => apache] as const),
