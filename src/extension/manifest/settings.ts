@@ -201,8 +201,8 @@ export const settingTexts: {
   'stackFiles.patterns': {
     group: 'stack',
     text: [
-      'More files to check as stack files, such as `**/deploy/*.yml`. Swarmscope always checks Compose files with a `deploy:` key or with "stack" in their name.',
-      '另外作为堆栈文件检查的文件，例如 `**/deploy/*.yml`。Swarmscope 总会检查含有 `deploy:` 键或名称中带有“stack”的 Compose 文件。',
+      'More files to check as stack files, such as `**/deploy/*.yml`. Without this setting, Swarmscope checks Compose files that have "stack" or "swarm" in their name, or a key for swarms, such as `placement`. `deploy:` alone isn’t enough.',
+      '另外作为堆栈文件检查的文件，例如 `**/deploy/*.yml`。即使没有此设置，Swarmscope 也会检查名称中带有“stack”或“swarm”、或含有集群专用键（如 `placement`）的 Compose 文件。仅有 `deploy:` 并不足够。',
     ],
   },
   saveCluster: {
