@@ -91,8 +91,17 @@ it('DISC-114: a node without IPVS refuses virtual IPs and the mesh, until it loa
       case $to in *:*) curl -s $to;; *) inside "curl -s $to";; esac || echo $?; done; lsmod | grep -c ^ip_vs); }
     all; echo = $(lab dns '{"from":"client","name":"web"}' | jq -r '.troubles[].kind')
     modprobe overlay; all
-    sudo modprobe -a ip_vs ip_vs_rr xt_ipvs; all`);
+    sudo modprobe -a ip_vs ip_vs_rr xt_ipvs && sudo systemctl restart docker; sleep 60; docker start client; sleep 5; all`);
   expect(lines).toEqual(['7 direct1 7 web1 0', 'no-ipvs', '7 direct1 7 web1 0', 'web1 direct1 web1 web1 2']);
+});
+
+it("the command of the probe's finding lets ESP through", async () => {
+  const lines =
+    await said(`docker network create -d overlay --attachable -o encrypted safe; docker network connect safe client
+    docker service create -q --name vault --network safe --constraint node.hostname==swarm-2 nginx
+    lab faults '{"kind":"cut","node":"swarm-2","plane":"esp"}'; timed -m 2 vault
+    ssh swarm-2 sudo iptables -I INPUT -p esp -j ACCEPT; inside 'curl -s -m 2 vault'; echo "= $?"`);
+  expect(lines).toEqual(['(28) after 2000', '0']);
 });
 
 it('DISC-112, DISC-115: nginx waits for a dead address, also for a variable whose name is fixed elsewhere', async () => {
