@@ -68,9 +68,6 @@ export default async function walk(workbench, step) {
     await workbench.pick('Choose a fault', /checksum offload/);
     await workbench.pick(/node/i, /^swarm-1/);
     await workbench.row('Faults', 'swarm-1 has a faulty checksum offload');
-    await workbench.runCommand('Swarmscope: Break Something…', /^Take IPVS/);
-    await workbench.pick(/node/i, /^swarm-3/);
-    await workbench.row('Faults', 'swarm-3 has no IPVS');
     await workbench.themeOfShots('light');
     await workbench.shot('network-light');
     await workbench.themeOfShots('dark');
@@ -85,6 +82,14 @@ export default async function walk(workbench, step) {
     await workbench.pick('Image whose pulls fail', /^nginx/);
     await workbench.row('Faults', /Pulls of nginx.* fail/);
     await workbench.shot('pulls');
+    await workbench.runCommand('Swarmscope: Heal Everything');
+    await workbench.tree('Faults').waitFor({ state: 'hidden' });
+  });
+
+  await step('a node loses IPVS', async () => {
+    await workbench.runCommand('Swarmscope: Break Something…', /^Take IPVS/);
+    await workbench.pick(/node/i, /^swarm-3/);
+    await workbench.row('Faults', 'swarm-3 has no IPVS');
     await workbench.runCommand('Swarmscope: Heal Everything');
     await workbench.tree('Faults').waitFor({ state: 'hidden' });
   });

@@ -45,10 +45,16 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, variables, de
     ),
   ) as [string[], string[]];
   const warnings = warningTexts(plan);
-  const outages = outagesOf(plan).map(({ service, milliseconds }) =>
+  const outages = outagesOf(plan).map(({ service, milliseconds, keepsConnections }) =>
     milliseconds === undefined
       ? t('{0} stays down.', service)
-      : t('{0} is down for about {1}.', service, durationText(milliseconds)),
+      : keepsConnections
+        ? t(
+            '{0} is down for about {1}. Open connections last until the old task ends.',
+            service,
+            durationText(milliseconds),
+          )
+        : t('{0} is down for about {1}.', service, durationText(milliseconds)),
   );
   // A job runs again, and an update goes on, with the same spec.
   const changed = new Set(plan.objects.map(({ name }) => name));
