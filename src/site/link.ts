@@ -32,7 +32,7 @@ export async function fromLink(link: string): Promise<LinkedSwarm | undefined> {
     const file = await through(packed, new DecompressionStream('deflate-raw'));
     return { file, ...(moment !== null && { moment }) };
   } catch {
-    throw new Error('the link is damaged: copy it again, to its end');
+    throw new Error('the link is damaged: copy the whole link again');
   }
 }
 

@@ -75,7 +75,7 @@ export class Session {
   set moment(moment: string | undefined) {
     if (moment === this.#moment) return;
     this.#moment = moment;
-    this.#left.abort(new Error('another moment is on show'));
+    this.#left.abort(new Error('another moment is shown now'));
     this.#left = new AbortController();
   }
 

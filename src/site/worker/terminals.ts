@@ -88,7 +88,7 @@ export class Terminals {
   }
 
   #machine(node: string): ShellMachine {
-    const way = (): string => 'This page has a simulated swarm alone.';
+    const way = (): string => 'This page has only a simulated swarm.';
     const real = () => Promise.reject(new Error(way()));
     const { lab } = this.#session.client(undefined, { present: true });
     const { files, sync } = terminalFiles({

@@ -120,7 +120,7 @@ export async function askDns(
 
 /** Returns the answer for a service that shares no network with a running task. */
 export function unasked(question: Question, service: Service, directory: Directory): Answer {
-  const sentence = t('No running task shares a network with {0}, so none can ask for it.', service.Spec.Name);
+  const sentence = t('No running task shares a network with {0}, so none can look it up.', service.Spec.Name);
   const cause = whyNoTask(service, directory);
   const finding = { name: question.name, from: '', sentence, isGood: false, targets: [], causes: cause ? [cause] : [] };
   return { question, asker: '', answeredAt: Date.now(), finding, text: '', trace: [], outcome: '' };
@@ -145,7 +145,7 @@ async function fromCache(
   const stale = answerText(truth) !== answerText(kept.reply);
   const finding = await findingOf(question, kept, view);
   const age = Math.floor((now - kept.at) / second);
-  const detail = t('{0} s old, valid {1} more', age, keptText(kept, now));
+  const detail = t('{0} s old, still valid {1}', age, keptText(kept, now));
   const place = t('Container {0}', shortName(asker));
   const replies = Array.from({ length: question.times }, () => kept.reply);
   return {

@@ -37,7 +37,7 @@ it.each([
   ['lonely', 'lonely isn’t on any network', 'Connect lonely to front'],
   ['idle', 'scaled to 0', 'Scale idle…'],
   ['sick', 'no healthy task', 'Show the Logs of sick'],
-  ['api', 'The stack shop puts its name in front', 'Ask for shop_api'],
+  ['api', 'The stack shop adds its name as a prefix', 'Ask for shop_api'],
   ['shop-api-1', 'The stack shop', 'Ask for shop_api'],
   ['api.shop', 'The stack shop', 'Ask for shop_api'],
   ['prod_api', 'The stack shop', 'Ask for shop_api'],
@@ -54,7 +54,7 @@ it.each([
 });
 
 it('tries the port of `web:80` and of a URL, and keeps no password', async () => {
-  expect((await panel.ask('web:80')).causes[0]).toEqual({ text: 'web:80 takes connections.', isNote: true });
+  expect((await panel.ask('web:80')).causes[0]).toEqual({ text: 'web:80 accepts connections.', isNote: true });
   expect((await panel.ask('http://web/')).causes[0]?.text).toBe('Request to http://web/: status 200.');
   expect(await panel.ask('web:8080')).toMatchObject({
     isGood: false,

@@ -25,7 +25,7 @@ it('gives the expected answer with the swarm’s own addresses, and only reads t
   const { answers } = await panel.client.lab.lookUp({ from: 'client', name: 'web' });
   expect(answer).toMatchObject({ expectedOn: 'prod', finding: { targets: [{ address: answers[0]!.data }] } });
   expect(answer!.finding!.targets[0]!.behind).toHaveLength(3);
-  expect(answer!.finding!.causes[0]?.text).toContain('wasn’t tried');
+  expect(answer!.finding!.causes[0]?.text).toContain('No connection to web:80 was tried');
   expect(JSON.stringify(answer!.trace)).not.toContain('learned');
   expect(await panel.client.lab.journal()).toBe(before);
 });

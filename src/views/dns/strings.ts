@@ -56,7 +56,7 @@ export function pageStrings(): Record<string, string> {
     cacheGlibc: t('nothing (glibc without nscd)'),
     cacheMusl: t('nothing (musl)'),
     cacheJvm: t('for 30 s (JVM)'),
-    cacheForever: t('for ever (JVM with a security manager)'),
+    cacheForever: t('forever (JVM with a security manager)'),
     cacheTtl: t('for the TTL of 600 s (caching resolver)'),
     node: t('Node'),
     askedBy: t('Asked by'),

@@ -6,7 +6,7 @@ export function outcomeText({ outcome, status = 0, raw, broken, isOfBalancer }: 
   if (broken) return broken === 'reset' ? t('the connection was reset') : t('connected, but no answer arrives');
   switch (outcome) {
     case 'answer':
-      return raw === undefined ? t('status {0}', status) : t('connected, but the server gives no answer in HTTP');
+      return raw === undefined ? t('status {0}', status) : t('connected, but the server doesn’t answer in HTTP');
     case 'refused':
       return isOfBalancer
         ? t('connection refused by the node’s balancer')

@@ -169,7 +169,7 @@ export function serviceTooltip(model: ClusterModel, id: string): string {
     [t('Mode'), modeOf(service)],
     [t('Replicas'), replicasOf(model, service)],
     [
-      t('Most per node'),
+      t('Max replicas per node'),
       Spec.TaskTemplate.Placement?.MaxReplicas ? String(Spec.TaskTemplate.Placement.MaxReplicas) : undefined,
     ],
     [t('Image'), ContainerSpec?.Image],

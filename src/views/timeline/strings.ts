@@ -16,8 +16,8 @@ export function pageStrings(): Record<string, string> {
     fork: t('Continue from Here'),
     scrubber: t('Moment'),
     going: t('Loading…'),
-    following: t('PAST · names follow'),
-    limited: t('PAST · without names'),
+    following: t('PAST · loading DNS names'),
+    limited: t('PAST · without DNS names'),
     reading: t('Reading the history: {0} %', '{0}'),
     events: t('Events'),
     detail: t('Every step'),
@@ -34,9 +34,9 @@ export function pageStrings(): Record<string, string> {
     histories: t('Other histories…'),
     tidy: t('Remove old histories…'),
     share: t('Share…'),
-    requests: t('{0} requests', '{0}'),
-    failures: t('{0} failures', '{0}'),
-    others: t('{0} other events', '{0}'),
+    requests: t('requests: {0}', '{0}'),
+    failures: t('failures: {0}', '{0}'),
+    others: t('other events: {0}', '{0}'),
     idle: t('No events for a long time.'),
   };
 }

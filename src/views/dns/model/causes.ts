@@ -60,7 +60,7 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
     if (shared.some(hasName)) return whyNoTask(service, directory) ?? notLearned(service, asker);
     if (shared.length === 0) return apart(service, asker, directory, all.find(hasName)?.network.Name);
     const text = same(`${stackOf(service)}_${name}`, Name)
-      ? t('The stack {0} puts its name in front: from here, the service is called {1}.', stackOf(service), Name)
+      ? t('The stack {0} adds its name as a prefix: from here, the service is called {1}.', stackOf(service), Name)
       : t('On {0}, the network that both share, the service is called {1}.', shared[0]!.network.Name, Name);
     return { text, fixes: [askFor(tasks + Name)] };
   }
@@ -80,7 +80,7 @@ export function whyUnknown(question: string, asker: Asker, directory: Directory)
   if (prefixed && stackOf(prefixed.service)) {
     const { Name } = prefixed.service.Spec;
     const text = t(
-      'The stack {0} puts its name in front: from here, the service is called {1}.',
+      'The stack {0} adds its name as a prefix: from here, the service is called {1}.',
       stackOf(prefixed.service),
       Name,
     );
@@ -115,7 +115,7 @@ export function whyNoTask({ ID, Spec }: Service, { state }: Directory): Cause | 
   const advice = error
     ? t('The last error: {0}', error)
     : isIn('starting')
-      ? t('A task is starting. It gets into the DNS when its health check succeeds.')
+      ? t('A task is starting. It is added to the DNS when its health check succeeds.')
       : isIn('complete')
         ? t('Its command ends by itself. A service needs a command that keeps running.')
         : t('No task has started yet.');
@@ -123,13 +123,13 @@ export function whyNoTask({ ID, Spec }: Service, { state }: Directory): Cause | 
   const fix: Fix = hasRun
     ? { kind: 'command', label: t('Show the Logs of {0}', Spec.Name), command: 'showLogs', service: ID }
     : { kind: 'command', label: t('Change {0}…', Spec.Name), command: 'updateService', service: ID };
-  return { text: t('{0} has no healthy task, and the DNS lists only those.', Spec.Name), advice, fixes: [fix] };
+  return { text: t('{0} has no healthy task, and the DNS lists only healthy tasks.', Spec.Name), advice, fixes: [fix] };
 }
 
 export function notLearned({ Spec }: Service, { node }: Asker): Cause {
   return {
     text: t('{0} runs, but {1} knows none of its tasks on the shared network.', Spec.Name, node),
-    advice: t('Wait until a running update has ended. If it stays so, check port 7946 between the nodes.'),
+    advice: t('Wait for any update to finish. If the problem remains, check port 7946 between the nodes.'),
   };
 }
 
@@ -181,7 +181,7 @@ function containersApart(container: Asker, asker: Asker, directory: Directory): 
     return { text: t('{0} runs on {1}, but {2} has no record of it.', name, container.node, asker.node) };
   return {
     text: apartText(name, there, shortName(asker.name), here),
-    advice: t('Put both on a network that you have created. The default bridge has no names.'),
+    advice: t('Put both on a network that you have created. The default bridge doesn’t resolve names.'),
   };
 }
 

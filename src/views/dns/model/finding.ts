@@ -131,7 +131,7 @@ async function reverse(address: string, names: readonly string[], view: Viewpoin
   const text =
     network && !asker.networks.includes(network)
       ? t('The address is on {0}, and {1} isn’t on that network.', network, shortName(asker.name))
-      : t('The resolver names only healthy containers on the networks of {0}.', shortName(asker.name));
+      : t('Reverse lookups find only healthy containers on the networks of {0}.', shortName(asker.name));
   return { sentence: t('The DNS has no name for {0} ({1}).', address, ownerText(target)), targets, causes: [{ text }] };
 }
 
@@ -148,7 +148,7 @@ function failure(
       text: t('Not checked: DNS servers outside the swarm, and containers that aren’t tasks.'),
       isNote: true,
     };
-    const sentence = t('No service gives {0} an answer for {1}, type {2}.', from, name, type);
+    const sentence = t('{0} finds no service record of type {2} for {1}.', from, name, type);
     return { sentence, targets: [], causes: cause ? [cause, unchecked] : [unchecked] };
   }
   if (type !== 'A') {

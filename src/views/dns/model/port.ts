@@ -17,9 +17,9 @@ export function withPort(
   const typed = typedText({ host: name, port, path });
   const isAnswered = response?.outcome === 'answer' && (path === undefined || (response.status ?? 0) < 400);
   const text = !response
-    ? t('The DNS knows no ports: {0} wasn’t tried.', typed)
+    ? t('Only the name was looked up. No connection to {0} was tried.', typed)
     : isAnswered && path === undefined
-      ? t('{0} takes connections.', typed)
+      ? t('{0} accepts connections.', typed)
       : t('Request to {0}: {1}.', typed, outcomeText(response));
   const causes: Cause[] = [{ text, isNote: isAnswered || !response }, ...troubleCauses(response?.troubles)];
 

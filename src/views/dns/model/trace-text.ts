@@ -163,6 +163,6 @@ function kindText(kind: Extract<DnsHop, { hop: 'record' }>['kind'], t: Translate
     case 'link':
       return t('Found by a link of this container');
     case 'pointer':
-      return t('Name behind the address');
+      return t('Reverse lookup of the address');
   }
 }

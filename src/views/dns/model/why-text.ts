@@ -90,14 +90,14 @@ export function storeText(hop: Hop<'key-value store'>, node: string, t: Translat
     : !waiting
       ? t('the name is not in the store')
       : waiting.node === node
-        ? t('{0} knows the name since {1}, but couldn’t write it to the store', node, moment(waiting.since))
+        ? t('{0} has known the name since {1}, but couldn’t write it to the store', node, moment(waiting.since))
         : t(
-            '{0} knows the name since {1}, but couldn’t write it to the store, so {2} never got it',
+            '{0} has known the name since {1}, but couldn’t write it to the store, so {2} never got it',
             waiting.node,
             moment(waiting.since),
             node,
           );
   if (!hop.running)
-    return `${stored}; ${t('the store is off since {0}; nodes still use their last copy', moment(hop.since))}`;
+    return `${stored}; ${t('the store has been off since {0}; nodes still use their last copy', moment(hop.since))}`;
   return hop.reachable ? stored : `${stored}; ${t('{0} can’t reach the store, and still uses its last copy', node)}`;
 }
