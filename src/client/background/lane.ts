@@ -17,7 +17,7 @@ export class LaneWriter {
   #ahead = 0;
   readonly #waiting: (() => void)[] = [];
 
-  /** `tell` announces each message on the main channel. */
+  /** `notify` announces each message on the main channel. */
   constructor(port: Pick<MessagePort, 'postMessage'>, tell: () => void) {
     this.#port = port;
     this.#tell = tell;

@@ -41,7 +41,9 @@ const requestTypes = {
   'strslice.StrSlice': '= words',
 };
 
-/** Renames the types that newer engines moved or replaced. There, a single string is no longer a valid command. */
+/**
+ * Renames the types that newer engines moved or replaced. Those engines no longer accept a single string as a command.
+ */
 const moved = (type: string) => type.replaceAll('strslice.StrSlice', '[]string').replaceAll('nat.Port', 'network.Port');
 
 /**
