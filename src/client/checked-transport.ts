@@ -18,7 +18,10 @@ export class CheckedTransport implements Transport {
     const { status, body } = answer;
     refusePage(request, answer);
     if (status >= 400 || fitsRoute(routeOf(request), body)) return answer;
-    throw foreign(request, typeof body === 'string' ? "it is cut off, or isn't JSON" : 'it has another shape');
+    throw foreign(
+      request,
+      typeof body === 'string' ? "it is cut off, or isn't JSON" : 'it has an unexpected structure',
+    );
   }
 
   async open(request: TransportRequest): Promise<StreamedAnswer> {

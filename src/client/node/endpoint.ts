@@ -75,7 +75,7 @@ export function parseHost({ host: text, tls }: EngineEndpoint): ParsedHost {
     throw new Error(`${shownHost(host)}: give unix:///path/docker.sock, tcp://HOST:PORT or ssh://USER@HOST`);
   const port = url.port === '' ? undefined : Number(url.port);
   if (scheme === 'ssh') {
-    if (url.password) throw new Error('ssh: a password in the address is not taken; use a key');
+    if (url.password) throw new Error('ssh: passwords in the address are not supported; use a key');
     if (url.hostname.startsWith('-')) throw new Error(`${shownHost(host)}: not a host name`);
     const user = decodeURIComponent(url.username);
     return {

@@ -51,8 +51,8 @@ it.each([
 
 it.each([
   ['cut off', task(['A=hunter2']).slice(0, -9), {}],
-  ['another shape', task('A=hunter2'), {}],
-  ['another shape', 'null', {}],
+  ['unexpected structure', task('A=hunter2'), {}],
+  ['unexpected structure', 'null', {}],
   ['a web page', '<html>hunter2</html>', { type: 'text/html' }],
   ['a redirect', 'hunter2', { status: 302 }],
   ['HTTP 401', '<html>hunter2</html>', { status: 401, type: 'text/html' }],

@@ -50,7 +50,7 @@ async function storedCredentials(server: string, place: DockerPlace): Promise<Cr
 
 function askHelper(program: string, server: string, { env }: DockerPlace): Promise<Credentials | undefined> {
   return new Promise((resolve, reject) => {
-    const fail = (why: string) => reject(new Error(`${program} gave no login for ${server}: ${why}`));
+    const fail = (why: string) => reject(new Error(`${program} returned no login for ${server}: ${why}`));
     if (/[/\\]/.test(program)) return fail("it isn't the name of a program");
     const child = execFile(program, ['get'], { env, timeout: helperPatience, windowsHide: true }, (error, text) => {
       if (error && text.includes('credentials not found')) return resolve(undefined);

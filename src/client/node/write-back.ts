@@ -13,10 +13,10 @@ import { homeFolder, temporaryFolder } from './home';
 const reasons = {
   standIn: "it comes from a container with a program that is only imitated, or it is such a program's stand-in",
   differs: "the real file isn't the one that the container had",
-  link: 'a symbolic link or a file is on the way to it',
+  link: 'a symbolic link or a file is part of its path',
   name: "its name isn't a plain one",
   skipped: "containers don't get or change node_modules and .git",
-  kind: 'only plain files up to 16 MB and folders are written, and none in the place of the other',
+  kind: 'only folders and regular files up to 16 MB are written, and neither may replace the other',
   moved: "it may have been moved to a file that wasn't written",
   filled: "the real folder has files that the container didn't delete",
 };

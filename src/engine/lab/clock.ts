@@ -25,7 +25,7 @@ export const clockRoutes: readonly NodeRoute[] = [
   outside('PATCH', '/lab/clock', async ({ engine, json }) => {
     const { speed, paused } = json<{ speed?: unknown; paused?: unknown }>();
     if (speed !== undefined && !(typeof speed === 'number' && Number.isFinite(speed) && speed >= 0)) {
-      throw new EngineError(400, 'speed must be a number that is not negative');
+      throw new EngineError(400, 'speed must be a non-negative number');
     }
     if (paused !== undefined && typeof paused !== 'boolean') throw new EngineError(400, 'paused must be true or false');
     const keeper = keeperOf(engine);
@@ -83,7 +83,8 @@ function isResetKind(text: string): text is ResetKind {
 /** Returns the cluster's `ClusterControl`, or throws 501 if it has none. */
 export function keeperOf(engine: NodeEngine): Keeper {
   const { keeper } = engine.cluster;
-  if (!keeper) throw new EngineError(501, 'this cluster has no clock of its own: whoever made it moves it');
+  if (!keeper)
+    throw new EngineError(501, 'this cluster has no clock: its time is advanced by the program that created it');
   return keeper;
 }
 
@@ -106,7 +107,7 @@ async function step({ engine, json, request }: RouteContext<NodeEngine>) {
   const keeper = keeperOf(engine);
   const { milliseconds } = bodyText(request.body) === '' ? {} : json<{ milliseconds?: unknown }>();
   if (milliseconds !== undefined && !(typeof milliseconds === 'number' && milliseconds >= 0)) {
-    throw new EngineError(400, 'milliseconds must be a number that is not negative');
+    throw new EngineError(400, 'milliseconds must be a non-negative number');
   }
   const { sim } = engine.cluster;
   await keeper.setClock({ paused: true });

@@ -64,7 +64,7 @@ export function checkFault(request: unknown, names: FaultNames): LabFaultRequest
     case 'packet loss': {
       const where = plane(given).plane;
       if (where !== undefined && where !== 'gossip' && where !== 'data')
-        throw new EngineError(400, 'packets get lost on the plane gossip or data; leave it out for both');
+        throw new EngineError(400, 'the plane of packet loss must be gossip or data; leave it out for both');
       return {
         kind: 'packet loss',
         percent: number(given, 'percent', 1, 99),
@@ -101,7 +101,7 @@ export function checkFault(request: unknown, names: FaultNames): LabFaultRequest
 
 function text(given: Given, name: string): string {
   const value = given[name];
-  if (typeof value !== 'string' || value === '') throw new EngineError(400, `${name} must be a text`);
+  if (typeof value !== 'string' || value === '') throw new EngineError(400, `${name} must be a non-empty string`);
   return value;
 }
 

@@ -42,7 +42,7 @@ function send(engine: NodeEngine, asked: LabHttpRequest): LabHttpResponse {
 
 /** Parses a URL as curl does. Throws 400 unless it is an http URL. */
 function readUrl(url: unknown): Target {
-  if (typeof url !== 'string') throw new EngineError(400, 'give a url');
+  if (typeof url !== 'string') throw new EngineError(400, 'url is required');
   const target = parseUrl(url);
   if (target?.scheme !== 'http') throw new EngineError(400, `not an http URL: ${url}`);
   return target;
@@ -73,10 +73,10 @@ function readRequest(
 ): HttpRequest {
   if (method !== undefined && (typeof method !== 'string' || !/^[A-Za-z]{1,20}$/.test(method)))
     throw new EngineError(400, `not an HTTP method: ${method}`);
-  if (body !== undefined && typeof body !== 'string') throw new EngineError(400, 'body must be a text');
-  if (raw !== undefined && typeof raw !== 'string') throw new EngineError(400, 'raw must be a text');
+  if (body !== undefined && typeof body !== 'string') throw new EngineError(400, 'body must be a string');
+  if (raw !== undefined && typeof raw !== 'string') throw new EngineError(400, 'raw must be a string');
   if (headers !== undefined && (typeof headers !== 'object' || headers === null))
-    throw new EngineError(400, 'headers must be an object of texts');
+    throw new EngineError(400, 'headers must be an object of strings');
   // Earlier releases sent the protocol as the method, and their journals still have it there.
   const protocol = databaseProtocols.find((one) => one === (named ?? method?.toLowerCase()));
   if (named !== undefined && !protocol)

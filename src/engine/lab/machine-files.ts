@@ -28,7 +28,7 @@ export const machineFileRoutes: readonly NodeRoute[] = [
 function written({ engine, params, query, request }: RouteContext<NodeEngine>) {
   const since = Number(query.get('since') ?? 0);
   if (!Number.isSafeInteger(since) || since < 0)
-    throw new EngineError(400, 'since must be a number that was given before');
+    throw new EngineError(400, 'since must be a number from an earlier response');
   const { disk, containers } = engine.cluster.machine(params.id!).daemon;
   const written = disk.writtenSince(since, request.headers?.[shellHeader]);
   // Log files must not recreate a folder that the user has moved or removed.
@@ -39,13 +39,13 @@ function written({ engine, params, query, request }: RouteContext<NodeEngine>) {
 function changes({ engine, params, json }: RouteContext<NodeEngine>) {
   const sources = json<unknown>();
   if (!Array.isArray(sources) || !sources.every((source) => typeof source === 'string'))
-    throw new EngineError(400, 'give a list of absolute paths');
+    throw new EngineError(400, 'the body must be a list of absolute paths');
   return ok(engine.cluster.machine(params.id!).daemon.disk.changes.take(sources));
 }
 
 function mark({ engine, params, query }: RouteContext<NodeEngine>) {
   const offer = query.get('offer');
-  if (!offer || offer.length > 64) throw new EngineError(400, 'offer must be a text of 1 to 64 characters');
+  if (!offer || offer.length > 64) throw new EngineError(400, 'offer must be a string of 1 to 64 characters');
   const { disk } = engine.cluster.machine(params.id!).daemon;
   disk.mark ??= offer;
   return ok({ mark: disk.mark } satisfies LabDiskMark);

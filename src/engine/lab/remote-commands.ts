@@ -27,7 +27,7 @@ export const remoteCommandRoutes: readonly NodeRoute[] = [
 function run(context: RouteContext<NodeEngine>): EngineResponse {
   const { engine, params, request } = context;
   const remote = engine.cluster.wire.remoteCommands.get(params.id!);
-  if (!remote || remote.taken) throw new EngineError(404, `No such errand: ${params.id}`);
+  if (!remote || remote.taken) throw new EngineError(404, `No such remote command: ${params.id}`);
   return {
     ...rawAnswer(context, true),
     stream: (sink) => {

@@ -14,9 +14,9 @@ export const resolverRoutes: readonly NodeRoute[] = [
   outside('GET', '/lab/resolvers', ({ engine }) => ok(resolvers(engine).list())),
   outside('POST', '/lab/resolvers', async ({ engine, json }) => {
     const { container, network, address } = json<Readonly<Record<keyof LabOpenResolver, unknown>>>();
-    if (typeof container !== 'string' || container === '') throw new EngineError(400, 'give container');
+    if (typeof container !== 'string' || container === '') throw new EngineError(400, 'container is required');
     if (network !== undefined && typeof network !== 'string') throw new EngineError(400, 'network must be a name');
-    if (address !== undefined && typeof address !== 'string') throw new EngineError(400, 'address must be a text');
+    if (address !== undefined && typeof address !== 'string') throw new EngineError(400, 'address must be a string');
     const request = { container, ...(network !== undefined && { network }), ...(address !== undefined && { address }) };
     return created(await resolvers(engine).openFor(request));
   }),

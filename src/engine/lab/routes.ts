@@ -58,7 +58,7 @@ export const labRoutes: readonly NodeRoute[] = [
   reads('GET', '/lab/nodes', ({ engine }) => ok(showNodes(engine.cluster))),
   writes('POST', '/lab/nodes', ({ engine, json }) => {
     const wanted = json<LabAddNode>();
-    if (!isNode(wanted)) throw new EngineError(400, 'a field of the machine has a wrong type');
+    if (!isNode(wanted)) throw new EngineError(400, 'a field of the machine has the wrong type');
     const added = engine.cluster.addMachine(wanted);
     return created({ ID: added.membership?.nodeID ?? '', Hostname: added.name });
   }),
@@ -147,7 +147,7 @@ function power({ engine, params, json }: RouteContext<NodeEngine>) {
 
 function dns({ engine, json }: RouteContext<NodeEngine>) {
   const { from, name, type } = json<LabDnsRequest>();
-  if (typeof from !== 'string' || typeof name !== 'string') throw new EngineError(400, 'give from and name');
+  if (typeof from !== 'string' || typeof name !== 'string') throw new EngineError(400, 'from and name are required');
   const asker = findContainer(engine.cluster, from);
   const sandbox = asker?.container.sandbox;
   if (!sandbox) throw new EngineError(404, `No such container: ${from}`);
@@ -160,7 +160,7 @@ function lookUp({ engine, query }: RouteContext<NodeEngine>) {
   const from = query.get('from');
   // The resolver expects names with a trailing dot.
   const name = query.get('name')?.replace(/\.?$/, '.');
-  if (!from || name === undefined) throw new EngineError(400, 'give from and name');
+  if (!from || name === undefined) throw new EngineError(400, 'from and name are required');
   const asker = findContainer(engine.cluster, from);
   const sandbox = asker?.container.sandbox;
   if (!sandbox) throw new EngineError(404, `No such container: ${from}`);

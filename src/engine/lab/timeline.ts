@@ -33,7 +33,7 @@ export const timelineRoutes: readonly NodeRoute[] = [
   }),
   outside('GET', '/lab/timeline/services/{id}', async ({ engine, params }) => {
     const past = await keeperOf(engine).past.service(params.id!);
-    if (!past) throw new EngineError(404, `there never was a service ${params.id}`);
+    if (!past) throw new EngineError(404, `service ${params.id} not found in the history`);
     return ok(past);
   }),
   outside('POST', '/lab/rewind', async (context) => {
@@ -95,6 +95,6 @@ function time(query: URLSearchParams, name: string): number | undefined {
 function count(query: URLSearchParams, name: keyof typeof most, otherwise: number): number {
   const text = query.get(name);
   if (text === null || text === '') return otherwise;
-  if (!/^\d{1,9}$/.test(text)) throw new EngineError(400, `${name} must be a number that is not negative`);
+  if (!/^\d{1,9}$/.test(text)) throw new EngineError(400, `${name} must be a non-negative number`);
   return Math.min(Number(text), most[name]);
 }

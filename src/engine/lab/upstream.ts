@@ -67,7 +67,7 @@ function zone(records: unknown, failures: unknown): ReadonlyMap<string, Upstream
   }
   for (const [text, code] of Object.entries(failures)) {
     const known = codes.find((one) => one === code);
-    if (!known) throw bad(`${text}: SERVFAIL, REFUSED or silence, not ${JSON.stringify(code)}`);
+    if (!known) throw bad(`${text}: must be SERVFAIL, REFUSED or silence, not ${JSON.stringify(code)}`);
     entries.set(readName(text), known);
   }
   return entries;
@@ -78,9 +78,9 @@ function readRecord({
   ttl = defaultTtl,
   data,
 }: Partial<Record<keyof LabUpstreamRecord, unknown>>): UpstreamRecord {
-  if (typeof type !== 'string' || typeof data !== 'string') throw bad('a record has name, type and data');
+  if (typeof type !== 'string' || typeof data !== 'string') throw bad('a record needs a name, a type and data');
   if (typeof ttl !== 'number' || !Number.isInteger(ttl) || ttl < 0 || ttl > 2 ** 31 - 1)
-    throw bad('ttl must be seconds');
+    throw bad('ttl must be a whole number of seconds');
   const upper = type.toUpperCase();
   try {
     recordData(upper, data);

@@ -116,7 +116,7 @@ export function importImage(context: ContainerContext): EngineResponse {
   const source = query.get('fromSrc') ?? '';
   const name = nameOf(query);
   if (source === '') throw new DaemonError('system', 'Get "http:": http: no Host in request URL');
-  if (source !== '-') throw new DaemonError('system', `Get "${source}": nothing but "-" can be imported here`);
+  if (source !== '-') throw new DaemonError('system', `Get "${source}": the simulation imports only from "-"`);
   let definition: ImageDefinition;
   try {
     definition = withFiles(
