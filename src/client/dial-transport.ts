@@ -2,14 +2,12 @@ import { messageOf } from '../api/errors';
 import type { RawLine, StreamedAnswer, Transport, TransportRequest, TransportResponse } from './transport';
 import { BrokenAnswer, refusalOf, routeOf } from './transport';
 
-/** An HTTP request whose body is bytes. */
 export interface DialRequest {
   readonly method: string;
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: Uint8Array;
   readonly signal?: AbortSignal;
-  /** True to request a raw connection. */
   readonly hijack: boolean;
   /** True if the request may hold its connection for a long time. */
   readonly lasting: boolean;

@@ -16,7 +16,6 @@ export class DiskWatch {
   }
 }
 
-/** Fetches the changes of a machine's disk for one shell. */
 export class DiskReader {
   readonly #watch = new DiskWatch();
   #seen = 0;

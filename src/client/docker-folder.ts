@@ -15,7 +15,6 @@ const isSame = (one: Entry | undefined, other: Entry | undefined): boolean =>
   one === other || (!!one && !!other && isLink(one) && isLink(other) && one.link === other.link);
 
 export interface DockerFolderOptions {
-  /** The files of the user's machine. */
   readonly files: Files;
   /** Converts a path to the shell's form; programs may pass it in the host's native form. */
   shown?(path: string): string;
@@ -186,7 +185,6 @@ export class DockerFolder {
   }
 }
 
-/** Copies a file, link or folder recursively. */
 export function copy(files: Files, from: string, to: string): void {
   const stat = files.stat(from, true);
   if (stat?.target !== undefined) {

@@ -53,7 +53,6 @@ export interface VolumeSummary {
   readonly Options?: Labels | null;
 }
 
-/** Body of `POST /containers/{id}/exec`. */
 export interface ExecConfig {
   readonly Cmd: readonly string[];
   readonly AttachStdin?: boolean;

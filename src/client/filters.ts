@@ -1,7 +1,6 @@
 /** The filters of a list request: the values by key (API-11). */
 export type Filters = Readonly<Record<string, readonly string[]>>;
 
-/** Query parameters. An array repeats its key for each item. */
 export type QueryValues = Readonly<Record<string, string | number | boolean | readonly string[] | Filters | undefined>>;
 
 /** Returns a query string with its `?`, or an empty string. Undefined, false and empty values are omitted. */

@@ -4,7 +4,6 @@ import type { SimulationClock } from './simulation-clock';
 
 /** The editor's interface to a simulation, which runs in this thread or in a worker. */
 export interface HostedSimulation {
-  /** The host names of the machines, in order. */
   readonly nodeNames: readonly string[];
   readonly clock: SimulationClock;
   /** The damage found in the journal that the simulation was restored from. */
@@ -27,7 +26,6 @@ export interface HostedSimulation {
   close(): Promise<void>;
 }
 
-/** Wraps a simulation that runs in this thread. */
 export function hosted(simulation: OpenSimulation): HostedSimulation {
   const { live, clock, damage } = simulation;
   const request = (node: string, asked: EngineRequest) => live.request(node, asked);

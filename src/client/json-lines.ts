@@ -1,4 +1,3 @@
-/** Splits a stream of chunks into its lines and parses each as JSON; a line may span chunks. */
 export async function* jsonLines<T>(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<T> {
   for await (const line of textLines(chunks)) yield JSON.parse(line) as T;
 }

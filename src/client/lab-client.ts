@@ -56,7 +56,6 @@ export class LabClient {
     this.#transport = transport;
   }
 
-  /** Returns true if the engine is a simulation. */
   async available(): Promise<boolean> {
     return this.clock().then(
       () => true,
@@ -80,7 +79,6 @@ export class LabClient {
     return jsonLines<LabChanges>(streamOf(this.#transport, { method: 'GET', path: '/lab/changes', signal }));
   }
 
-  /** Streams the packets of a node's overlay networks until `signal` aborts. */
   packets(node: string, signal: AbortSignal): AsyncGenerator<readonly LabPacket[]> {
     const path = `/lab/nodes/${encodeURIComponent(node)}/packets`;
     return jsonLines(streamOf(this.#transport, { method: 'GET', path, signal }));
@@ -127,7 +125,6 @@ export class LabClient {
     return this.#call({ method: 'GET', path: `/lab/tasks/${encodeURIComponent(taskID)}/explain` });
   }
 
-  /** Returns the simulation's information about these images. */
   images(names: readonly string[]): Promise<readonly LabImage[]> {
     return this.#call({ method: 'GET', path: `/lab/images${queryString({ name: names })}` });
   }
@@ -175,7 +172,6 @@ export class LabClient {
     return this.#call({ method: 'GET', path: `/lab/nodes/${encodeURIComponent(node)}/raft` });
   }
 
-  /** Lists the processes of a machine's containers. */
   processes(node: string): Promise<readonly LabProcess[]> {
     return this.#call({ method: 'GET', path: `/lab/nodes/${encodeURIComponent(node)}/processes` });
   }
@@ -209,12 +205,10 @@ export class LabClient {
     return this.#call({ method: 'POST', path: '/lab/faults', body: fault });
   }
 
-  /** Heals a fault. */
   removeFault(id: string): Promise<void> {
     return this.#call({ method: 'DELETE', path: `/lab/faults/${encodeURIComponent(id)}` });
   }
 
-  /** Replaces the cluster with a new one. */
   reset(kind: LabResetKind = 'swarm3'): Promise<void> {
     return this.#call({ method: 'POST', path: '/lab/reset', body: { kind } });
   }
@@ -248,7 +242,6 @@ export class LabClient {
     return this.#call({ method: 'POST', path: '/lab/fork', body: { to } });
   }
 
-  /** Lists the saved alternative histories. */
   branches(): Promise<readonly LabBranch[]> {
     return this.#call({ method: 'GET', path: '/lab/branches' });
   }
@@ -284,7 +277,6 @@ export class LabClient {
     return this.#call({ method: 'PUT', path, body: text, headers: { 'Content-Type': 'text/plain' } });
   }
 
-  /** Lists the containers' resolvers that are open to programs on the host. */
   resolvers(): Promise<readonly LabResolver[]> {
     return this.#call({ method: 'GET', path: '/lab/resolvers' });
   }
@@ -298,7 +290,6 @@ export class LabClient {
     return this.#call({ method: 'DELETE', path: `/lab/resolvers/${encodeURIComponent(id)}` });
   }
 
-  /** Returns the DNS servers outside the cluster. */
   upstream(): Promise<LabUpstream> {
     return this.#call({ method: 'GET', path: '/lab/upstream' });
   }
@@ -308,7 +299,6 @@ export class LabClient {
     return this.#call({ method: 'GET', path: '/lab/unchecked' });
   }
 
-  /** Returns the simulation's version of `~/.docker`. */
   dockerFolder(): Promise<LabDockerFolder> {
     return this.#call({ method: 'GET', path: '/lab/docker' });
   }

@@ -1,7 +1,6 @@
 /** Copying yields to the event loop after this many milliseconds. */
 const stretch = 5;
 
-/** The cached copies, by original. */
 const copies = new WeakMap<object, unknown>();
 
 /** Copies a list of immutable items. Each item is copied only once, and frozen, because all callers share the copy. */

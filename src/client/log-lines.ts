@@ -1,7 +1,6 @@
 import { joinBytes } from '../formats/octets';
 
 /** A line from the multiplexed output of the logs routes (API-61). */
-
 export interface LogLine {
   readonly stream: 'stdout' | 'stderr';
   readonly text: string;

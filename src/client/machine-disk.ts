@@ -23,7 +23,6 @@ const longestTold = 32 * 2 ** 20;
  */
 const ofOneShell = /^\/(?:run\/systemd\/[^/]+\.(?:active|pid)$|var\/spool\/cron\/)/;
 
-/** The first line of a simulated machine's own `.bashrc`. */
 export const firstBashrc = '# ~/.bashrc of a simulated machine: bash reads it before its first prompt.\n';
 
 /** The disk of a simulated machine, as an overlay on the user's files. Writes never reach the user's files. */
@@ -44,7 +43,6 @@ export class MachineDisk {
   readonly #granted = new Map<string, FileFacts>();
   /** The paths in `#granted` that haven't been sent to the machine yet. */
   readonly #untold = new Set<string>();
-  /** Files that are larger than `maxSyncedSize`. */
   readonly #long = new Set<string>();
   /** True if the home folders hide the user's real `.bashrc`, because an interactive shell would run it. */
   hasOwnBashrc = false;
@@ -218,7 +216,6 @@ export class MachineDisk {
     this.forget(from);
   }
 
-  /** Marks a path as having its own version on the machine. */
   claim(path: string): void {
     this.#taken.add(path);
   }
@@ -382,7 +379,6 @@ const folderOf = (path: string): string => normalizePath('..', path);
 /** The user's files that must not be modified: changes to them apply only to the machine. */
 export interface KeptFiles {
   has(path: string): boolean;
-  /** Called for each protected file that changes on the machine. */
   changes(path: string): void;
 }
 

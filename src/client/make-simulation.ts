@@ -53,7 +53,6 @@ export interface OpenSimulation {
   readonly clock: SimulationClock;
   /** The damage found in the journal. The caller saves the damaged text. */
   readonly damage?: string;
-  /** Returns a transport to the engine of the node with this host name. */
   transportFor(nodeName: string): Transport;
   /** Stops the clock and closes the journal. */
   close(): Promise<void>;

@@ -38,7 +38,6 @@ const namesOf = (path: string): string[] => path.split('/').filter(Boolean);
 export class MemoryOverlay {
   readonly #root: Entry;
 
-  /** New files belong to `owner`. */
   constructor(
     private readonly below: Files,
     private readonly owner: Pick<FileStat, 'uid' | 'gid'>,

@@ -15,7 +15,6 @@ export interface Credentials {
   readonly registrytoken?: string;
 }
 
-/** The user's login at one registry. */
 export interface Login {
   /** The registry's display name, such as `docker.io` or `ghcr.io`. */
   readonly registry: string;
@@ -43,7 +42,6 @@ export function credentialsFor({ auths = {} }: { readonly auths?: Auths }, serve
 export const textsOf = (value: unknown): Record<string, string> =>
   Object.fromEntries(Object.entries(value ?? {}).filter(([, member]) => typeof member === 'string'));
 
-/** Returns the logins in a parsed config.json. */
 export const authsOf = ({ auths }: { readonly auths?: object }): Auths =>
   Object.fromEntries(Object.entries(auths ?? {}).map(([name, entry]) => [name, textsOf(entry)]));
 

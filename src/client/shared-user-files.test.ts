@@ -1,4 +1,3 @@
-// Mounts of the user's files keep working after a swarm is stored and reopened.
 import fs from 'node:fs';
 import os from 'node:os';
 import { afterEach, expect, it } from 'vitest';

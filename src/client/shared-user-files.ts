@@ -116,7 +116,6 @@ export class SharedUserFiles extends UserFiles {
       this.#prints.delete(path);
       await this.options.rest?.();
     }
-    // A folder can be removed only after its files.
     if (changed.every(([, file]) => file === null)) changed.sort(([a], [b]) => b.length - a.length);
     if (changed.length > 0) await this.#ask('PUT', `${this.route}?copies=untouched`, Object.fromEntries(changed));
   }

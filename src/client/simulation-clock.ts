@@ -1,7 +1,6 @@
 import type { LiveCluster } from '../engine/live-cluster';
 import { millisecond } from '../sim';
 
-/** A simulation's clock for programs outside it, such as those in the Swarm terminal. */
 export interface SimulationClock {
   /** Returns the virtual time in milliseconds since the epoch. */
   now(): number;

@@ -31,7 +31,6 @@ export interface RawLine {
   write(chunk: string | Uint8Array): void;
   /** Closes the input; output may still arrive. */
   end(): void;
-  /** Drops the connection. */
   close(): void;
 }
 

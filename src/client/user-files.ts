@@ -43,7 +43,6 @@ export interface WrittenBack {
    * Called before a container mounts a source. Writes the pending changes, and records them and later ones in `copied`.
    */
   mounts(source: string, copied: Map<string, LabFile>): Promise<void>;
-  /** Returns true if the user allows write-back below a source. */
   allows(source: string): boolean;
   /** Returns true if write-back is active for a source. */
   writes(source: string): boolean;
@@ -51,7 +50,6 @@ export interface WrittenBack {
 
 export interface UserFilesOptions {
   readonly writeBack?: WrittenBack | undefined;
-  /** The simulated machine that receives the files. */
   readonly machine?: string;
   /** Returns the time of the files' clock in microseconds. With it, only changed files are read again. */
   readonly now?: () => number;
@@ -59,7 +57,6 @@ export interface UserFilesOptions {
   readonly rest?: () => Promise<void> | undefined;
 }
 
-/** A mount exceeds the limit on files or bytes. */
 export class TooManyFiles extends Error {}
 
 /** Sends a request to the engine of the machine that has the user's files. */
@@ -74,7 +71,6 @@ interface Spec {
   readonly Mounts?: unknown;
 }
 
-/** Returns a request's path without the API version and the query. */
 export const routeOf = (path: string): string => path.replace(/^\/v\d+\.\d+/, '').replace(/\?.*$/, '');
 
 /** Returns true for the routes whose body is a service spec. */
@@ -87,7 +83,6 @@ export const bringsService = (route: string): boolean => /^\/services\/(create|[
 export const looksInside = (route: string): boolean =>
   /^\/(?:containers\/[^/]+\/(?:archive|exec|kill|logs|stop|wait)|lab\/http)$/.test(route);
 
-/** Returns the container that a start or restart route names. */
 export const startedBy = (route: string): string | undefined =>
   /^\/containers\/([^/]+)\/(?:re)?start$/.exec(route)?.[1];
 
@@ -114,7 +109,6 @@ export class UserFiles {
   readonly #copied = new Map<string, LabFile>();
   /** The size, time and mode of each file when it was last read. */
   readonly #marks = new Map<string, string>();
-  /** The folders and files that containers have mounted. */
   readonly #mounted = new Set<string>();
   /** Mount sources that don't exist yet. A service's tasks see them as soon as the user creates them. */
   readonly #missing = new Set<string>();
@@ -128,7 +122,6 @@ export class UserFiles {
   /** Paths that were copied to an earlier disk of the machine. The next new mount copies them again. */
   #doubted = new Set<string>();
 
-  /** Only files below `folders` are copied. */
   constructor(
     protected readonly files: Files,
     protected readonly folders: readonly string[],

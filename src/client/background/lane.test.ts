@@ -8,7 +8,6 @@ afterEach(() => {
   for (const close of closers.splice(0)) close();
 });
 
-/** Creates a side channel whose reader takes some milliseconds for each message. */
 function lane(milliseconds = 0) {
   const { port1, port2 } = new MessageChannel();
   const taken: number[] = [];

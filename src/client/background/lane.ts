@@ -54,7 +54,6 @@ export class LaneReader {
     this.#taken = taken;
   }
 
-  /** Starts to read the waiting messages, unless a read is in progress. */
   read(): void {
     if (this.#reading) return;
     this.#reading = true;

@@ -2,7 +2,6 @@ import { deepFreeze } from '../../sim/freeze';
 import type { Part } from './messages';
 import { batchSize } from './messages';
 
-/** Reassembles lists from the parts that a `ListSender` sends. */
 export class ListTaker {
   /** Cached items that later lists may refer to, by batch. */
   readonly #known = new Map<number, object[]>();
@@ -15,7 +14,6 @@ export class ListTaker {
     return size;
   }
 
-  /** Appends a part to the list of request `id`. */
   take(id: number, part: Part): void {
     const list = this.#lists.get(id) ?? [];
     this.#lists.set(id, list);

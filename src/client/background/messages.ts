@@ -40,7 +40,6 @@ export type ToSimulation =
       readonly lines?: readonly string[];
       readonly milliseconds?: number;
     }
-  /** The client is ready for the response's stream. */
   | { readonly kind: 'begin'; readonly id: number }
   | { readonly kind: 'input'; readonly id: number; readonly chunk: Uint8Array }
   | { readonly kind: 'end'; readonly id: number }
@@ -100,7 +99,6 @@ export type FromSimulation =
       /** The port on which lists arrive: see `SideChannelReader`. */
       readonly lane: MessagePort;
     }
-  /** A message is waiting in the side channel. */
   | { readonly kind: 'more' }
   /**
    * Opening failed. `foreign` is true if the file isn't a swarm stored by this or an earlier release; it is left

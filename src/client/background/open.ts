@@ -30,7 +30,6 @@ export interface BackgroundOptions {
 }
 
 export interface BackgroundListeners {
-  /** Cancels the opening of the simulation. */
   readonly signal?: AbortSignal;
   /** Called with the name under which a damaged journal was saved. `whole` is true if nothing could be read. */
   readonly damaged?: (aside: string, whole: boolean) => void;

@@ -22,7 +22,6 @@ interface Waiting {
 export interface RemoteOptions {
   /** Called with the error when the journal can't be written, and with undefined when it can again. */
   readonly troubled?: (trouble: Error | undefined) => void;
-  /** Terminates the simulation's thread. */
   readonly end: () => Promise<unknown>;
 }
 

@@ -19,12 +19,10 @@ type Do = Extract<ToSimulation, { kind: 'do' }>;
 
 interface Open {
   readonly line: ClientLine;
-  /** Starts the response's stream. */
   begin?: () => void;
   readonly closers: (() => void)[];
 }
 
-/** Serves a simulation to clients in another thread. */
 export class SimulationServer {
   readonly #port: Port;
   readonly #simulation: OpenSimulation;
@@ -76,7 +74,6 @@ export class SimulationServer {
     else this.#close(message.id);
   }
 
-  /** Cleans up a request that is complete or cancelled. */
   #close(id: number): void {
     const open = this.#asked.get(id);
     if (!open) return;

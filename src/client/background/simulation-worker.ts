@@ -15,7 +15,6 @@ import type { FromSimulation } from './messages';
 import type { BackgroundOptions } from './open';
 import { SimulationServer } from './simulation-server';
 
-/** The entry point of a worker thread that runs one simulation. */
 async function main(options: BackgroundOptions): Promise<void> {
   const port = parentPort!;
   const say = (message: FromSimulation): void => port.postMessage(message);

@@ -10,7 +10,6 @@ function placeOf(to: ParsedHost): http.RequestOptions {
   return { protocol: to.secure ? 'https:' : 'http:', host: to.host.replace(/^\[|\]$/g, ''), port: to.port };
 }
 
-/** Sends an HTTP request over one of the agent's connections. */
 export function dial(to: ParsedHost, agent: http.Agent, request: DialRequest): Promise<Dialled> {
   const { method, path, headers, body, signal, hijack } = request;
   return new Promise((resolve, reject) => {

@@ -124,7 +124,6 @@ export const disk: Files = {
     const place = placeOf(shown);
     if (!factsAt(place, true)) return false;
     if (path.parse(nativePath(shown)).root === place) throw new Error('Operation not permitted');
-    // Removing a link never removes its target.
     changed(() => fs.rmSync(place, { recursive: true }));
     return true;
   },

@@ -21,7 +21,6 @@ export interface DockerContext {
   readonly endpoint: EngineEndpoint;
   /** True for the context that the docker command uses by default. */
   readonly current: boolean;
-  /** True if this extension wrote the context. */
   readonly ours: boolean;
 }
 
@@ -66,7 +65,6 @@ async function currentContext(place: DockerPlace): Promise<string> {
   return env.DOCKER_CONTEXT || (await configuredContext(place)) || 'default';
 }
 
-/** Returns the context that `docker context use` selected. */
 export async function configuredContext(place: DockerPlace = {}): Promise<string | undefined> {
   const config = (await readJson(path.join(dockerFolder(place), 'config.json'))) as { currentContext?: unknown };
   return typeof config?.currentContext === 'string' ? config.currentContext : undefined;
@@ -136,7 +134,6 @@ export async function contextOwner(name: string, place: DockerPlace = {}): Promi
   return meta?.Metadata?.[MARK] === true ? 'us' : 'other';
 }
 
-/** Returns the address of a context that this extension wrote. */
 export async function ownContextHost(name: string, place: DockerPlace = {}): Promise<string | undefined> {
   const meta = (await readJson(metaFile(name, place))) as Meta | undefined;
   const host = meta?.Endpoints?.docker?.Host;

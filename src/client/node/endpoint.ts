@@ -1,6 +1,5 @@
 import { hiddenValue } from '../../formats/credentials';
 
-/** An engine's address and TLS settings. */
 export interface EngineEndpoint {
   /**
    * The address: `unix:///path`, `npipe:////./pipe/name`, `tcp://host:port[/base]`, `http(s)://host:port` or
@@ -39,7 +38,6 @@ export type ParsedHost =
       readonly path?: string;
     };
 
-/** Docker's default ports. */
 const plainPort = 2375;
 const tlsPort = 2376;
 

@@ -10,7 +10,6 @@ export function homeFolder(): string {
   }
 }
 
-/** Returns the folder in which Swarmscope keeps a user's history and backups. */
 export const stateFolder = (): string =>
   path.resolve(process.env.XDG_STATE_HOME || path.join(homeFolder(), '.local/state'), 'swarmscope');
 

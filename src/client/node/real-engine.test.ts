@@ -21,7 +21,6 @@ afterEach(async () => {
   await fs.rm(folder, { recursive: true, force: true });
 });
 
-/** Starts a mock engine that echoes requests and raw input, and rejects /no. */
 async function listen(): Promise<string> {
   const socket = path.join(folder, 'd.sock');
   listener = await listenHttp({ kind: 'unix', path: socket }, async (request) => {

@@ -9,7 +9,6 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { sh } from '../../swarmscope/sh';
 
-/** An engine without the routes of a simulation. */
 const engine = http.createServer((_, response) => response.writeHead(404).end('{"message":"page not found"}'));
 let cwd = '';
 

@@ -19,7 +19,6 @@ export async function addressOf(name: string): Promise<string | undefined> {
   return (all.find(({ family }) => family === 4) ?? all[0])?.address;
 }
 
-/** Turns an error on an open connection into curl's failure. */
 function brokenBy({ code = '', message }: NodeJS.ErrnoException, request: HttpRequest, isSecured: boolean): Answer {
   if (code.startsWith('HPE_')) return failed(8, 'Weird server reply');
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')

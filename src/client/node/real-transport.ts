@@ -6,7 +6,6 @@ import type { EngineTls } from './endpoint';
 import { shownHost } from './endpoint';
 
 export interface RealOptions {
-  /** The engine's display name; by default its address. */
   readonly label?: string;
   /** A fixed API version, instead of the newest that both sides support. */
   readonly version?: string | undefined;

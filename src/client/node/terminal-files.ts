@@ -17,13 +17,11 @@ import { isInstalled, isOfPackage, systemPath, withFirstUser, withHidden, withLi
 import type { WriteBack } from './write-back';
 
 export interface TerminalFilesOptions {
-  /** The terminal's initial environment. */
   readonly env: Readonly<Record<string, string>>;
   /** The user's files while a simulation is connected: either with backups, or with changes kept in memory. */
   readonly guarded?: Files;
   /** True to hide the user's files from the other machines. */
   readonly isPrivate?: boolean;
-  /** Returns the simulation's client, or undefined for a real engine. */
   simulation(): LabClient | undefined;
   now(): number;
   /** The folder in which earlier releases stored the terminal's Docker settings. Its files are still visible. */
@@ -36,7 +34,6 @@ export interface TerminalFilesOptions {
   readonly scriptFolder?: string;
   /** Called for each protected file that the script changes on the simulated machine. */
   readonly keeps?: (path: string) => void;
-  /** The simulated machine that the terminal is on. */
   readonly machine: string;
   /** Returns the `WriteBack` that writes containers' changes to the real files. */
   readonly writeBack?: () => Promise<WriteBack | undefined>;

@@ -1,4 +1,3 @@
-/** The host's real clock, for programs that work with a real engine. */
 export const wallTime = {
   now: () => Date.now(),
   sleep: (milliseconds: number, signal?: AbortSignal) =>

@@ -37,7 +37,6 @@ export interface WriteBackOptions {
   readonly ask: Ask;
   /** The real files; pass a wrapper to back up their originals. */
   readonly files?: Files;
-  /** The simulated machine that has the user's files. */
   readonly machine: string;
   /** True to write changes only at `flush` instead of every second, so that script runs are reproducible. */
   readonly onlyWhenAsked?: boolean;
@@ -91,7 +90,6 @@ export class WriteBack implements WrittenBack {
   /** Returns true if a container's last change at a path was written to the real folder. */
   readonly has = (path: string): boolean => this.#written.has(path);
 
-  /** Writes all pending changes. */
   async flush(): Promise<void> {
     if (this.#sources.size > 0) await this.#inTurn();
   }

@@ -17,7 +17,6 @@ function ipamOptions({ Driver, Options, Config }: NonNullable<NetworkCreateReque
   };
 }
 
-/** Converts a request for a swarm network to the managers' network spec. */
 export function convertNetwork(request: NetworkCreateRequest): NetworkSpec {
   return {
     Name: request.Name,
@@ -44,7 +43,6 @@ function isAddress(text: string): boolean {
   return text.includes(':') && /^[0-9a-fA-F:.]+$/.test(text);
 }
 
-/** Returns true if a text is an IP address with a prefix length. */
 export function isCidr(text: string): boolean {
   const [address = '', length = '', ...rest] = text.split('/');
   if (rest.length > 0 || !/^\d{1,3}$/.test(length) || !isAddress(address)) return false;

@@ -41,7 +41,6 @@ export function convertServiceSpec(
   };
 }
 
-/** Rejects unknown enum values and inconsistent modes in a service spec. */
 export function checkServiceWords(spec: ServiceSpec, profile: ProfileName): void {
   const { TaskTemplate: task, EndpointSpec: endpoint } = spec;
   checkRuntime(spec);

@@ -25,7 +25,6 @@ export class SwarmEvents {
     });
   }
 
-  /** Returns the retained events, oldest first. */
   list(): readonly EventMessage[] {
     return this.#kept.slice(-keptEvents);
   }

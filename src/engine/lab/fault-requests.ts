@@ -3,9 +3,7 @@ import { EngineError } from '../http';
 
 /** Resolves the nodes and containers that a fault request names. Both methods throw 404 for unknown names. */
 export interface FaultNames {
-  /** Returns the host name of a machine, given its name or node ID. */
   node(reference: string): string;
-  /** Returns the full ID of an existing container. */
   container(reference: string): string;
 }
 

@@ -5,7 +5,6 @@ import { Lab } from '../testing/lab';
 const sleeper = { Image: 'alpine', Command: ['sleep', '1000000'] };
 const onNode = (name: string) => ({ Placement: { Constraints: [`node.hostname==${name}`] } });
 
-/** Creates three nodes, a network, and a client on swarm-1. */
 async function cluster(options: object = {}): Promise<Lab> {
   const lab = await Lab.create();
   await lab.run(10);
@@ -21,7 +20,6 @@ const client = (lab: Lab) => lab.container('client.');
 const ask = async (lab: Lab, url: string): Promise<LabHttpResponse> =>
   lab.must('POST', '/lab/http', { from: (await client(lab)).id, url });
 
-/** Resolves a name from the client on swarm-1. */
 const addresses = async (lab: Lab, name: string): Promise<readonly string[]> => {
   const { reply } = await lab.must('POST', '/lab/dns', { from: (await client(lab)).id, name });
   return reply.answers.map((answer: { data: string }) => answer.data);

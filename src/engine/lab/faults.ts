@@ -11,7 +11,6 @@ import { findContainer } from './find-container';
 const registryDown =
   'Get "https://registry-1.docker.io/v2/": dial tcp: lookup registry-1.docker.io on 192.168.99.1:53: no such host';
 
-/** The stored form of a cluster's injected faults. */
 export interface StoredFaults {
   readonly faults: readonly LabFault[];
   /** The IDs of crashed containers, by fault ID. */
@@ -39,7 +38,6 @@ export class Faults {
     return { faults: this.list(), crashed: Object.fromEntries(this.#crashed), last: this.#last };
   }
 
-  /** Loads stored faults. Call `refresh` to apply them. */
   restore({ faults, crashed, last }: StoredFaults): void {
     for (const fault of faults) this.#faults.set(fault.id, fault);
     for (const [id, container] of Object.entries(crashed)) this.#crashed.set(id, container);
@@ -137,7 +135,6 @@ export class Faults {
     );
   }
 
-  /** Lists the pairs of machines whose link on a plane is cut. */
   cutLinks(plane: LabPlane): readonly (readonly [string, string])[] {
     const exists = (name: string) => this.#cluster.engines.some((engine) => engine.name === name);
     return this.list()
@@ -256,7 +253,6 @@ export class Faults {
     engine.daemon.crash(container.id, 137);
   }
 
-  /** Finds a container, or throws 404. */
   #find(reference: string): FoundContainer {
     const found = findContainer(this.#cluster, reference);
     if (!found) throw new EngineError(404, `No such container: ${reference}`);
@@ -271,7 +267,6 @@ export class Faults {
     if (!container.isUp) engine.daemon.containers.startNow(container);
   }
 
-  /** Clears a container's forced unhealthy state, if the container still exists. */
   #healed(container: string): void {
     for (const { daemon } of this.#cluster.engines) {
       if (daemon.containers.find(container)) daemon.setUnhealthy(container, false);

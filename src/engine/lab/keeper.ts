@@ -20,13 +20,10 @@ export interface Keeper {
   readonly host: HostTimers;
   /** The complete journal, from which the cluster can be rebuilt elsewhere. */
   readonly whole: Lines;
-  /** The large contents that the journal refers to. */
   readonly blobs: BlobReader;
-  /** The containers' resolvers that are open to programs on the host. */
   readonly resolvers: Resolvers;
   /** The DOCKER_HOST address at which local programs reach each node's engine, by host name. */
   readonly hosts: ReadonlyMap<string, string>;
-  /** The saved alternative histories. */
   readonly branches: Pick<Branches, 'list' | 'remove'>;
   readonly past: {
     timeline(query: TimelineQuery): Promise<LabTimeline>;
@@ -42,6 +39,5 @@ export interface Keeper {
   rewind(to: Moment): Promise<void>;
   /** Rewinds to a moment, saves the current history as a branch, and returns the branch's ID. */
   fork(to: Moment): Promise<string>;
-  /** Switches to a saved branch. */
   switchTo(branch: string): Promise<void>;
 }

@@ -10,7 +10,6 @@ import { done, ok, reads, writes } from '../routes/answers';
 /** The limit of file content in one request. */
 const most = 32 * 1024 ** 2;
 
-/** The routes for the files on a machine's disk, which containers see through bind mounts. */
 export const machineFileRoutes: readonly NodeRoute[] = [
   writes('PUT', '/lab/nodes/{id}/files', put),
   reads('GET', '/lab/nodes/{id}/files', written),

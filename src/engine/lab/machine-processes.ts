@@ -9,7 +9,6 @@ import type { NodeRoute } from '../routes/answers';
 import { done, ok, reads, writes } from '../routes/answers';
 import { number } from './fault-requests';
 
-/** The routes for the processes of a machine's containers, which `ps` and `kill` on that machine use. */
 export const processRoutes: readonly NodeRoute[] = [
   reads('GET', '/lab/nodes/{id}/processes', (context) => ok(processes(context).map(withLoad))),
   writes('POST', '/lab/nodes/{id}/processes/{pid}', signal),

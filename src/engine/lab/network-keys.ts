@@ -24,7 +24,6 @@ export class NetworkKeys {
   readonly #missing = new Map<string, Micros>();
   #timer: Timer | undefined;
 
-  /** `expired` is called when a node's keys expire. */
   constructor(sim: Simulation, expired: () => void, stored?: StoredKeys) {
     this.#sim = sim;
     this.#began = stored?.began ?? sim.now;

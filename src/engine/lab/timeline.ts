@@ -13,7 +13,6 @@ import { keeperOf, outside } from './clock';
 /** The most events in one response, and the most intervals in which events are counted. */
 const most = { limit: 5_000, parts: 2_000 };
 
-/** The routes for a cluster's history: timeline, rewind, fork and branches. */
 export const timelineRoutes: readonly NodeRoute[] = [
   outside('GET', '/lab/timeline', async ({ engine, query }) => {
     const since = time(query, 'since');
@@ -64,7 +63,6 @@ export const timelineRoutes: readonly NodeRoute[] = [
   }),
 ];
 
-/** Returns the clock after a rewind to a moment. */
 function clockAt(engine: NodeEngine, { t }: Moment): LabClock {
   const { speed, paused } = keeperOf(engine).pacer;
   return { now: timestamp(Math.max(t, engine.cluster.config.start)), speed, paused };

@@ -13,7 +13,6 @@ import type { FoundContainer } from './find-container';
 /** Limits the problems of one kind, since a swarm of a thousand nodes may have the same problem on each. */
 const mostOfKind = 3;
 
-/** Builds a response's `troubles` field, without duplicates. */
 export function troublesField(all: readonly Trouble[]): { readonly troubles?: readonly Trouble[] } {
   const counts = new Map<string, number>();
   const different = new Map(all.map((one) => [JSON.stringify(one), one]));

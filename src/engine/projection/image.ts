@@ -64,7 +64,6 @@ export interface Names {
   readonly digests: readonly string[];
 }
 
-/** Lists the containers of an image, newest first. */
 function usersOf({ containers }: Daemon, image: LocalImage): readonly Container[] {
   return containers.list().filter((container) => container.image.id === image.id);
 }
@@ -96,7 +95,6 @@ function manifests(daemon: Daemon, image: LocalImage) {
   return [daemon.architecture, ...others.filter((one) => one !== daemon.architecture)].map(view);
 }
 
-/** Returns the fields that only images in the containerd store have. */
 function ofContainerd(daemon: Daemon, image: LocalImage, version: ApiVersion, withManifests: boolean): object {
   if (!daemon.profile.containerdStore) return {};
   return {

@@ -30,7 +30,6 @@ function isEmpty(value: unknown): boolean {
   return false;
 }
 
-/** Returns the map, or undefined if it is empty. */
 export function mapOrNothing<T>(
   map: Readonly<Record<string, T>> | null | undefined,
 ): Readonly<Record<string, T>> | undefined {

@@ -45,5 +45,4 @@ class ShownTasks {
   }
 }
 
-/** Returns a store's cache of projected tasks. */
 export const shownTasks = once((store: Store) => new ShownTasks(store));

@@ -53,7 +53,6 @@ export function acceptOnly(filters: FilterArgs, keys: readonly string[], capital
   }
 }
 
-/** Returns true if the filter has no values, or if one of them matches. */
 export function anyOf(filters: FilterArgs, key: string, fits: (value: string) => boolean): boolean {
   const values = filters.get(key);
   return !values || values.length === 0 || values.some(fits);
@@ -112,7 +111,6 @@ export function flagOf(filters: FilterArgs, key: string, capital: boolean): bool
   throw new EngineError(400, `${capital ? 'I' : 'i'}nvalid filter '${key}=[${values.join(' ')}]'`);
 }
 
-/** Parses a boolean as Go does. Throws 400 with the prefix `what` for anything else. */
 function parseFlag(text: string, what: string): boolean {
   try {
     return parseGoBool(text);

@@ -124,7 +124,6 @@ class Decoder {
     return result;
   }
 
-  /** Returns the location of an item in a list or map. */
   #in(place: Place | undefined, member: string): Place | undefined {
     return place && this.wholePaths ? { ...place, path: [...place.path, member] } : place;
   }
@@ -153,7 +152,6 @@ function kindOf(value: unknown): string {
   return typeof value === 'boolean' ? 'bool' : typeof value;
 }
 
-/** Returns Go's zero value of a type, which replaces a null item. */
 function zero(type: GoType): unknown {
   switch (type.kind) {
     case 'string':
@@ -177,7 +175,6 @@ function zero(type: GoType): unknown {
  */
 function base64Fault(text: string): number | undefined {
   const next = (at: number) => at + /^[\r\n]*/.exec(text.slice(at))![0].length;
-  /** The number of digits in the current group of four. */
   let digits = 0;
   for (let at = next(0); at < text.length; at = next(at + 1)) {
     if (/[A-Za-z0-9+/]/.test(text[at]!)) {

@@ -1,7 +1,6 @@
 import { goFields } from '../../api/go-types';
 import { addressFault, hardwareAddressFault, portFault, prefixFault } from '../../formats/go-addresses';
 
-/** A Go type, with the details that matter to the JSON decoder. */
 export type GoType =
   | { readonly kind: 'string' | 'bool' | 'float' | 'any' | 'bytes' | 'words'; readonly name: string }
   | { readonly kind: 'integer'; readonly name: string; readonly low: bigint; readonly high: bigint }
@@ -48,7 +47,6 @@ export class GoTypes {
     private readonly namesEmbedded = false,
   ) {}
 
-  /** Parses a type expression. Throws for an unknown type. */
   read(name: string, of = name): GoType {
     if (of.startsWith('*')) return { kind: 'pointer', name, of: this.read(of.slice(1)) };
     if (of === '[]byte') return { kind: 'bytes', name: '[]uint8' };

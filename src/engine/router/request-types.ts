@@ -3,7 +3,6 @@ import { sharedTypes } from '../../api/go-types';
 import type { GoType } from './go-types';
 import { GoTypes } from './go-types';
 
-/** The Go types of request bodies, as the engine's packages define them. */
 const requestTypes = {
   ...sharedTypes,
   'swarm.InitRequest':
@@ -120,7 +119,6 @@ export const ownFault: ReadonlySet<BodyKind> = new Set<BodyKind>(['container', '
 const types = new GoTypes(requestTypes);
 const withAddresses = new GoTypes(newerTypes, true);
 
-/** Returns the Go type of a request's body for an engine profile. */
 export function bodyType(kind: BodyKind, { readsAddresses, newTypeNames }: Profile): GoType {
   const [older, newer, newest = newer] = bodies[kind] as readonly [string, string?, string?];
   if (readsAddresses) return withAddresses.read(newest ?? older);

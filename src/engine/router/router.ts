@@ -1,6 +1,5 @@
 import type { Route } from '../http';
 
-/** A matched route, with the values of its `{...}` parameters. */
 export interface RouteMatch<E> {
   readonly route: Route<E>;
   readonly params: Readonly<Record<string, string>>;

@@ -13,7 +13,6 @@ function compareVersions(a: ApiVersion, b: ApiVersion): number {
   return a[0] - b[0] || a[1] - b[1];
 }
 
-/** Returns true if `version` is the given `major.minor` or newer. */
 export function atLeast(version: ApiVersion, text: string): boolean {
   return compareVersions(version, parseVersion(text)) >= 0;
 }

@@ -24,7 +24,6 @@ export function created(json: unknown): EngineResponse {
   return { status: 201, headers: {}, json };
 }
 
-/** A 200 response without a body. */
 export const done: EngineResponse = { status: 200, headers: {} };
 
 export const noContent: EngineResponse = { status: 204, headers: {} };

@@ -7,7 +7,6 @@ afterEach(() => lab.live.close());
 
 const encoder = new TextEncoder();
 
-/** Builds a folder, and returns the engine's output. */
 async function build(files: Readonly<Record<string, string>>, query = 't=mine'): Promise<string> {
   const entries = Object.entries(files).map(([name, text]) => {
     return { name, kind: 'file', mode: 0o644, time: 0, data: encoder.encode(text) } as const;

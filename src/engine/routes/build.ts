@@ -167,7 +167,6 @@ function build({ engine: { daemon }, query, request }: Context): EngineResponse 
   };
 }
 
-/** The build routes. Every build runs through the classic builder's `POST /build`. */
 export const buildRoutes: readonly NodeRoute[] = [
   { method: 'POST', path: '/build', writes: true, handle: build },
   reads('POST', '/build/prune', prune),

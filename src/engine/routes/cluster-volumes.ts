@@ -33,7 +33,6 @@ export const clusterVolumeRoutes: readonly NodeRoute[] = [
   writes('DELETE', '/volumes/{name}', remove),
 ];
 
-/** Delegates to the route for local volumes. */
 function local(method: string, path: string, context: Context): EngineResponse {
   const route = volumeRoutes.find((one) => one.method === method && one.path === path)!;
   return route.handle(context) as EngineResponse;

@@ -9,7 +9,6 @@ async function engine(profile: '20.10' | '28') {
   await lab.askFor(60, 'POST', '/images/create?fromImage=alpine&tag=latest');
 }
 
-/** Creates and starts a container, and returns the response. */
 async function started(HostConfig: object) {
   const { Id } = await lab.must('POST', '/containers/create', { Image: 'alpine', Cmd: ['sleep', '9'], HostConfig });
   return lab.askFor(2, 'POST', `/containers/${Id}/start`);

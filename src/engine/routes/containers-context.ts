@@ -7,7 +7,6 @@ import type { EngineRequest, EngineResponse, RouteContext } from '../http';
 import { WaitingError } from '../http';
 import type { DetachKeys } from './detach-keys';
 
-/** The parts of a node's engine that the container routes need. */
 export interface ContainerEngine {
   readonly daemon: Daemon;
   readonly era: Era;
@@ -90,11 +89,9 @@ export function logHeaders(profile: Profile, tty: boolean, version: readonly [nu
 /** The key sequence with which a client detaches from a terminal, and its callback. */
 export interface Leaving {
   readonly keys: DetachKeys;
-  /** Called once, when the detach keys have been typed. */
   readonly left: () => void;
 }
 
-/** Returns the client's input on a hijacked connection. */
 export function inputOf(request: EngineRequest, wanted: boolean, leaving?: Leaving): TypedInput {
   const input = new TypedInput();
   if (!wanted || !request.input) {

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { Lab } from '../testing/lab';
 
-/** Opens a streaming response, and collects its text as it arrives. */
 async function follow(lab: Lab, path: string) {
   const answer = await lab.live.request('swarm-1', { method: 'GET', path });
   const heard = { text: '', ended: false };

@@ -13,7 +13,6 @@ import { atLeast, containerNamed, frame, inputOf, logHeaders, rawAnswer } from '
 import { DetachKeys, parseDetachKeys } from './detach-keys';
 import { askedStreamType, streamed } from './json-stream';
 
-/** Returns the error message for a logs request that selects neither stdout nor stderr. */
 export function noStream({ namesQueryFaults }: Profile): string {
   return namesQueryFaults
     ? "must specify at least one of 'stdout' or 'stderr'"

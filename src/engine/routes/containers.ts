@@ -161,7 +161,6 @@ function wait(context: ContainerContext): EngineResponse {
   };
 }
 
-/** Returns the error message for a container that isn't running. */
 export function notRunning({ engine }: ContainerContext, { id }: Container): string {
   return `${engine.daemon.profile.oldWords ? 'Container' : 'container'} ${id} is not running`;
 }

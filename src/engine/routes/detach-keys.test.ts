@@ -9,7 +9,6 @@ describe('keys by which a client leaves a terminal (API-62)', () => {
     for (const text of ['bogus', 'ctrl-1', 'ctrl-P', 'a,,b']) expect(parseDetachKeys(text)).toBeUndefined();
   });
 
-  /** Types the pieces, and returns the forwarded texts and the index of the piece that detached. */
   const typed = (...pieces: readonly string[]) => {
     const keys = new DetachKeys([16, 17]);
     const results = pieces.map((piece) => keys.pass(new TextEncoder().encode(piece)));

@@ -11,12 +11,10 @@ import { listRoute } from './containers-list';
 import { imageRoutes } from './images';
 import { volumeRoutes } from './volumes';
 
-/** The route for a node's disk usage, which is built from the lists of images, containers and volumes. */
 export const diskUsageRoutes: readonly NodeRoute[] = [reads('GET', '/system/df', diskUsage)];
 
 const kinds = ['container', 'image', 'volume', 'build-cache'] as const;
 
-/** Returns the requested kinds of objects; by default all. */
 function kindsOf({ query, apiVersion }: RouteContext<NodeEngine>): ReadonlySet<string> {
   const wanted = atLeast(apiVersion, 42) ? query.getAll('type') : [];
   const unknown = wanted.find((one) => !kinds.some((kind) => kind === one));

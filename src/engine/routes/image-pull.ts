@@ -9,7 +9,6 @@ import { importImage } from './images-make';
 import { readPlatform, variantFor } from './platform';
 import { Progress } from './progress';
 
-/** The interval between a pull's progress messages. */
 const interval = second / 4;
 
 /** The error for buildx's docker-container driver, which runs BuildKit in a container. */

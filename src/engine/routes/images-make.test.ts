@@ -14,7 +14,6 @@ async function output(image: string): Promise<string> {
   return lines.map(({ text }) => text).join('\n');
 }
 
-/** Loads an archive, and returns the status and the engine's output. */
 async function load(body: Uint8Array | FarBytes): Promise<[number, string]> {
   const { status, stream } = await lab.live.request('swarm-1', { method: 'POST', path: '/images/load', body });
   let said = '';

@@ -305,7 +305,6 @@ function push({ engine: { daemon }, params, query, request }: ContainerContext):
   return { status: 200, headers: type, stream: (sink) => progress.attach(sink) };
 }
 
-/** The routes that commit, save, load and push images. */
 export const imageMakingRoutes: readonly Route<ContainerEngine>[] = [
   { method: 'POST', path: '/commit', writes: true, handle: commit },
   { method: 'GET', path: '/images/get', writes: false, handle: save },

@@ -1,6 +1,5 @@
 import type { EngineRequest } from '../http';
 
-/** The content types for a stream of JSON values. */
 const streamTypes = ['application/jsonl', 'application/x-ndjson', 'application/json-seq'];
 
 /** Returns the JSON stream type with the highest weight in the Accept header, or undefined if none is named. */
@@ -15,7 +14,6 @@ export function askedStreamType({ headers }: EngineRequest): string | undefined 
   return best > 0 ? streamTypes.find((type) => weightOf(type) === best) : undefined;
 }
 
-/** Encodes one value of a JSON stream. */
 export function streamed(value: unknown, type: string): string {
   return `${type === 'application/json-seq' ? '\x1e' : ''}${JSON.stringify(value)}\n`;
 }

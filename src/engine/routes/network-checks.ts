@@ -47,7 +47,6 @@ function checkBridgeName({ Options }: NetworkCreateRequest, profile: Profile): v
   throw new EngineError(500, 'failed to check bridge interface existence: numerical result out of range');
 }
 
-/** Returns the error for a network without a name. */
 export function namelessNetwork({ ownFaults, checksNetworks }: Profile): EngineError {
   return new EngineError(ownFaults ? 500 : 400, `invalid name: ${checksNetworks ? 'name is empty' : ''}`);
 }

@@ -16,7 +16,6 @@ interface ConnectRequest {
   readonly Force?: boolean;
 }
 
-/** The routes that connect a container to a network, and disconnect it. */
 export const networkConnectRoutes: readonly NodeRoute[] = [
   writes('POST', '/networks/{id}/connect', connect),
   writes('POST', '/networks/{id}/disconnect', disconnect),
@@ -151,7 +150,6 @@ function disconnect({ engine, params, json }: RouteContext<NodeEngine>) {
   return done;
 }
 
-/** Finds a network, or returns undefined instead of throwing 404. */
 function knownNetwork(engine: NodeEngine, term: string): NetworkResource | undefined {
   try {
     return findNetwork(engine, term);

@@ -5,7 +5,6 @@ import { defaultConfig } from '../config';
 import { nodeTimers } from '../listeners/host-timers';
 import { LiveCluster } from '../live-cluster';
 
-/** The response fields that these tests read. */
 interface Answer {
   readonly Id: string;
   readonly Scope: string;

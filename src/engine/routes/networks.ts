@@ -100,7 +100,6 @@ function list({ engine, query }: RouteContext<NodeEngine>) {
   return ok(summarizesNetworks ? found.map(summary) : found);
 }
 
-/** Returns a network without its containers and services. */
 function summary({ Containers: _, Services: __, ...network }: NetworkResource): object {
   return network;
 }

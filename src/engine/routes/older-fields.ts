@@ -4,7 +4,6 @@ import { atLeast } from './containers-context';
 
 type Networks = Readonly<Record<string, EndpointSettings>>;
 
-/** The configuration in a request to create a container. */
 export interface Wanted {
   readonly config: ContainerConfig;
   readonly hostConfig: HostConfig | undefined;

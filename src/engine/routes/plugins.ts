@@ -29,7 +29,6 @@ import { Progress } from './progress';
 
 type Context = RouteContext<NodeEngine>;
 
-/** Parses an integer query parameter as Go does. Throws 500 if it is invalid. */
 function readNumber(query: URLSearchParams, key: string): number {
   const text = query.get(key) ?? '';
   if (/^[+-]?\d+$/.test(text)) return Number(text);
@@ -47,7 +46,6 @@ function remoteOf(context: Context): Reference {
   }
 }
 
-/** Reads the privileges that the user granted from the request's body. */
 function readPrivileges({ request, json }: Context): readonly PluginPrivilege[] {
   if (bodyText(request.body) === '') throw new EngineError(500, 'failed to parse privileges: EOF');
   return json<readonly PluginPrivilege[] | null>() ?? [];
@@ -139,7 +137,6 @@ function list({ engine, query }: Context): EngineResponse {
   return ok(engine.daemon.plugins.state.filter(fits));
 }
 
-/** Defines a route that changes the plugin named in its path. */
 function changes(method: 'POST' | 'DELETE', path: string, change: (context: Context, name: string) => void): NodeRoute {
   return writes(method, path, (context) => {
     change(context, context.params.name!);

@@ -181,7 +181,6 @@ function missingLogs(engine: NodeEngine, swarm: Swarm, tasks: readonly StoredTas
   return `Error grabbing logs: rpc error: code = Unknown desc = warning: incomplete log stream. ${why}\n`;
 }
 
-/** Returns a task's container, if its node is running. */
 function sourceOf(engine: NodeEngine, swarm: Swarm, task: StoredTask): Source | undefined {
   const id = task.Status.ContainerStatus?.ContainerID;
   const node = engine.cluster.engines.find(
@@ -194,7 +193,6 @@ function sourceOf(engine: NodeEngine, swarm: Swarm, task: StoredTask): Source | 
   return { task, daemon: node.daemon, container };
 }
 
-/** Returns the attributes that precede each line of a task's log. */
 function originOf({ task, daemon, container }: Source): string {
   return attributesText({
     ...logAttributes(container, daemon.hostname),

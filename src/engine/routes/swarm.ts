@@ -11,7 +11,6 @@ import { isCard } from '../swarm-addresses';
 import type { NodeRoute } from './answers';
 import { done, ok, reads, readVersion, writes } from './answers';
 
-/** The routes for the swarm itself: init, join, leave, settings and keys. */
 export const swarmRoutes: readonly NodeRoute[] = [
   writes('POST', '/swarm/init', ({ engine, json }) => {
     const request = json<InitRequest>('init');
@@ -42,7 +41,6 @@ export const swarmRoutes: readonly NodeRoute[] = [
   }),
 ];
 
-/** Validates an engine that is about to create or join a swarm. */
 function checkEntry(engine: NodeEngine, request: InitRequest & JoinRequest): void {
   if (engine.membership) return;
   checkListen(request);

@@ -65,7 +65,6 @@ function prune({ engine: { daemon }, query, apiVersion }: ContainerContext): Eng
   return jsonAnswer({ VolumesDeleted: deleted, SpaceReclaimed: space });
 }
 
-/** The volume routes of a node. */
 export const volumeRoutes: Route<ContainerEngine>[] = [
   { method: 'GET', path: '/volumes', writes: false, handle: list },
   {

@@ -66,7 +66,6 @@ function clusterStore({ cluster, address }: NodeEngine): { ClusterStore?: string
   return old ? { ClusterStore: old.store.url, ClusterAdvertise: `${address}:2376` } : {};
 }
 
-/** Returns the storage driver fields of `GET /info`. */
 function storageDriver({ containerdStore, oldInfo: old }: Profile) {
   if (containerdStore) return { Driver: 'overlayfs', DriverStatus: [['driver-type', 'io.containerd.snapshotter.v1']] };
   return {

@@ -109,7 +109,6 @@ function ofSwarm({ membership, managedSwarm, isManager }: NodeEngine): Metric[] 
 const numberText = (value: number): string =>
   value < 1e6 ? String(value) : value.toExponential().replace(/e\+(\d)$/, 'e+0$1');
 
-/** Renders the engine's metrics in Prometheus's text format. */
 export function engineMetrics(engine: NodeEngine): string {
   return [...ofEngine(engine), ...ofSwarm(engine)]
     .filter(({ values }) => values.length > 0)

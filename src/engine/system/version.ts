@@ -1,6 +1,5 @@
 import type { Architecture, Profile, SystemVersion } from '../../api';
 
-/** The kernel version of simulated machines, unless the configuration sets another. */
 export const defaultKernel = '6.1.0-40-amd64';
 
 /** Builds the response of `GET /version` (API-81). */

@@ -11,7 +11,6 @@ import { dropOldRuns, fileOfRun, hasEffect, keptBytes, removeRun, runsFolder, st
 const followed = (path: string): string => withoutLinks(disk, path);
 const unfollowed = (path: string): string => withoutLinks(disk, path, false);
 
-/** Lists a path and all paths below it. */
 const treeOf = (path: string): string[] =>
   disk.stat(path, true)?.kind === 'folder'
     ? [path, ...disk.list(path).flatMap((name) => treeOf(`${path}/${name}`))]

@@ -51,7 +51,6 @@ export function stateOf(file: string): FileState {
   return { ...stat, kind, fingerprint: `file ${mode} ${size} ${content}`, inode, links: Number(nlink) };
 }
 
-/** A path that a run has changed. */
 export interface Change {
   /** The file name of the backup copy. */
   readonly number: number;
@@ -61,7 +60,6 @@ export interface Change {
   after?: string | undefined;
 }
 
-/** The first line of a run's journal. */
 export interface RunHead {
   readonly folder: string;
   /** The script's name. Commands aren't stored, since they may contain passwords. */

@@ -10,7 +10,6 @@ import { Transaction } from './transaction';
 /** A file that wasn't restored. */
 export interface LeftFile {
   readonly path: string;
-  /** The path of the file's backup copy. */
   readonly original?: string;
   /** The error that stopped the whole restore. If absent, the file was skipped because it changed after the run. */
   readonly error?: string;

@@ -9,7 +9,6 @@ export class Transaction {
   readonly #undo: (() => void)[] = [];
   readonly #temporary: string[] = [];
 
-  /** Copies an original to a temporary name in a folder. */
   draft(original: string, folder: string, facts: FileState): string {
     const draft = this.#temporaryIn(folder);
     this.#undo.push(() => disk.remove(draft));
@@ -18,7 +17,6 @@ export class Transaction {
     return draft;
   }
 
-  /** Moves a path to a temporary name in a folder. */
   setAside(path: string, folder: string): string {
     const aside = this.#temporaryIn(folder);
     this.move(path, aside);
@@ -30,7 +28,6 @@ export class Transaction {
     this.#undo.push(() => disk.rename!(to, from));
   }
 
-  /** Creates a folder or a link at an unused path. */
   create(path: string, make: () => void): void {
     make();
     this.#undo.push(() => (disk.readLink(path) ? disk.remove(path) : fs.rmdirSync(placeOf(path))));

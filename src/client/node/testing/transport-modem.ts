@@ -83,7 +83,6 @@ async function wholeOf(data: Data): Promise<string | Buffer | undefined> {
   return Buffer.concat(chunks);
 }
 
-/** Wraps a raw connection in a Node stream. */
 function lineStream(line: RawLine): Duplex {
   const output = line.output[Symbol.asyncIterator]();
   return new Duplex({
