@@ -1,11 +1,11 @@
-// These scripts ask the simulation what was asked of a real swarm with IPVS.
+// These scripts repeat, in the simulation, experiments from a real swarm with IPVS.
 
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../../swarmscope/sh/testing/empty-folder';
 
 const { run } = emptyFolder();
 
-/** Runs a script with a client on swarm-1, and gives its lines that begin with `=`. Tasks answer with their names. */
+/** Runs a script with a client on swarm-1, and returns its lines that begin with `=`. Tasks answer with their names. */
 async function said(script: string): Promise<string[]> {
   const { out } = await run(`#!/bin/bash
     net=$(docker network create -d overlay --attachable net)
