@@ -68,7 +68,6 @@ export interface DaemonOptions {
   readonly registry?: Registry;
   /** The link between all nodes. By default the daemon creates its own. */
   readonly wire?: Wire;
-  /** Images that are on the node from the start. */
   readonly preload?: readonly string[];
   /** Folders and files that exist on the machine besides the usual ones. */
   readonly hostPaths?: readonly string[];

@@ -161,7 +161,6 @@ export class HostDisk {
     return this.files.read(addressesFile)?.match(/^(?:\d{1,3}\.){3}\d{1,3}\/\d\d?$/gm) ?? [];
   }
 
-  /** True if the disk still has the engine's swarm state. */
   get hasSwarm(): boolean {
     return this.files.exists(`${swarmFolder}/docker-state.json`);
   }

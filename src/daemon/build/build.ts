@@ -477,7 +477,6 @@ export class Build {
     );
   }
 
-  /** Resolves `--from` to an earlier stage or an image. */
   *#source(name: string): Steps<Source> {
     const stage =
       this.#stages.slice(0, -1).find((one) => one.name !== '' && one.name === name.toLowerCase()) ??

@@ -19,7 +19,6 @@ const usual: Readonly<Record<string, readonly [option: string, address: string]>
 /** The machines that are currently sending a log line. */
 const sending = new WeakSet<ProcessHost>();
 
-/** Formats a log line as the message that the container's driver sends. */
 function messageOf(container: Container, { text, time, stream }: LogLine, machine: string, chosen: Labels): object {
   const { tag = container.shortId, ...extra } = chosen;
   const isError = stream === 'stderr';

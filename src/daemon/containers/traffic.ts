@@ -67,7 +67,6 @@ const ownTtl = 64;
 /** The TTL of ping replies from the internet. */
 const farTtl = 55;
 
-/** Returns true for a public IPv4 address. */
 const isPublic = (address: string): boolean =>
   !/^(0|10|127|169\.254|172\.(1[6-9]|2\d|3[01])|192\.168|22[4-9]|2[3-5]\d)\./.test(address) && !address.includes(':');
 

@@ -120,7 +120,6 @@ export class UserFiles extends FileSystem {
   }
 
   override makeFolder(path: string): void {
-    // `mkdir -p` also creates missing parent folders.
     let nearest = path;
     while (!this.files.isFolder(parentOf(nearest))) nearest = parentOf(nearest);
     // The real image may have this folder already.

@@ -58,7 +58,6 @@ export function groupID(files: FileSystem, user: string, group: string | undefin
   return Number(entry(files, '/etc/passwd', user)?.[3] ?? (/^\d+$/.test(user) ? 0 : 1_000));
 }
 
-/** Returns the GIDs of the groups that list a user as a member. */
 export function groupsOf(files: FileSystem, user: string): number[] {
   const name = entry(files, '/etc/passwd', user)?.[0] ?? user;
   const lines = (files.read('/etc/group') ?? '').split('\n').map((line) => line.split(':'));

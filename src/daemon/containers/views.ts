@@ -241,7 +241,6 @@ function shownImage(container: Container): string {
   return isKept || tags.includes(familiarName(parseReference(name))) ? name : id;
 }
 
-/** Returns the manifest of a container's image in containerd's store. */
 function imageManifest({ image }: Container, architecture: Architecture) {
   return { ...manifestOf(image, architecture), platform: manifestPlatform(architecture) };
 }
@@ -365,7 +364,7 @@ export function containerInspect(
     Args: argv.slice(1),
     State: containerState(container),
     Image: container.image.id,
-    // These paths are empty until the container's first start.
+    // The paths of resolv.conf, hostname and hosts are empty until the container's first start.
     ResolvConfPath: begun ? `${containersFolder}/${id}/resolv.conf` : '',
     HostnamePath: begun ? `${containersFolder}/${id}/hostname` : '',
     HostsPath: begun ? `${containersFolder}/${id}/hosts` : '',

@@ -12,7 +12,6 @@ export interface Behaviour {
   readonly exitCode?: number;
   /** The exit code on the stop signal, or `ignored` if the process must be killed (137). */
   readonly onTerm: number | 'ignored';
-  /** Time from the stop signal to the exit. */
   readonly termDelay?: Micros;
   /**
    * The text logged right after the start. Placeholders: `{{hostname}}`, `{{time FORMAT}}` as `date` prints it, `{{env
@@ -31,7 +30,6 @@ export interface Behaviour {
    * `{{path}}`.
    */
   readonly requestLogs?: string;
-  /** The files that the process writes when it starts. */
   readonly writes?: Readonly<Record<string, string>>;
   /** True if existing files in `writes` are kept, and `logs` shows their old content instead of the new. */
   readonly writesOnce?: boolean;
@@ -91,7 +89,7 @@ export interface Refusal {
   readonly misspelt?: readonly string[];
   /** Long flags that are rejected with a single dash, since the program reads them as separate letters. */
   readonly oneDash?: readonly string[];
-  /** The first version that rejects these settings. */
+  /** The image's first version that rejects the settings. */
   readonly from?: string;
   /**
    * The error that the program logs. `{{setting}}` is the argument without dashes, `{{name}}` its name, `{{node}}` the
@@ -190,7 +188,6 @@ export interface ImageDefinition {
   readonly behaviour: Behaviour;
   /** True if the image came from `docker import`, so its history is one unnamed layer. */
   readonly imported?: boolean;
-  /** The comment given with `docker import --message`. */
   readonly message?: string;
   /** True if the image is assumed because its name is in no catalogue. */
   readonly unknown?: boolean;

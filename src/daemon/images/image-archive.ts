@@ -55,7 +55,7 @@ function layerOf(definition: ImageDefinition): Uint8Array | FarBytes {
   const { facts = {}, links = {} } = definition;
   const { files } = contentsOf(definition);
   const all = new FileSystem({ base: files });
-  // A non-empty folder has no entry of its own, only an owner and mode.
+  // A non-empty folder is listed only in `facts`, so it needs its own tar entry for its owner and mode.
   const folders = Object.keys(facts)
     .filter((path) => !files.has(path) && !files.has(`${path}/`) && !links[path] && all.isFolder(path))
     .map((path) => [`${path}/`, ''] as const);

@@ -16,7 +16,6 @@ const parts = [
   'shell',
 ] as const;
 
-/** An image's default settings for its containers. */
 type Configuration = Pick<ImageDefinition, (typeof parts)[number]>;
 
 /** Encodes a set as Go does: an object with empty objects as values. */
@@ -85,7 +84,6 @@ function fields(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Record<string, unknown>) : {};
 }
 
-/** Returns the strings in a list, or none for any other value. */
 export function texts(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.filter((one): one is string => typeof one === 'string') : [];
 }

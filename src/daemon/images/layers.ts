@@ -1,7 +1,6 @@
 import type { Architecture } from '../../api';
 import type { LocalImage } from './image-store';
 
-/** A layer of an image, which other images may share. */
 export interface Layer {
   readonly digest: string;
   /** The size of the layer's files in bytes. */

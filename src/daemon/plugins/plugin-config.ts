@@ -1,4 +1,3 @@
-/** A plugin's `config.json`. */
 export interface PluginConfig {
   readonly Args: Settable & { readonly Description: string; readonly Value: readonly string[] | null };
   readonly Description: string;
