@@ -50,7 +50,7 @@ export function deliver(
   if (forgotten)
     return fail(
       { ...forgotten, isDropped: true },
-      'connection reset: IPVS has forgotten it',
+      'connection reset: IPVS has dropped the idle connection',
       'reset',
       route.hops.slice(0, 1),
     );

@@ -31,7 +31,7 @@ import { innerEngine, proxyAnswer, proxyOf } from './socket-proxy';
 
 /** Returns the assumed answer of a web server on the internet, whose pages are unknown. */
 function fromOutside(host: string, port: number, { headers }: HttpRequest): HttpOutcome {
-  const hops = [`${host} is outside: the simulation assumes web servers on ports 80 and 443 there, and nothing else`];
+  const hops = [`${host} is on the internet: the simulation assumes only web servers there, on ports 80 and 443`];
   const script = headers.host === 'get.docker.com' ? installsDocker : '';
   return port === 80 || port === 443
     ? {
@@ -273,7 +273,7 @@ export class Traffic {
       return { kind: 'answer', status: 200, headers: {}, body: '', hops: [`${node.hostname} port ${port}`] };
     if (!published) return { kind: 'refused', hops: [`${node.hostname} port ${port}/tcp: nothing is published there`] };
     if (published.isLocal && source !== undefined)
-      return { kind: 'refused', hops: [`${node.hostname} port ${port}/tcp: published on loopback alone`] };
+      return { kind: 'refused', hops: [`${node.hostname} port ${port}/tcp: published only on loopback`] };
     const { container, hops, crossing, route } = published;
     if (route && request.isOverIPv6) {
       noteTroubles(() => ({ kind: 'mesh-without-ipv6', port }));

@@ -80,10 +80,10 @@ describe('a catalogue file', () => {
   });
 
   it.each([
-    ['tags: [{a: 1}]', 'image app: tags must have a text at each place'],
+    ['tags: [{a: 1}]', 'image app: tags must contain only strings'],
     ['scripted: often', 'image app: scripted must be true or false'],
-    ['environment: {A: [1]}', 'image app: environment must have a text at each place'],
-    ['startTime: soon', 'image app: startTime must be a duration as 20ms or 1.5s'],
+    ['environment: {A: [1]}', 'image app: environment must contain only strings'],
+    ['startTime: soon', 'image app: startTime must be a duration such as 20ms or 1.5s'],
     ['size: big', 'image app: size must be a size such as 200M'],
   ])('says what is wrong with %s', (field, message) => {
     expect(() => parseCatalogue(`- name: app\n  ${field}`)).toThrow(message);

@@ -116,7 +116,7 @@ class Reader {
 
   text(name: string): string {
     const value = this.fields[name];
-    if (typeof value !== 'string') throw this.wrong(name, 'must be a text');
+    if (typeof value !== 'string') throw this.wrong(name, 'must be a string');
     return value;
   }
 
@@ -131,7 +131,7 @@ class Reader {
     // Numeric fields also accept texts such as `1.0` and `0x10`.
     const value = typeof given === 'string' && given.trim() !== '' ? Number(given) : given;
     if (typeof value !== 'number' || !Number.isFinite(value) || value < 0)
-      throw this.wrong(name, 'must be a number, not below 0');
+      throw this.wrong(name, 'must be a number, 0 or greater');
     return value;
   }
 
@@ -152,7 +152,7 @@ class Reader {
     const seconds = typeof value === 'string' ? Number(value || Number.NaN) : value;
     if (typeof seconds === 'number' && seconds >= 0) return Math.round(seconds * second);
     const time = typeof value === 'string' ? durationOf(value) : undefined;
-    if (time === undefined || time < 0) throw this.wrong(name, 'must be a duration as 20ms or 1.5s');
+    if (time === undefined || time < 0) throw this.wrong(name, 'must be a duration such as 20ms or 1.5s');
     return fromNanoseconds(time);
   }
 
@@ -166,7 +166,7 @@ class Reader {
   }
 
   written(name: string, value: unknown): string {
-    if (value === null || typeof value === 'object') throw this.wrong(name, 'must have a text at each place');
+    if (value === null || typeof value === 'object') throw this.wrong(name, 'must contain only strings');
     return String(value);
   }
 
@@ -211,7 +211,7 @@ class Reader {
   platforms(name: string): readonly Architecture[] {
     return this.words(name).map((text) => {
       const found = architectureOf(text.replace(/^linux\//, '').replace(/\/.*/, ''));
-      if (!found) throw this.wrong(name, `must be some of ${allArchitectures.join(', ')}`);
+      if (!found) throw this.wrong(name, `must contain only ${allArchitectures.join(', ')}`);
       return found;
     });
   }
@@ -325,7 +325,7 @@ function pagesOf(read: Reader): Pick<Behaviour, 'http'> {
   const { title } = read.given('title', read.text, 'title');
   if (title === undefined) return http ? { http } : {};
   const head = `<head>\n<meta charset="utf-8">\n<title>${title}</title>\n</head>`;
-  const page = `<!DOCTYPE html>\n<html lang="en">\n${head}\n<body>\nThe simulation knows the title of this page alone.\n</body>\n</html>\n`;
+  const page = `<!DOCTYPE html>\n<html lang="en">\n${head}\n<body>\nThe simulation knows only the title of this page.\n</body>\n</html>\n`;
   // API paths must not get the title page, which no real application would return.
   const api =
     http?.['*'] ?? `The simulation doesn't know this part of the API of ${title}: nothing was read or changed\n`;

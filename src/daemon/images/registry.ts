@@ -68,7 +68,7 @@ const meantToFail =
 function asTagSays(image: ImageDefinition, tag = ''): ImageDefinition {
   if (!/^(?:v?[\d.]*-|start-)?(?:bad|broken|buggy|crash(?:ing)?|fail(?:ing|ure)?|faulty)(?:-v?[\d.]+)?$/.test(tag))
     return image;
-  const logs = `The simulation doesn't know ${image.name}:${tag}, and lets it fail as its tag says\n`;
+  const logs = `The simulation doesn't know ${image.name}:${tag}, and makes it fail because of its tag\n`;
   return { ...image, behaviour: { onTerm: 0, runsFor: 500_000, exitCode: 1, logs } };
 }
 
