@@ -9,6 +9,7 @@ const plugins: readonly EnginePlugin[] = [
 /** Caches the plugin list that all nodes with the same profile share. */
 const pluginsOfProfile = new Map<Profile, readonly EnginePlugin[]>();
 
+/** Returns the built-in drivers of an engine (SCHED-62). */
 function pluginsOf(profile: Profile): readonly EnginePlugin[] {
   const known = pluginsOfProfile.get(profile);
   if (known) return known;

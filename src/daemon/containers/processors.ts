@@ -39,17 +39,17 @@ export function processorUse(container: Container, at: Micros, cpus: number): { 
   const use = { time: 0, cpus: 0 };
   if (loads(container).length === 0) return use;
   const starts = (container.home?.running() ?? [container])
-    .flatMap((one) => loads(one).map((load) => ({ ...load, one })))
+    .flatMap((owner) => loads(owner).map((load) => ({ ...load, owner })))
     .filter(({ started }) => started <= at)
     .sort((a, b) => a.started - b.started);
   const wishes = new Map<Container, number>();
   const counts = new Map<number, number>();
-  for (const [index, { one, started, cpus: more }] of starts.entries()) {
-    const before = wishes.get(one);
-    const wish = Math.min((before ?? 0) + more, quotaOf(one));
+  for (const [index, { owner, started, cpus: more }] of starts.entries()) {
+    const before = wishes.get(owner);
+    const wish = Math.min((before ?? 0) + more, quotaOf(owner));
     if (before !== undefined) counts.set(before, counts.get(before)! - 1);
     counts.set(wish, (counts.get(wish) ?? 0) + 1);
-    wishes.set(one, wish);
+    wishes.set(owner, wish);
     use.cpus = Math.min(wishes.get(container) ?? 0, fairShare(counts, cpus));
     use.time += use.cpus * ((starts[index + 1]?.started ?? at) - started);
   }
