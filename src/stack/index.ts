@@ -1,7 +1,4 @@
-/**
- * Stack files: reading them as the docker command does, and deploying and removing what they describe. The parts that check them
- * are in `checks`.
- */
+/** Loads stack files as the docker command does, and deploys and removes stacks. The diagnostics are in `checks`. */
 
 export { formatDuration, parseDuration } from '../formats/duration';
 export { splitWords } from '../formats/words';

@@ -6,12 +6,12 @@ import type { Report } from './report';
 import type { StackView } from './stack-view';
 import { valueAt } from './stack-view';
 
-/** Usual names of base files. Each may override those before it. */
+/** Common names of base files. A file may override the names listed before its own. */
 const usualBases = ['base', 'compose', 'docker-compose', 'docker-stack', 'stack'];
 
 /**
- * Looks for the file that a single file overrides, as `stack.yml` for `stack.prod.yml`. `name` has no folder, and `readBeside`
- * rejects when the folder lacks a file. Returns undefined for a file that is a whole stack.
+ * Finds the base file that a file overrides, such as `stack.yml` for `stack.prod.yml`. Returns undefined for a complete
+ * stack. `name` has no folder, and `readBeside` rejects if a file is missing.
  */
 export async function baseFileOf(
   stack: LoadedStack,
@@ -25,7 +25,7 @@ export async function baseFileOf(
     (service) => /override/i.test(stem) || !(has(service, 'image') || has(service, 'extends')),
   );
   if (partial.length === 0) return undefined;
-  // A service with `build` is whole for Compose, so only the name of its file can show a base.
+  // A service with `build` is complete for Compose, so only the file's name can point to a base file.
   const rank = partial.every((service) => has(service, 'build')) ? 0 : usualBases.indexOf(stem);
   const prefixes = [...stem.matchAll(/[._-]/g)].map(({ index }) => stem.slice(0, index)).reverse();
   const stems = new Set([
@@ -45,7 +45,6 @@ export async function baseFileOf(
   return undefined;
 }
 
-/** Says that the check added a base file. */
 export function reportBaseFile(view: StackView, report: Report): void {
   const [base, override] = view.loaded.sources.map(({ name }) => name.replace(/^.*[/\\]/, ''));
   const message = say(

@@ -5,12 +5,14 @@ import { replacement, scalar } from './edits';
 import { fix } from './report';
 import type { StackView } from './stack-view';
 
-/** Puts another value in the place of the one at a path. */
 export function changeTo(view: StackView, path: Path, text: string): Fix {
   return fix(view, path, say('Change to "{0}"', text), (file) => replacement(file, path, scalar(text)));
 }
 
-/** Puts other words in the place of a part of a value; no fix where the file writes that part in another way, as with escapes. */
+/**
+ * Returns a quick fix that replaces part of a value, or no fix if the file spells that part differently, as with
+ * escapes.
+ */
 export function changePartTo(
   view: StackView,
   path: Path,

@@ -26,13 +26,13 @@ function diagnose(text: string, cluster?: string, dotEnv?: string, files: Case['
   });
 }
 
-/** What is marked for a code, as text. */
+/** Returns the source texts that the diagnostics with this code underline. */
 function marked(code: string, text: string, { cluster, dotEnv, files, engine }: Partial<Case> = {}): string[] {
   const found = diagnose(text, cluster, dotEnv, files, engine).filter((one) => one.code === code);
   return found.map(({ range }) => text.slice(range.start, range.end));
 }
 
-/** `several-files.test.ts` has the codes that need two files. */
+/** The codes that need two files are tested in `several-files.test.ts`. */
 const cases: Readonly<Record<Exclude<PageCode, 'lost-in-merge' | 'override-file'>, readonly Case[]>> = {
   ...fileCases,
   ...discoveryCases,
@@ -53,7 +53,7 @@ describe('checks of stack files', () => {
         const { user, system } = process.cpuUsage(before);
         return user + system;
       };
-      time(300); // Code that runs for the first time is slow.
+      time(300); // Warms up the JIT compiler.
       expect(time(3_000) / time(300)).toBeLessThan(30);
     },
     60_000,

@@ -50,30 +50,27 @@ import { checkWatchers } from './rules/watchers';
 import { StackView } from './stack-view';
 
 export interface StackToCheck {
-  /** Loaded with `keepUnset`, so that variables without a value are no mistakes. */
+  /** The stack, loaded with `keepUnset` so that unset variables aren't errors. */
   readonly stack: LoadedStack;
-  /** The name that it will be deployed under, where that is known. */
+  /** The name that the stack will be deployed under, if known. */
   readonly name?: string;
-  /** What a `.env` file beside it sets. */
   readonly dotEnv?: DotEnv;
-  /** The user named only the last file, and `baseFileOf` found the first. */
+  /** True if the user named only the override file, and `baseFileOf` found its base. */
   readonly isBaseAssumed?: boolean;
 }
 
 export interface Surroundings {
-  /** The cluster that the stacks are for, as far as it is known. */
+  /** The known state of the target cluster. */
   readonly cluster?: ClusterView;
-  /** Contents of the files that the stacks name. */
   readonly contents?: FileContents;
-  /** The engine that the stacks are for; without it that of the cluster's nodes. */
+  /** The target engine. Defaults to the newest engine among the cluster's nodes. */
   readonly engine?: ProfileName;
-  /** Codes to leave out. */
   readonly ignore?: readonly string[];
 }
 
 /**
- * What a person should know before these stacks are deployed, in the order of the files. Stacks that are checked together are
- * taken to share a cluster, but not to be deployed at the same time.
+ * Checks stacks before deployment and returns diagnostics in file order. Stacks checked together are assumed to share a
+ * cluster, but not to be deployed at the same time.
  */
 export function checkStacks(stacks: readonly StackToCheck[], surroundings: Surroundings = {}): Diagnostic[] {
   return finish(checkingStacks(stacks, surroundings));
@@ -81,7 +78,7 @@ export function checkStacks(stacks: readonly StackToCheck[], surroundings: Surro
 
 type Rule = (view: StackView, report: Report) => void;
 
-/** The same in small steps, for an editor that has other things to do in between. */
+/** Runs `checkStacks` as a generator that yields after each rule, so that the editor stays responsive. */
 export function* checkingStacks(
   stacks: readonly StackToCheck[],
   { cluster, contents = new Map(), engine = newestOf(cluster), ignore = [] }: Surroundings = {},
@@ -94,9 +91,9 @@ export function* checkingStacks(
     const report = new Report();
     const hasSlip = checkSlips(view, report);
     if (!hasSlip) checkRefusals(view, report);
-    // No comment silences these: Docker doesn't read such a file.
+    // An ignore comment can't silence the findings so far, because Docker refuses such a file.
     const refusals = report.found.length;
-    // Half a file says little about the whole: a mistake in its form is mended first.
+    // The rules skip a file with syntax errors, because a partly parsed file would mislead them.
     const isReadable = !hasSlip && view.loaded.problems.every(({ kind }) => kind !== 'syntax');
     const names = new StackNames(view);
     const rules: readonly Rule[] = [
@@ -128,7 +125,7 @@ export function* checkingStacks(
       checkEnvironment,
       () => checkFiles(view, report, contents),
       checkFileModes,
-      // The merge joins the lists of two files, which `checkMerge` reports.
+      // Health commands are checked per file, because merging joins their lists, which `checkMerge` reports.
       ...view.layers.map((layer) => () => checkHealthCommands(layer, report)),
       () => checkLocalhostProbes(view, report, profiles[engine], contents),
       () => checkHealth(view, report, names),
@@ -142,7 +139,7 @@ export function* checkingStacks(
       () => checkSharedUpstreams(view, report, contents),
       () => checkAllowLists(view, report, neighbours, contents),
       () => checkSharedNames(view, report, neighbours),
-      // Last: it leaves out what the others have found wrong.
+      // The engine check runs last, because it skips mistakes that other rules reported.
       () => checkEngine(view, report, engine),
     ];
     for (const rule of isReadable ? rules : []) {
@@ -160,19 +157,18 @@ export function* checkingStacks(
     const shown = report.found.filter((finding, at) => at < refusals || isShown(finding));
     found.push(...sorted(view, shown));
   }
-  // An anchor brings one mistake to several services, and a base file to several stacks.
+  // Removes duplicates: an anchor repeats a mistake in several services, and a base file in several stacks.
   const keyOf = ({ file, range, code, message }: Diagnostic) => JSON.stringify([file, range, code, message]);
   return [...new Map(found.map((finding) => [keyOf(finding), finding])).values()];
 }
 
-/** The newest engine of a cluster: what it refuses fails as soon as a task gets there. */
+/** Returns the profile of the cluster's newest engine, since a task fails there if that engine refuses it. */
 function newestOf(cluster: ClusterView | undefined): ProfileName {
   const versions = (cluster?.nodes ?? []).flatMap(({ Description }) => Description?.Engine?.EngineVersion || []);
   const names = versions.map(profileFor);
   return names.sort((a, b) => profiles[b].since - profiles[a].since)[0] ?? defaultProfile;
 }
 
-/** In the order of the files and of their texts. */
 function sorted({ loaded }: StackView, found: readonly Diagnostic[]): Diagnostic[] {
   const rank = ({ file }: Diagnostic) => loaded.sources.findIndex(({ name }) => name === file);
   return found.toSorted((a, b) => (a.file === b.file ? a.range.start - b.range.start : rank(a) - rank(b)));

@@ -2,59 +2,60 @@ import type { Message } from '../../formats/message';
 
 export { english, inWords, type Message, type MessageValue, say } from '../../formats/message';
 
-/** Offsets into the text of a file, the end excluded. */
+/** A range of offsets in a file's text. The end is exclusive. */
 export interface TextRange {
   readonly start: number;
   readonly end: number;
 }
 
-/** `error`: the stack cannot be deployed, or cannot work. `warning`: it will not do what it says. `information`: good to know. */
+/**
+ * `error`: the stack can't be deployed or can't work. `warning`: the stack won't behave as written. `information`: a
+ * hint.
+ */
 export type Severity = 'error' | 'warning' | 'information';
 
 export interface TextEdit extends TextRange {
   readonly text: string;
 }
 
-/** A change that mends what is wrong. */
 export interface Fix {
   readonly title: Message;
   readonly edits: readonly TextEdit[];
-  /** The file of the edits, where it may be another than the finding's. */
+  /** The file to edit, if it may differ from the diagnostic's file. */
   readonly file?: string;
-  /** The message names a better way, which no edit can take. */
+  /** True if the message recommends a better remedy that an edit can't apply. */
   readonly isSecondChoice?: boolean;
 }
 
-/** Something that a person should know about a stack file before it is deployed. */
+/** A finding about a stack file, reported before deployment. */
 export interface Diagnostic {
-  /** As the file was named. */
+  /** The file's name as the caller passed it. */
   readonly file: string;
   readonly range: TextRange;
   readonly severity: Severity;
-  /** One of `pages`: it never changes its meaning. */
+  /** The diagnostic code, a key of `pages`. A code never changes its meaning. */
   readonly code: string;
   readonly message: Message;
   readonly fixes: readonly Fix[];
-  /** Other places that belong to it. */
   readonly related: readonly {
     readonly file: string;
     readonly range: TextRange;
     readonly message: Message;
     readonly subject?: string;
   }[];
-  /** The service, network, volume, secret or config that it is about. */
+  /** The service, network, volume, secret or config that the finding concerns. */
   readonly subject?: string;
   /**
-   * Findings of one code with the same `key` have one reason, and are one message for people. Without a group, the message
-   * is the key. `sum` writes the message for several different values of `name`.
+   * Findings with the same code and `key` share a cause, and are shown as one message. The default key is the message.
+   * `sum` builds the combined message for several values of `name`.
    */
   readonly group?: {
     readonly key: string;
     readonly name?: string;
     readonly sum?: (names: readonly string[]) => Message;
   };
-  /** Whether an editor's own help for YAML and Compose files tells the same. */
+  /** True if an editor's own YAML or Compose support reports the same problem. */
   readonly isGeneral: boolean;
-  /** Whether it holds for this cluster, and may not for another. */
+  /** True if the finding depends on the target cluster. */
   readonly isAboutCluster: boolean;
 }

@@ -2,17 +2,16 @@ import type { SourceDocument } from '../yaml/source';
 import type { Path } from '../yaml/values';
 import type { TextEdit } from './diagnostic';
 
-/** The part of a line before an offset. */
 const lineBefore = (text: string, offset: number): string => text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset);
 
-/** An offset without the white space before it. A block's range includes its last line end. */
+/** Moves an offset back over white space, since a block's range includes its final line break. */
 function trimmed(text: string, offset: number): number {
   let end = offset;
   while (/\s/.test(text[end - 1] ?? '')) end--;
   return end;
 }
 
-/** Whether an entry or item stands within brackets. */
+/** Returns true if an entry or item is in a YAML flow collection. */
 function isInBrackets(document: SourceDocument, path: Path): boolean {
   const { key, value } = document.locate(path);
   const before = lineBefore(document.text, (key ?? value).start);
@@ -20,11 +19,11 @@ function isInBrackets(document: SourceDocument, path: Path): boolean {
   return /[{,]/.test(before) || document.text[document.locate(path.slice(0, -1)).value.start] === '{';
 }
 
-/** A text as a scalar that means the same within brackets and outside of them. */
+/** Quotes a string if needed, so that it is the same YAML scalar in flow and block style. */
 export const scalar = (text: string): string =>
   /[,[\]{}#\n]|:(?: |$)|^[\s!&*|>'"%@`-]|\s$/.test(text) ? JSON.stringify(text) : text;
 
-/** Puts a value of one line in the place of another. The value of a block moves up behind its key. */
+/** Replaces a value with a one-line value. A replaced block moves up onto its key's line. */
 function valueEdit(text: string, start: number, end: number, value: string): TextEdit {
   if (lineBefore(text, start).trim() !== '') return { start, end, text: value };
   const above = trimmed(text, start);
@@ -33,14 +32,14 @@ function valueEdit(text: string, start: number, end: number, value: string): Tex
     : { start, end, text: `  ${value}` };
 }
 
-/** Deletes an entry of a mapping or list, with its whole lines where it has them for itself. */
+/** Returns edits that delete an entry of a mapping or list, including the lines that it has to itself. */
 export function removal(document: SourceDocument, path: Path): TextEdit[] {
   const { text } = document;
   const { key, value } = document.locate(path);
   const start = key?.start ?? value.start;
   const end = trimmed(text, Math.max(value.end, key?.end ?? 0));
   if (isInBrackets(document, path)) {
-    // One comma goes with it.
+    // Also deletes one adjacent comma.
     const after = /^\s*,\s*/.exec(text.slice(end));
     const comma = trimmed(text, start) - 1;
     if (after) return [{ start, end: end + after[0].length, text: '' }];
@@ -49,12 +48,12 @@ export function removal(document: SourceDocument, path: Path): TextEdit[] {
   const before = lineBefore(text, start);
   if (document.isAlone(path))
     return [key ? valueEdit(text, start, end, '{}') : valueEdit(text, start - before.trimStart().length, end, '[]')];
-  // The next entry moves up behind the dash.
+  // The next entry moves up onto the line with the list item's dash.
   if (key && before.trim() !== '') return [{ start, end: end + text.slice(end).search(/\S|$/), text: '' }];
   return [{ start: start - before.length, end: text.indexOf('\n', end) + 1 || text.length, text: '' }];
 }
 
-/** Puts YAML of one line in the place of a value, quotes and all. */
+/** Returns edits that replace a value, including its quotes, with one line of YAML. */
 export function replacement(document: SourceDocument, path: Path, yaml: string): TextEdit[] {
   if (!document.has(path)) return [];
   const { text } = document;
@@ -62,11 +61,11 @@ export function replacement(document: SourceDocument, path: Path, yaml: string):
   return [start === end ? { start, end, text: ` ${yaml} ` } : valueEdit(text, start, trimmed(text, end), yaml)];
 }
 
-/** Adds an entry to a mapping, in front of another one. */
+/** Returns edits that insert a mapping entry before the entry at `path`. */
 export function entryBefore(document: SourceDocument, path: Path, entry: string): TextEdit[] {
   const { key } = document.locate(path);
   if (!key) return [];
-  // An entry from an anchor belongs to others as well.
+  // An entry that comes from an anchor is shared, so the edit must not go there.
   const own = document.locate(path.slice(0, -1)).value.start;
   if (key.start < own) {
     const merge = [...path.slice(0, -1), '<<'];
@@ -76,24 +75,24 @@ export function entryBefore(document: SourceDocument, path: Path, entry: string)
   return [{ start: key.start, end: key.start, text: entry + gap }];
 }
 
-/** Adds an item to a list, in front of another one. */
+/** Returns edits that insert a list item before the item at `path`. */
 export function itemBefore(document: SourceDocument, path: Path, item: string): TextEdit[] {
   const { start } = document.locate(path).value;
   const before = lineBefore(document.text, start);
   const list = document.locate(path.slice(0, -1));
-  // A list from an anchor belongs to others as well.
+  // A list that comes from an anchor is shared, so it isn't edited.
   if (start < list.value.start || start < document.locate(path.slice(0, 2)).key!.start) return [];
   if (document.text[list.value.start] === '[') return [{ start, end: start, text: `${item}, ` }];
   return /^\s*-\s+$/.test(before) ? [{ start, end: start, text: `${item}\n${before}` }] : [];
 }
 
-/** Gives an entry of a mapping another name, unless the mapping has that one. */
+/** Returns edits that rename a mapping's key, or none if the new key already exists. */
 export function renaming(document: SourceDocument, path: Path, name: string): TextEdit[] {
   const { key } = document.locate(path);
   return key && !document.has([...path.slice(0, -1), name]) ? [{ ...key, text: name }] : [];
 }
 
-/** Adds an entry to a section at the top of the file (`networks`, `volumes` ...), and the section if there is none. */
+/** Returns edits that add an entry to a top-level section such as `networks`, creating the section if needed. */
 export function declaration(document: SourceDocument, section: string, entry: string): TextEdit[] {
   const { text } = document;
   const whole = entry.replace(/:$/, ': {}');
@@ -109,7 +108,7 @@ export function declaration(document: SourceDocument, section: string, entry: st
   return entryBefore(document, [section, first], isInBrackets(document, [section, first]) ? whole : entry);
 }
 
-/** The edits with the file's own line ends; none if they would lose a variable, or an anchor that is in use. */
+/** Converts edits to the file's line endings. Returns no edits if they would delete a variable or an anchor in use. */
 export function fitted({ text }: SourceDocument, edits: readonly TextEdit[]): TextEdit[] {
   const added = edits.map((edit) => edit.text).join('');
   const isRemoval = /^\s*(?:\{\}|\[\])?$/.test(added);

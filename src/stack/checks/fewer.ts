@@ -3,19 +3,18 @@ import type { Diagnostic, Fix } from './diagnostic';
 import { english, say } from './diagnostic';
 import type { PageCode } from './pages';
 
-/** The codes that comments such as `# swarmscope-ignore local-data, ignored-key` silence in a file. */
+/** Returns the codes that comments such as `# swarmscope-ignore local-data, ignored-key` silence in a file. */
 export const silencedIn = (text: string): string[] =>
   [...text.matchAll(/(?<!\S)#[ \t]*swarmscope-ignore:?([ \t][\w \t,-]+)/gi)].flatMap(([, codes]) =>
     codes!.toLowerCase().split(/[\s,]+/),
   );
 
-/** A message for people, which stands for all findings of one reason. */
+/** A diagnostic that stands for all findings with the same cause. */
 export interface Merged extends Diagnostic {
-  /** The findings after the first one. */
   readonly repeats: readonly Diagnostic[];
 }
 
-/** Merges findings that repeat for one reason in a file into one message, at the first of their places. */
+/** Merges a file's findings that share a cause into one diagnostic, at the first finding's position. */
 export function grouped(found: readonly Diagnostic[]): Merged[] {
   const groups = groupBy(found, (finding) =>
     [finding.file, finding.code, finding.severity, finding.isAboutCluster, reasonOf(finding)].join('\0'),
@@ -25,7 +24,9 @@ export function grouped(found: readonly Diagnostic[]): Merged[] {
   );
 }
 
-/** The messages of these codes quote their reason: two unknown keys are two mistakes, and two missing files are one. */
+/**
+ * Codes whose message values are part of the cause: two unknown keys stay separate, whereas two missing files merge.
+ */
 const quotingReason: ReadonlySet<string> = new Set<PageCode>([
   'yaml-syntax',
   'bad-value',
@@ -60,7 +61,7 @@ function merged(first: Diagnostic, repeats: readonly Diagnostic[]): Merged {
   };
 }
 
-/** Names a repetition by its subject, and by the first word in which its message differs: `api (./api.env)`. */
+/** Labels a repeated finding by its subject and the first message value that differs: `api (./api.env)`. */
 function placeOf({ subject, message, file }: Diagnostic, first: Diagnostic): string {
   const detail = message.values.find(
     (value): value is string =>
@@ -73,7 +74,7 @@ function placeOf({ subject, message, file }: Diagnostic, first: Diagnostic): str
   return detail === undefined ? subject : `${subject} (${detail})`;
 }
 
-/** Joins the fixes of one title. Returns none if only one place has the fix, or if two of the edits touch each other. */
+/** Combines the fixes with the same title. Returns none if only one finding has the fix, or if two edits touch. */
 function fixForAll(fix: Fix, all: readonly Diagnostic[]): Fix[] {
   const title = english(fix.title);
   const same = all.flatMap(({ fixes }) => fixes.filter((other) => english(other.title) === title));

@@ -1,4 +1,4 @@
-/** Diagnostics of stack files: what a person should know before a stack meets a cluster. Each code has a page. */
+/** Checks stack files before deployment. Each diagnostic code has a help page. */
 export { baseFileOf } from './base-file';
 export type { StackToCheck } from './check';
 export { checkingStacks, checkStacks } from './check';

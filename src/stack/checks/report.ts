@@ -10,12 +10,11 @@ import type { PageCode } from './pages';
 import type { StackView } from './stack-view';
 
 export interface Details {
-  /** Marks the entry's name instead of its value. */
+  /** If true, the diagnostic underlines the entry's key instead of its value. */
   readonly key?: boolean;
-  /** Marks a part of a text. */
   readonly part?: { readonly offset: number; readonly length: number };
   readonly range?: TextRange;
-  /** The file, where the path doesn't show it. */
+  /** The finding's file, if the path doesn't determine it. */
   readonly source?: StackSource;
   readonly fixes?: readonly Fix[];
   readonly related?: readonly { readonly view?: StackView; readonly path: Path; readonly message: Message }[];
@@ -24,19 +23,18 @@ export interface Details {
   readonly isAboutCluster?: boolean;
 }
 
-/** A message may quote a command, but not its credentials. */
+/** Hides credentials in a message value, which may quote a command. */
 const shown = (value: MessageValue): MessageValue =>
   typeof value === 'string' && /[ =@]/.test(value) ? shownText(value) : value;
 
-/** Collects what the rules find. */
 export class Report {
   readonly found: Diagnostic[] = [];
-  /** Services with an error, or with one if an unset variable has no better value. */
+  /** The services that have an error, including errors that depend on an unset variable. */
   readonly refused = new Set<string>();
 
   add(view: StackView, path: Path, severity: Severity, code: PageCode, message: Message, details: Details = {}): void {
     if (severity === 'error' && path[0] === 'services') this.refused.add(String(path[1]));
-    // Nobody knows what the value of an unset variable would be.
+    // Drops findings that quote an unset variable, whose real value is unknown.
     if (english(message).includes(unsetText)) return;
     const range = details.range ?? (details.key ? view.keyRange(path) : view.rangeOf(path, details.part));
     const { name: file, document } = details.source ?? view.sourceOf(path);
@@ -63,7 +61,6 @@ export class Report {
   }
 }
 
-/** A fix in the file that has the path. */
 export function fix(
   view: StackView,
   path: Path,

@@ -16,7 +16,7 @@ const objects = 'networks: {n: {}}\nsecrets: {s: {external: true}}\n';
 const web = (body: string, rest = '') => `services: {web: {${body}}}\n${rest}`;
 const base = (body: string, rest = objects) => web(`image: x, ${body}`, rest);
 
-/** The messages of a code, each behind its file and the marked text. */
+/** Returns the messages with this code, each prefixed with its file and the underlined text. */
 function told(code: string, a: string, b: string): string[] {
   const texts: Record<string, string> = { a, b };
   return checkStacks([{ stack: load(texts) }])

@@ -1,15 +1,17 @@
-// A fix that is printed must not repeat a credential, and its edits must still give the right file.
+// Redacts quick fixes for printing: they must not repeat a credential, but must still produce the right file.
 import { isRecord } from '../../formats/collections';
 import type { Known } from '../../formats/credentials';
 import { knownFrom, shownText } from '../../formats/credentials';
 import type { SourceDocument } from '../yaml/source';
 import type { Fix, TextEdit } from './diagnostic';
 
-/** A list or a map of a stack file as `NAME=value` texts. */
+/** Converts a stack file's list or mapping to `NAME=value` strings. */
 const pairsOf = (value: unknown): string[] =>
   isRecord(value) ? Object.entries(value).map((pair) => pair.join('=')) : [value].flat().map(String);
 
-/** The parts of a stack file that may have credentials, in the Engine API's forms. The file needn't be valid. */
+/**
+ * Extracts the parts of a stack file that may hold credentials, in the Engine API's shapes. The file needn't be valid.
+ */
 function partsOf(value: unknown, key = ''): unknown {
   if (/^(?:environment|args)$/.test(key)) return { Env: pairsOf(value) };
   if (/^(?:command|entrypoint|test)$/.test(key)) return { Args: pairsOf(value) };
@@ -21,10 +23,10 @@ function partsOf(value: unknown, key = ''): unknown {
 
 const knownByFile = new WeakMap<SourceDocument, Known>();
 
-/** Quotes, escapes and doubled dollar signs don't make another value. */
+/** Strips quotes, escapes, dollar signs and spaces, so that different spellings of a value compare equal. */
 const lettersOf = (text: string): string => text.replace(/["'\\$\s]/g, '');
 
-/** Splits an edit into smaller ones around the words that it keeps. */
+/** Splits an edit into smaller edits around the words that it leaves unchanged. */
 function narrowed(file: string, { start, end, text }: TextEdit, kept: readonly string[]): TextEdit[] {
   const old = file.slice(start, end);
   const word = kept.find((candidate) => old.includes(candidate) && text.includes(candidate));
@@ -36,7 +38,7 @@ function narrowed(file: string, { start, end, text }: TextEdit, kept: readonly s
   ];
 }
 
-/** A fix without credentials. Its edits leave them where they are; if that is impossible, it has none. */
+/** Returns the fix without credentials. The edits are narrowed to avoid them, or dropped if that is impossible. */
 export function shownFix(document: SourceDocument, fix: Fix): Fix {
   const { title, edits } = fix;
   const known = knownByFile.get(document) ?? knownFrom(partsOf(document.value));

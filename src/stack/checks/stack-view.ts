@@ -6,7 +6,7 @@ import type { Path, YamlMap, YamlValue } from '../yaml/values';
 import { isMap } from '../yaml/values';
 import type { TextRange } from './diagnostic';
 
-/** One stack under examination: what it means, and where it says so. */
+/** A stack being checked: its merged configuration, and the source position of each value. */
 export class StackView {
   readonly config: ComposeConfig;
   readonly services: readonly (readonly [string, ComposeService])[];
@@ -14,14 +14,14 @@ export class StackView {
 
   constructor(
     readonly loaded: LoadedStack,
-    /** The stack's name where it is known; else names of objects are only known by their ends. */
+    /** The stack's name, if known. Without it, object names can be matched only by their suffix. */
     readonly name: string | undefined,
   ) {
     this.config = loaded.config;
     this.services = Object.entries(this.config.services);
   }
 
-  /** A view of each file by itself, in the order of the merge. */
+  /** A separate view of each file, in merge order. */
   get layers(): readonly StackView[] {
     const { sources, layers } = this.loaded;
     if (sources.length === 1) return [this];
@@ -32,7 +32,7 @@ export class StackView {
     return this.#layers;
   }
 
-  /** Finds the file and the path of an item of a service's list. The merge changes the order of these lists. */
+  /** Finds the file and path of an item in a service's list, whose order the merge changes. */
   itemOf(service: string, list: 'volumes' | 'secrets' | 'configs', item: object): { view: StackView; path: Path } {
     const indexIn = ({ config }: StackView) => (config.services[service]?.[list] ?? []).indexOf(item);
     const view = this.layers.findLast((layer) => indexIn(layer) >= 0) ?? this;
@@ -40,13 +40,13 @@ export class StackView {
     return { view, path: view.has(path) ? path : path.slice(0, -1) };
   }
 
-  /** The file that says something at a path: the last one, for it overrides the others. */
+  /** Returns the last file that defines a path, since it overrides the others. */
   sourceOf(path: Path): StackSource {
     const { sources } = this.loaded;
     return sources.findLast(({ raw }) => valueAt(raw, path) !== undefined) ?? sources[0]!;
   }
 
-  /** What stands at a path, with variables replaced. */
+  /** Returns the value at a path, with variables substituted. */
   at(path: Path): YamlValue | undefined {
     return valueAt(this.sourceOf(path).value, path);
   }
@@ -55,13 +55,12 @@ export class StackView {
     return this.loaded.sources.some(({ raw }) => valueAt(raw, path) !== undefined);
   }
 
-  /** The names of a mapping's entries in any of the files. */
   entryNames(path: Path): ReadonlySet<string> {
     const maps = this.loaded.sources.map(({ raw }) => valueAt(raw, path)).filter(isMap);
     return new Set(maps.flatMap(Object.keys));
   }
 
-  /** Where a value stands, or a part of it; the whole of one that a variable is in. */
+  /** Returns the range of a value or of a part of it. A value with variables always yields its whole range. */
   rangeOf(path: Path, part?: { readonly offset: number; readonly length: number }): TextRange {
     const { document, raw } = this.sourceOf(path);
     const { value, key } = document.locate(path);
@@ -72,30 +71,29 @@ export class StackView {
     return value.end > value.start ? value : (key ?? value);
   }
 
-  /** Where the name of an entry stands. */
   keyRange(path: Path): TextRange {
     const { key, value } = this.sourceOf(path).document.locate(path);
     return key ?? value;
   }
 
-  /** The networks of a service, by their names in the file. */
+  /** Returns a service's networks by their names in the file. */
   networksOf(service: ComposeService): string[] {
     return networksOf(service);
   }
 
-  /** A service's name in the cluster; undefined when the stack's name is not known. */
+  /** Returns a service's name in the cluster, or undefined if the stack's name is unknown. */
   fullName(service: string): string | undefined {
     return this.name === undefined ? undefined : scopedName(this.name, service);
   }
 
-  /** A network's name in the cluster; undefined when it depends on the stack's name, and that is not known. */
+  /** Returns a network's name in the cluster, or undefined if that needs the stack's name and the name is unknown. */
   networkName(key: string): string | undefined {
     const network = this.config.networks[key];
     if (network?.name) return network.name;
     return this.name === undefined ? undefined : networkName(this.name, key, network);
   }
 
-  /** How many tasks a service asks for; undefined when that is one for each node. */
+  /** Returns a service's replica count, or undefined for a global service. */
   replicasOf({ deploy = {} }: ComposeService): number | undefined {
     return deploy.mode?.startsWith('global') ? undefined : (deploy.replicas ?? 1);
   }
@@ -110,7 +108,6 @@ export function valueAt(file: object, path: Path): YamlValue | undefined {
   return value;
 }
 
-/** The entries of a mapping in a file, or nothing. */
 export function entriesAt(view: StackView, path: Path): [string, YamlValue][] {
   const value = view.at(path);
   return isMap(value) ? Object.entries(value) : [];

@@ -7,7 +7,7 @@ import { loadStack } from '../compose/load';
 import { deployStack } from '../deploy/deploy';
 import { checkStacks } from './check';
 
-/** A swarm of three nodes with a stack on it, and ways to ask how that went. */
+/** Deploys a stack on a swarm of three nodes, and returns helpers that inspect the result. */
 async function deployed(text: string) {
   const simulation = await openSimulation({ host: nodeTimers, paused: true });
   const client = new EngineClient(simulation.transportFor('swarm-1'));
@@ -23,12 +23,10 @@ async function deployed(text: string) {
     client,
     run,
     deploy,
-    /** How many tasks of a service run. */
     running: async (service: string) => {
       const tasks = await client.tasks.list({ service: [`s_${service}`] });
       return tasks.filter((task) => task.Status.State === 'running').length;
     },
-    /** The addresses that a container of a service gets for a name. */
     resolve: async (service: string, name: string) => {
       const containers = await client.lab.containers();
       const from = containers.find((container) => container.name.startsWith(`s_${service}.`))!;

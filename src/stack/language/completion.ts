@@ -8,22 +8,21 @@ import type { Cursor } from './cursor';
 import { cursorAt } from './cursor';
 import type { StackSymbols, SymbolKind } from './symbols';
 
-/** A name or key that can stand at the cursor. */
+/** A completion item: a name or key that is valid at the cursor. */
 export interface Proposal {
   readonly label: string;
   readonly kind: SymbolKind | 'node' | 'label' | 'key';
   readonly detail: Message;
-  /** What it takes the place of. */
   readonly range: TextRange;
-  /** The text to insert, when that is more than the label. */
+  /** The text to insert, if it differs from the label. */
   readonly insert?: string;
 }
 
 type Name = Omit<Proposal, 'range'>;
 
 /**
- * Names that exist in the file or in the cluster, where one of them can be typed. `text` is the file as it is now, which may not
- * be valid; `symbols` are those of the last time that it could be read.
+ * Completes names from the file or the cluster. `text` is the current, possibly invalid file; `symbols` come from its
+ * last readable version.
  */
 export function complete(text: string, offset: number, symbols: StackSymbols, cluster?: ClusterView): Proposal[] {
   const cursor = cursorAt(text, offset);
@@ -80,7 +79,7 @@ function otherServices({ view }: StackSymbols, service: string): Name[] {
     .map(([label, { image = '' }]) => ({ label, kind: 'service', detail: say('{0}', image) }));
 }
 
-/** Names that resolve from a service: of those on its networks, and all addresses of those with several tasks (DISC-51). */
+/** Returns the names that resolve from a service, including `tasks.NAME` for services with several tasks (DISC-51). */
 function hosts({ view }: StackSymbols, service: string): Name[] {
   const own = view.config.services[service];
   const near = own ? view.networksOf(own) : [];
@@ -97,7 +96,7 @@ function hosts({ view }: StackSymbols, service: string): Name[] {
 const hostKey =
   /(host|hosts|hostname|addr|addrs|address|addresses|servers?|ur[li]s?|endpoints?|brokers?|seeds|upstream|peers)$/i;
 
-/** The host's name as far as it is typed; undefined where none is expected. */
+/** Returns the partly typed host name, or undefined if no host is expected at the cursor. */
 function hostTyped({ keys, typed, isKey, isItem }: Cursor, rest: readonly string[]): string | undefined {
   if (isKey || !['environment', 'command', 'entrypoint', 'healthcheck', 'labels'].includes(rest[0] ?? ''))
     return undefined;
@@ -127,7 +126,7 @@ function constraints(nodes: readonly Node[]): Name[] {
 
 const nameOf = (label: string, nodes: number): Name => ({ label, kind: 'label', detail: say('{0} nodes', nodes) });
 
-/** `node.labels.zone == a` with how many nodes have it. */
+/** Returns each label constraint, such as `node.labels.zone == a`, with the number of matching nodes. */
 function labelled(nodes: readonly Node[]): [string, number][] {
   const found = new Map<string, number>();
   for (const { Spec, Description } of nodes) {
@@ -149,7 +148,7 @@ function labels(nodes: readonly Node[]): Name[] {
   return [...found].map(([label, some]) => nameOf(label, some));
 }
 
-/** Objects that stacks do not make themselves. */
+/** Returns the cluster's networks, secrets or configs that a stack can use as external objects. */
 function clusterNames(section: string | undefined, cluster: ClusterView | undefined): Name[] {
   const detail = say('in the current swarm');
   const isFree = (labels: Readonly<Record<string, string>> | null | undefined) => !labels?.[stackLabel];

@@ -1,4 +1,4 @@
-// Stacks as people publish them: whatever is renamed there keeps all that hangs together.
+// Tests on published stack files that renaming a symbol keeps all references intact.
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';

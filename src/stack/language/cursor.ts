@@ -1,20 +1,19 @@
-/** Where somebody types, found by indentation: what is typed is seldom valid YAML yet. */
+/** The cursor's position in the YAML structure, found by indentation because half-typed text is rarely valid YAML. */
 export interface Cursor {
-  /** Keys from the top of the file; items of lists have none. */
+  /** The path of keys from the top of the file. List items add no key. */
   readonly keys: readonly string[];
-  /** What stands before the cursor in the same value or item. */
+  /** The text before the cursor in the current value or item. */
   readonly typed: string;
-  /** Offset at which that begins. */
+  /** The offset at which `typed` starts. */
   readonly start: number;
-  /** Whether a key may be typed here, and no value: `typed` is its beginning. */
+  /** True if a key is expected rather than a value. `typed` is then the key's beginning. */
   readonly isKey: boolean;
-  /** Whether it is an item of a list. */
   readonly isItem: boolean;
 }
 
 const key = /^(?:"([^"]*)"|'([^']*)'|([^\s#'"[\]{},:][^#:]*?))\s*:(?:\s+|$)/;
 
-/** What stands around an offset; undefined within a comment. */
+/** Returns the YAML context at an offset, or undefined inside a comment. */
 export function cursorAt(text: string, offset: number): Cursor | undefined {
   const lineStart = text.lastIndexOf('\n', offset - 1) + 1;
   const line = text.slice(lineStart, offset);
@@ -25,11 +24,11 @@ export function cursorAt(text: string, offset: number): Cursor | undefined {
   column += dashes;
   const own = key.exec(line.slice(column));
   if (own) column += own[0].length;
-  // Within brackets the last item is what is typed.
+  // In a flow list, the last item is the one being typed.
   const flow = /^\[(?:.*,)?\s*/.exec(line.slice(column))?.[0].length ?? 0;
   column += flow;
   const quote = /^["']/.test(line.slice(column)) ? 1 : 0;
-  // An item may stand as far left as the key of its list.
+  // A list item may have the same indentation as its list's key.
   const parents = parentsOf(text.slice(0, lineStart), dashes > 0 ? begin + 1 : begin);
   return {
     keys: own ? [...parents, nameIn(own)] : parents,
@@ -42,7 +41,7 @@ export function cursorAt(text: string, offset: number): Cursor | undefined {
 
 const nameIn = (found: RegExpExecArray) => (found[1] ?? found[2] ?? found[3] ?? '').trim();
 
-/** The keys that a line is under, from the top of the file: those that begin left of `limit`. */
+/** Returns a line's ancestor keys, outermost first. Only keys that start left of column `limit` count. */
 function parentsOf(before: string, limit: number): string[] {
   const parents: string[] = [];
   const lines = before.split('\n');

@@ -7,13 +7,12 @@ import type { StackView } from '../checks/stack-view';
 import type { ComposeService } from '../compose/types';
 import { scopedName, stackLabel } from '../convert/namespace';
 
-/** The cluster that a file is held against, with what runs there. */
+/** The cluster that a stack file is compared with, including its tasks. */
 export interface LiveCluster extends ClusterView {
-  /** Tasks of a service that are to run. */
   readonly tasksOf: (serviceID: string) => readonly Task[];
 }
 
-/** What the cluster has of a file's service; undefined when it is not deployed under the stack's name. */
+/** Returns the deployed counterpart of a file's service, or undefined if there is none under the stack's name. */
 export function deployedService(view: StackView, name: string, cluster: ClusterView | undefined): Service | undefined {
   const { name: stack } = view;
   if (stack === undefined) return undefined;
@@ -22,7 +21,6 @@ export function deployedService(view: StackView, name: string, cluster: ClusterV
   );
 }
 
-/** What the cluster has of a file's network. */
 export function deployedNetwork(
   view: StackView,
   name: string,
@@ -32,7 +30,7 @@ export function deployedNetwork(
   return cluster?.networks?.find(({ Name, Scope }) => Name === full && Scope === 'swarm');
 }
 
-/** Host names of the nodes that tasks run on, with how many. */
+/** Counts the running tasks by their node's hostname. */
 export function placesOf(tasks: readonly Task[], cluster: ClusterView): [string, number][] {
   const hostnames = new Map((cluster.nodes ?? []).map(({ ID, Description }) => [ID, Description?.Hostname ?? ID]));
   const places = new Map<string, number>();
@@ -44,7 +42,7 @@ export function placesOf(tasks: readonly Task[], cluster: ClusterView): [string,
   return [...places].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** The room that each node has for a service (SCHED-10 to SCHED-17); undefined when that cannot be told. */
+/** Returns how many tasks of a service fit on each node, or undefined if that is unknown (SCHED-10 to SCHED-17). */
 export function roomOf(service: ComposeService, cluster: ClusterView | undefined): NodeRoom[] | undefined {
   const demand = demandOf(service);
   return demand && cluster?.nodes?.length ? roomFor(demand, cluster.nodes) : undefined;
@@ -56,8 +54,8 @@ export interface AddressUse {
 }
 
 /**
- * The addresses that a file's services take on a network, of those that it has: one for each task, each service with a virtual
- * address, and each node that runs one of them (ALLOC-10, ALLOC-21, ALLOC-30, ALLOC-40, ALLOC-42).
+ * Returns how many addresses a network has, and how many a file's services need: one per task, per virtual IP and per
+ * node with a task (ALLOC-10, ALLOC-21, ALLOC-30, ALLOC-40, ALLOC-42).
  */
 export function addressUse(view: StackView, name: string, cluster: ClusterView | undefined): AddressUse | undefined {
   const nodes = cluster?.nodes?.length || 1;
@@ -74,7 +72,7 @@ export function addressUse(view: StackView, name: string, cluster: ClusterView |
   return { needs: virtual + tasks + Math.min(tasks, nodes), has };
 }
 
-/** The subnets that a network has in the cluster, or asks for. */
+/** Returns a network's subnets in the cluster, or else those that the file requests. */
 export function subnetsOf(view: StackView, name: string, cluster: ClusterView | undefined): string[] {
   const live = deployedNetwork(view, name, cluster)?.IPAM?.Config ?? [];
   const asked = view.config.networks[name]?.ipam?.config ?? [];

@@ -5,13 +5,12 @@ import type { LiveCluster } from './facts';
 import { addressUse, deployedService, placesOf, roomOf } from './facts';
 import type { StackSymbols } from './symbols';
 
-/** A remark at the end of something in the file. */
 export interface Hint {
   readonly offset: number;
   readonly text: Message;
 }
 
-/** Addresses that networks need, and where replicas are or fit. */
+/** Returns inlay hints for the addresses that networks need, and for the nodes on which replicas run or fit. */
 export function hints({ view }: StackSymbols, cluster?: LiveCluster): Hint[] {
   const found: Hint[] = [];
   const add = (path: Path, text: Message) => {
@@ -20,7 +19,7 @@ export function hints({ view }: StackSymbols, cluster?: LiveCluster): Hint[] {
   };
   const endOf = (path: Path) => {
     const { key, value } = view.sourceOf(path).document.locate(path);
-    // Behind a mapping's name, but behind the whole of a scalar.
+    // The hint follows a mapping's key, or a scalar's value.
     return typeof view.at(path) === 'object' && key ? { end: key.end + 1 } : value;
   };
   for (const name of Object.keys(view.config.networks)) {

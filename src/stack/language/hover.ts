@@ -8,15 +8,13 @@ import { aboutImage, imageKey, imageNotes } from './image-notes';
 import { keyNote } from './key-notes';
 import type { Occurrence, StackSymbols } from './symbols';
 
-/** What the cluster makes of the thing under the pointer. */
 export interface Hover {
   readonly range: TextRange;
-  /** The name of a thing, as it stands in the cluster; a key has none. */
+  /** The object's name in the cluster. The hover of a key has no title. */
   readonly title?: string;
   readonly lines: readonly Message[];
 }
 
-/** What there is to say about the place at an offset; undefined when that is nothing. */
 export function hover(symbols: StackSymbols, offset: number, cluster?: LiveCluster): Hover | undefined {
   const found = symbols.at(offset);
   if (!found) return hoverKey(symbols, offset);
@@ -55,7 +53,7 @@ function imageNote([key, name, ...below]: readonly string[]): Message | undefine
   return name === undefined ? aboutImage : Object.hasOwn(imageNotes, name) ? imageNotes[name]?.[0] : undefined;
 }
 
-/** The image of a service whose name stands at an offset, unless the service describes it. */
+/** Returns the service image at an offset, unless the service describes that image under `x-swarmscope`. */
 export function imageAt({ view }: StackSymbols, offset: number): { image: string; range: TextRange } | undefined {
   for (const [name, { image, extras }] of view.services) {
     if (image === undefined || extras?.[imageKey] !== undefined || !view.has(['services', name, 'image'])) continue;

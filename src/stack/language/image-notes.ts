@@ -1,14 +1,14 @@
 import type { Message } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 
-/** The key of a service that describes its image for the simulation. */
+/** The service key that describes the service's image for the simulation. */
 export const imageKey = 'x-swarmscope';
 
 export const aboutImage = say('Describes the image for the simulation. Docker ignores this key.');
 
 const asInDockerfile = say('The same as in the Dockerfile of the image.');
 
-/** What stands below it: each with its meaning, and with what follows the key. */
+/** The keys under `x-swarmscope`, each with its explanation and the text that completion inserts after the key. */
 export const imageNotes: Readonly<Record<string, readonly [note: Message, next: string]>> = {
   ports: [say('Ports on which the image answers, such as 3000 or 53/udp.'), ': '],
   answers: [say('HTTP answers by path. "*" stands for all other paths.'), ':\n  '],

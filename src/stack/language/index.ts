@@ -1,4 +1,4 @@
-/** Help for those who write stack files: what names stand for, and what a cluster makes of them. Pure: texts and objects in, data out. */
+/** Editor features for stack files: completion, hovers, hints, outline and renaming. All functions are pure. */
 export type { Proposal } from './completion';
 export { complete } from './completion';
 export type { LiveCluster } from './facts';

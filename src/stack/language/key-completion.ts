@@ -7,7 +7,7 @@ import { cursorAt } from './cursor';
 import { aboutImage, imageKey, imageNotes } from './image-notes';
 import { explainKey } from './key-summaries';
 
-/** Keys of the format that can stand at the cursor, but those that a swarm ignores and those that are there already. */
+/** Completes Compose keys at the cursor, except keys that a swarm ignores or that are already present. */
 export function stackKeys(text: string, offset: number): Proposal[] {
   return keysAt(text, offset, ({ keys, isItem }) => {
     const version = /^version:\s*["']?(3\.\d+)/m.exec(text)?.[1] ?? `3.${NEWEST}`;
@@ -19,7 +19,7 @@ export function stackKeys(text: string, offset: number): Proposal[] {
   });
 }
 
-/** The same for the description of an image, which no other extension knows. */
+/** Completes the keys of an `x-swarmscope` image description, which no other extension knows. */
 export function imageKeys(text: string, offset: number): Proposal[] {
   return keysAt(text, offset, ({ keys: [section, service, key, ...below], isItem }) => {
     if (section !== 'services' || service === undefined || isItem || below.length > 0) return [];
@@ -44,7 +44,6 @@ function keysAt(text: string, offset: number, entries: (cursor: Cursor) => reado
     });
 }
 
-/** The keys beside the line at an offset, in the same mapping. */
 function neighbours(text: string, offset: number): Set<string> {
   const lines = text.split('\n');
   const own = text.slice(0, offset).split('\n').length - 1;
@@ -57,7 +56,7 @@ function neighbours(text: string, offset: number): Set<string> {
       if (/^\s*(#|$)/.test(line)) continue;
       if (indentOf(line) < indent) break;
       const isFirstOfItem = /^ *- /.test(line);
-      if (isFirstOfItem && step > 0 && indentOf(line) === indent) break; // the next item of the list
+      if (isFirstOfItem && step > 0 && indentOf(line) === indent) break; // the next list item starts
       const key = indentOf(line) === indent && /^[ -]*([\w-]+):/.exec(line)?.[1];
       if (key) found.add(key);
       if (isFirstOfItem && indentOf(line) === indent) break;

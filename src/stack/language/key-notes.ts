@@ -1,9 +1,9 @@
 import type { Message } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 
-/** What the swarm does with a setting, where its name does not say it. Keys are paths below a service. */
+/** Explanations of service settings whose effect isn't obvious from their name, by path below the service. */
 const notes: Readonly<Record<string, Message>> = {
-  // Restarts: ORCH-50, ORCH-52, ORCH-53, ORCH-54, ORCH-55
+  // The notes on restarts follow ORCH-50, ORCH-52, ORCH-53, ORCH-54 and ORCH-55.
   'deploy.restart_policy': say('Without it, the swarm starts every task that ends again after 5 seconds.'),
   'deploy.restart_policy.condition': say(
     '"any" restarts every task that ends, "on-failure" only failed ones, and "none" no task at all, not even after a node goes down.',
@@ -13,7 +13,7 @@ const notes: Readonly<Record<string, Message>> = {
     'The most restarts of each slot, including those after a node goes down. With a window, only recent restarts count.',
   ),
   'deploy.restart_policy.window': say('Only restarts within this time count as attempts.'),
-  // Updates: ORCH-85 to ORCH-91, ORCH-93
+  // The notes on updates follow ORCH-85 to ORCH-91 and ORCH-93.
   'deploy.update_config.parallelism': say(
     'Number of tasks that are replaced at the same time; 0 replaces all at once.',
   ),
@@ -28,7 +28,7 @@ const notes: Readonly<Record<string, Message>> = {
     'Time for which the swarm watches each new task for a failure; 5 seconds by default. Later failures don’t count.',
   ),
   'deploy.update_config.max_failure_ratio': say('Share of new tasks that may fail. With 0, the first failure counts.'),
-  // Placement: SCHED-12, SCHED-17, SCHED-40, SCHED-50
+  // The notes on placement follow SCHED-12, SCHED-17, SCHED-40 and SCHED-50.
   'deploy.placement.constraints': say('A node must satisfy all of them. Without such a node, the tasks wait.'),
   'deploy.placement.preferences': say(
     'Spreads the tasks evenly over the values of a label. Nodes without the label count as one more value.',
@@ -39,18 +39,18 @@ const notes: Readonly<Record<string, Message>> = {
   'deploy.replicas': say(
     'Number of tasks. The scheduler prefers nodes with the fewest tasks of this service, however busy they are.',
   ),
-  // Modes: ORCH-30, ORCH-40, ORCH-43
+  // The note on modes follows ORCH-30, ORCH-40 and ORCH-43.
   'deploy.mode': say(
     '"replicated" keeps a number of tasks running, and "global" one on each node that satisfies the constraints. "replicated-job" and "global-job" run their tasks once.',
   ),
-  // Names: DISC-51, DISC-53
+  // The note on name resolution follows DISC-51 and DISC-53.
   'deploy.endpoint_mode': say(
     'With "vip", the name resolves to one address that leads to any task. With "dnsrr", it resolves to the addresses of all tasks, as "tasks.NAME" always does.',
   ),
-  // Labels: API-101
+  // The notes on labels follow API-101.
   'deploy.labels': say('Labels of the service. Labels next to "image" are on its containers.'),
   labels: say('Labels of the containers. Labels under "deploy" are on the service.'),
-  // Health: ORCH-119, ORCH-120
+  // The notes on health checks follow ORCH-119 and ORCH-120.
   healthcheck: say('A task gets requests after it is healthy. The swarm replaces a task that becomes unhealthy.'),
   'healthcheck.start_period': say(
     'Time after the start in which failures don’t count, until the first check succeeds.',
@@ -59,17 +59,17 @@ const notes: Readonly<Record<string, Message>> = {
     'Time between the stop signal and the kill; 10 seconds by default. The name of the task goes away 2 seconds before the signal. Open connections last until the task ends.',
   ),
   hostname: say('One more name on all networks of the service. You can use templates such as "{{.Task.Slot}}".'),
-  // Networks: API-101
+  // The notes on networks follow API-101.
   networks: say('Services find each other on networks that they share. Without this key, a service joins "default".'),
   ports: say(
     'Published ports. Every node answers on them and leads to any task. With "mode: host", only nodes that run a task answer.',
   ),
-  // Files: ORCH-7
+  // The notes on secrets and configs follow ORCH-7.
   secrets: say('Files in memory under /run/secrets. You can’t change them in place: use a new name for new contents.'),
   configs: say('Files in the container. You can’t change them in place: use a new name for new contents.'),
 };
 
-/** The engine's rule for a setting of a service, by its keys below the service. */
+/** Returns the explanation of a service setting, given its keys below the service. */
 export function keyNote(keys: readonly string[]): Message | undefined {
   const path = keys.join('.').replace(/^deploy\.rollback_config\./, 'deploy.update_config.');
   return Object.hasOwn(notes, path) ? notes[path] : undefined;

@@ -2,7 +2,7 @@ import type { Message } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import { keyNote } from './key-notes';
 
-/** One sentence for each key whose rules need no longer note; `*` stands for a name. */
+/** Short summaries of the keys that need no longer note. `*` matches any name. */
 const summaries: Readonly<Record<string, Message>> = {
   version: say('Version of the file format. The newest one applies without it.'),
   services: say('Services of the stack: each has an image, and runs as one or more tasks.'),
@@ -94,7 +94,7 @@ const summaries: Readonly<Record<string, Message>> = {
 
 const sections = new Set(['services', 'networks', 'volumes', 'secrets', 'configs']);
 
-/** Explains the key at a path such as `services web deploy replicas`; undefined for names that people choose. */
+/** Explains the key at a path such as `services web deploy replicas`. Returns undefined for user-chosen names. */
 export function explainKey(keys: readonly string[]): Message | undefined {
   const [section = '', , ...rest] = keys;
   if (keys.length > 1 && !sections.has(section)) return undefined;

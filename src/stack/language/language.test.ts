@@ -73,7 +73,7 @@ function symbolsOf(source: string, name?: string): StackSymbols {
 }
 
 const symbols = symbolsOf(text);
-/** Offset within the nth place (from 1) where something is written. */
+/** Returns an offset inside the nth occurrence of a text, counting from 1. */
 function at(what: string, nth = 1, source = text): number {
   let offset = -1;
   for (let i = 0; i < nth; i++) offset = source.indexOf(what, offset + 1);
@@ -319,7 +319,7 @@ describe('hover', () => {
   });
 
   it('tells the addresses that a network needs (ALLOC-30, ALLOC-40, ALLOC-42)', () => {
-    // web 3, db 1, api 1; three virtual addresses; three nodes. Of 16: network, broadcast, gateway.
+    // Needed: 5 tasks, 3 virtual IPs and 3 nodes. The network, broadcast and gateway addresses take 3 of the 16.
     expect(said(at('back:\n    ipam'))?.text).toContain('These services need 11 of 13 addresses');
   });
 });

@@ -3,7 +3,6 @@ import type { StackView } from '../checks/stack-view';
 import { entriesAt } from '../checks/stack-view';
 import type { Path } from '../yaml/values';
 
-/** A part of a stack file, with what is in it. */
 export interface OutlineEntry {
   readonly name: string;
   readonly detail: string;
@@ -15,7 +14,6 @@ export interface OutlineEntry {
 
 const sections = ['services', 'networks', 'volumes', 'secrets', 'configs'] as const;
 
-/** The sections of a file with the things that they declare. */
 export function outline(view: StackView): OutlineEntry[] {
   return sections.flatMap((section): OutlineEntry[] => {
     if (!view.has([section])) return [];
@@ -37,7 +35,7 @@ export function outline(view: StackView): OutlineEntry[] {
 function rangesOf(view: StackView, path: Path): Pick<OutlineEntry, 'range' | 'nameRange'> {
   const { key, value } = view.sourceOf(path).document.locate(path);
   const nameRange = key ?? value;
-  // What an alias stands for is written elsewhere.
+  // A YAML alias's value is located at its anchor, so the range covers only the key.
   const end = value.start >= nameRange.end ? value.end : nameRange.end;
   return { nameRange, range: { start: nameRange.start, end } };
 }

@@ -2,7 +2,7 @@ import type { Message, TextEdit } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import type { Occurrence, StackSymbols } from './symbols';
 
-/** An edit; one that is not sure is for a person to confirm. */
+/** An edit of a rename. If `isSure` is false, the user must confirm it. */
 interface RenameEdit extends TextEdit {
   readonly isSure: boolean;
 }
@@ -11,7 +11,6 @@ export type Renaming =
   | { readonly edits: readonly RenameEdit[]; readonly refusal?: undefined }
   | { readonly refusal: Message };
 
-/** Gives the thing at an offset another name, wherever the file names it. */
 export function rename(symbols: StackSymbols, offset: number, to: string): Renaming {
   const found = symbols.at(offset);
   if (!found) return { refusal: say('You can’t rename this.') };
@@ -21,7 +20,6 @@ export function rename(symbols: StackSymbols, offset: number, to: string): Renam
   return { edits: same.map(({ range, isSure }) => ({ ...range, text: to, isSure })) };
 }
 
-/** Why the thing at an offset cannot be renamed at all. */
 export function whyFixed(symbols: StackSymbols, found: Occurrence): Message | undefined {
   const { kind, name } = found;
   if (symbols.definitions(found).length === 0) {
@@ -39,7 +37,7 @@ export function whyFixed(symbols: StackSymbols, found: Occurrence): Message | un
 function refusalOf(symbols: StackSymbols, found: Occurrence, to: string): Message | undefined {
   const fixed = whyFixed(symbols, found);
   if (fixed) return fixed;
-  // What the schema of Compose files allows.
+  // The Compose schema allows only these characters in names.
   if (!/^[a-zA-Z0-9._-]+$/.test(to)) return say('"{0}" isn’t a valid name. Use letters, digits, ".", "_" and "-".', to);
   const isTaken = to !== found.name && symbols.definitions({ kind: found.kind, name: to }).length > 0;
   return isTaken ? say('"{0}" exists already.', to) : undefined;

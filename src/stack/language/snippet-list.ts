@@ -4,25 +4,24 @@ import { say } from '../checks/diagnostic';
 
 type Section = 'services' | 'networks' | 'secrets' | 'configs';
 
-/** The names that a file declares in a section. */
 export type FileNames = (section: Section) => readonly string[];
 
 export interface StackSnippet {
   readonly prefix: string;
   readonly detail: Message;
-  /** The keys above it; `*` is a service's name. */
+  /** The path of keys under which the snippet belongs. `*` matches any service name. */
   readonly under: readonly string[];
   readonly lines: readonly string[];
-  /** It doesn't work for a service with a port in the routing mesh. */
+  /** True if the snippet doesn't work for a service with an ingress port. */
   readonly avoidsIngress?: true;
-  /** The object that it uses in a file that has none of that kind. */
+  /** The object that the snippet uses if the file declares none of that kind. */
   readonly uses?: { readonly section: Section; readonly name: string };
 }
 
 const service = ['services', '*'];
 const deploy = [...service, 'deploy'];
 
-/** The snippets for a file: they offer its names as choices, and their own names are new in it. */
+/** Returns the snippets for a file. They offer the file's names as choices, and declare only unused names. */
 export function snippetList(names: FileNames): StackSnippet[] {
   const fresh = (section: Section, wanted: string): string => {
     const taken = new Set(names(section));

@@ -5,12 +5,12 @@ import { snippetList } from './snippet-list';
 import type { PlacedSnippet } from './snippets';
 import { stackSnippets } from './snippets';
 
-/** `^` marks the cursor. */
+/** Returns the snippets offered in a text in which `^` marks the cursor. */
 const offered = (marked: string, isStack = true) =>
   stackSnippets(marked.replace('^', ''), marked.indexOf('^'), isStack);
 const prefixes = (marked: string, isStack = true) => offered(marked, isStack).map(({ prefix }) => prefix.slice(6));
 
-/** The file after the user has accepted every default. */
+/** Returns the file after the user has accepted all of a snippet's defaults. */
 function inserted(marked: string, { body, range, declaration, isIndented }: PlacedSnippet): string {
   const text = marked.replace('^', '');
   const indent = isIndented ? '' : / *$/.exec(text.slice(0, range.start))![0];

@@ -4,30 +4,29 @@ import { cursorAt } from './cursor';
 import type { FileNames, StackSnippet } from './snippet-list';
 import { snippetList } from './snippet-list';
 
-/** A snippet that fits at the cursor. */
 export interface PlacedSnippet {
   readonly prefix: string;
   readonly detail: Message;
-  /** In the snippet syntax of editors. A tab is one level of indentation. */
+  /** The text in the editor's snippet syntax. A tab is one level of indentation. */
   readonly body: string;
   readonly range: TextRange;
-  /** Declares the object that the snippet uses, where the file has none. */
+  /** An edit that declares the object that the snippet uses, if the file has none. */
   readonly declaration?: { readonly offset: number; readonly text: string };
-  /** The body has its whole indentation already. */
+  /** True if the body is already fully indented. */
   readonly isIndented?: true;
 }
 
 type Mapping = Readonly<Record<string, unknown>>;
 
-/** Stands in for the typed word, so that the file can be read. */
+/** A placeholder key that replaces the typed word, so that the file parses. */
 const cursorKey = 'x-cursor';
 const composeKey = /^(version|name|include|services|networks|volumes|secrets|configs|x-.*)$/;
 
 const mapping = (value: unknown): Mapping => (typeof value === 'object' && value !== null ? (value as Mapping) : {});
 
 /**
- * The snippets that can stand at an offset. A file that isn't a stack yet gets them only when the user types their prefix, and
- * only if it is empty or a Compose file. An empty one also gets the whole stack without the prefix.
+ * Returns the snippets that fit at an offset. A file that isn't a stack yet gets them only after their prefix is typed,
+ * and only if it is empty or a Compose file. An empty file gets the whole-stack snippet without the prefix.
  */
 export function stackSnippets(text: string, offset: number, isStack: boolean): PlacedSnippet[] {
   const cursor = cursorAt(text, offset);
@@ -51,7 +50,7 @@ export function stackSnippets(text: string, offset: number, isStack: boolean): P
     if (!uses || names(uses.section).length > 0) return [placed];
     const declaration = declare(text, offset, uses, uses.section in file);
     if (declaration?.offset !== offset) return declaration ? [{ ...placed, declaration }] : [];
-    // The file ends at the cursor. A second edit there would take the cursor along.
+    // The declaration joins the body if the file ends at the cursor, since a second edit there would move the cursor.
     const before = text.slice(text.lastIndexOf('\n', cursor.start - 1) + 1, cursor.start);
     const level = /^( +)[^\s#]/m.exec(text)?.[1] ?? '  ';
     const body = lines.join(`\n${before}`).replaceAll('\t', level);
@@ -59,7 +58,7 @@ export function stackSnippets(text: string, offset: number, isStack: boolean): P
   });
 }
 
-/** Undefined where the text isn't YAML, as when no key can stand at the cursor. */
+/** Parses YAML, or returns undefined if it is invalid, as when no key is allowed at the cursor. */
 function read(text: string): Mapping | undefined {
   try {
     return mapping(load(text, { json: true }));
@@ -68,7 +67,10 @@ function read(text: string): Mapping | undefined {
   }
 }
 
-/** One level above its own place, a snippet brings the missing key along. */
+/**
+ * Returns a snippet's lines for a position. One level above the snippet's own level, they include the missing parent
+ * key.
+ */
 function linesAt(place: readonly string[], { under, lines }: StackSnippet): readonly string[] | undefined {
   if (!place.every((key, depth) => key === under[depth])) return undefined;
   const [missing, ...more] = under.slice(place.length);
@@ -76,7 +78,10 @@ function linesAt(place: readonly string[], { under, lines }: StackSnippet): read
   return missing === '*' || more.length > 0 ? undefined : [`${missing}:`, ...lines.map((line) => `\t${line}`)];
 }
 
-/** The declaration goes into its section. A new section goes below the services, in which the cursor is. */
+/**
+ * Returns the edit that declares an object in its section. A new section goes below `services`, which contains the
+ * cursor.
+ */
 function declare(
   text: string,
   cursor: number,
@@ -88,7 +93,7 @@ function declare(
     const found = new RegExp(`^${section}: *$`, 'm').exec(text);
     return found ? { offset: found.index + found[0].length, text: entry } : undefined;
   }
-  // The rest of the cursor's line, and all lines up to the last indented one before the next section.
+  // Matches the rest of the cursor's line, and all lines up to the last indented one before the next section.
   const [rest] = /^.*(?:(?:\r?\n(?:#.*)?)*\r?\n .*)*(?:\r?\n)?/.exec(text.slice(cursor))!;
   const offset = cursor + rest.length;
   return { offset, text: `${rest.endsWith('\n') ? '' : '\n'}\n${section}:${entry}\n` };

@@ -1,11 +1,11 @@
 import type { ComposeConfig } from '../compose/types';
 
-/** Characters that the name of a service may have, with the stack's in front. */
+/** The maximum length of a service's name, including the stack's prefix. */
 const mostCharacters = 63;
 
 /**
- * The name that a stack most likely has, from the path of its file: `shop-stack.yml` is the stack `shop`, and a file that is only
- * called `stack.yml` has its folder's name. Its services must have room behind it.
+ * Guesses a stack's name from its file's path: `shop-stack.yml` is `shop`, and a plain `stack.yml` takes its folder's
+ * name. The name is cut to leave room for the service names.
  */
 export function guessStackName(path: string, services: readonly string[] = []): string {
   const parts = path.split(/[\\/]/).filter(Boolean);
@@ -20,8 +20,8 @@ export function guessStackName(path: string, services: readonly string[] = []): 
 }
 
 /**
- * The name that a stack must have for what its files say: they name a service or network of their own with it, as in
- * `http://shop_api:3000`. Undefined when they say none, or several.
+ * Returns the stack name that the files imply by using a full name of their own service or network, as in
+ * `http://shop_api:3000`. Returns undefined if they imply none, or several.
  */
 export function statedStackName(texts: readonly string[], { services, networks }: ComposeConfig): string | undefined {
   const isMade = (key: string) => !networks[key]?.external;
@@ -34,6 +34,6 @@ export function statedStackName(texts: readonly string[], { services, networks }
   return found.size === 1 ? [...found][0] : undefined;
 }
 
-/** Words with an underscore that are an address, or the network of a proxy. */
+/** Matches words with an underscore that are used as an address or as a proxy's network. */
 const scoped =
   /(?:\/\/|@|\btasks\.|\bnetwork["']?\s*[=:]\s*["']?|\bserver\s+)([a-z0-9][\w-]*_[\w-]+)(?=[:/;,"'\s]|$)/gim;

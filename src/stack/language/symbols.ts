@@ -8,19 +8,17 @@ import { entriesAt } from '../checks/stack-view';
 import type { Path, YamlValue } from '../yaml/values';
 import { isList, isMap } from '../yaml/values';
 
-/** What a name in a stack file stands for. `alias`: one more name of a service on a network, or its hostname. */
+/** The kind of object that a name in a stack file refers to. `alias` is a service's network alias or hostname. */
 export type SymbolKind = 'service' | 'network' | 'volume' | 'secret' | 'config' | 'alias';
 
-/** One place in a file that names something. */
 export interface Occurrence {
   readonly kind: SymbolKind;
   readonly name: string;
   readonly range: TextRange;
-  /** Whether the thing is made here; else it is used. */
   readonly isDefinition: boolean;
-  /** Whether the text is the name itself, and no variable or escape that stands for it. */
+  /** True if the file spells the name literally, without a variable or escape. */
   readonly isVerbatim: boolean;
-  /** Whether it surely means this, and not a word that happens to be the same. */
+  /** True if the text surely refers to the object, and isn't the same word by coincidence. */
   readonly isSure: boolean;
 }
 
@@ -32,17 +30,20 @@ const sections = {
   configs: 'config',
 } as const satisfies Record<string, SymbolKind>;
 
-/** The names in one stack file, and what they stand for: short names in texts that resolve to a service too (DISC-50 to DISC-52). */
+/**
+ * An index of the names in a stack file, including host names in strings that resolve to a service (DISC-50 to
+ * DISC-52).
+ */
 export class StackSymbols {
   readonly names: StackNames;
-  /** In the order of the file. */
+  /** All occurrences, in file order. */
   readonly occurrences: readonly Occurrence[];
 
   constructor(readonly view: StackView) {
     this.names = new StackNames(view);
     const found = new Map<string, Occurrence>();
     const collector = new Collector(view, this.names, (one) => {
-      // What an anchor brings to several services stands in the file once.
+      // A name that an anchor brings to several services occurs only once in the file.
       const key = `${one.range.start} ${one.kind}`;
       if (!found.has(key)) found.set(key, one);
     });
@@ -50,12 +51,10 @@ export class StackSymbols {
     this.occurrences = [...found.values()].sort((a, b) => a.range.start - b.range.start);
   }
 
-  /** What the name at an offset stands for. */
   at(offset: number): Occurrence | undefined {
     return this.occurrences.find(({ range }) => range.start <= offset && offset <= range.end);
   }
 
-  /** All places that name the same thing. */
   same({ kind, name }: Pick<Occurrence, 'kind' | 'name'>): Occurrence[] {
     return this.occurrences.filter((one) => one.kind === kind && one.name === name);
   }
@@ -95,18 +94,15 @@ class Collector {
     }
   }
 
-  /** The name of a mapping's entry. */
   #key(kind: SymbolKind, name: string, path: Path, isDefinition = false): void {
     this.#place(kind, name, this.view.keyRange(path), { isDefinition });
   }
 
-  /** A value that is a name. */
   #word(kind: SymbolKind, path: Path): void {
     const value = this.view.at(path);
     if (typeof value === 'string' && value !== '') this.#part(kind, value, path);
   }
 
-  /** The part of a text that is a name. */
   #part(kind: SymbolKind, name: string, path: Path, offset = 0, more: Partial<Occurrence> = {}): void {
     if (name !== '') this.#place(kind, name, this.view.rangeOf(path, { offset, length: name.length }), more);
   }
@@ -119,7 +115,6 @@ class Collector {
     this.add({ kind, name, range, isDefinition: false, isSure: true, ...more, isVerbatim });
   }
 
-  /** A list of names, or a mapping whose keys are names. */
   #list(kind: SymbolKind, path: Path): void {
     for (const [name] of entriesAt(this.view, path)) this.#key(kind, name, [...path, name]);
     for (const [index] of listAt(this.view, path)) this.#word(kind, [...path, index]);
@@ -158,14 +153,17 @@ class Collector {
     }
   }
 
-  /** A text names a host: the service that the one who asks would get, or else one that has the name elsewhere. */
+  /**
+   * Adds a host name as an occurrence of the service that it resolves to, or else of one with that name on another
+   * network.
+   */
   #host(reference: Reference, own: readonly string[]): void {
     const { host, start, in: text } = reference;
     const found = this.names.find(host);
     const target = found.find(({ network }) => own.includes(network)) ?? found[0];
     if (!target) return;
     const name = target.kind === 'service' ? target.service : target.called;
-    // `tasks.db.back` has the name itself in the middle, `shop_db` at the end.
+    // The name itself is in the middle of `tasks.db.back`, and at the end of `shop_db`.
     const before = (/^tasks\./i.exec(host)?.[0].length ?? 0) + target.called.length - name.length;
     const offset = text.offset + start + before;
     const kind = target.kind === 'service' ? 'service' : 'alias';
@@ -173,7 +171,7 @@ class Collector {
   }
 }
 
-/** Whether a text can only be an address; `CACHE_BACKEND: redis` may as well name a driver. */
+/** Returns true if a reference can only be an address. `CACHE_BACKEND: redis` may also name a driver. */
 function isAddress({ in: text, scheme, port, host, certainty }: Reference): boolean {
   if (scheme !== undefined || port !== undefined || host.toLowerCase().startsWith('tasks.')) return true;
   if (certainty !== 'sure') return false;

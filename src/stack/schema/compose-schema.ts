@@ -24,14 +24,14 @@ const options = dictionary(/^.+$/, anyOf('string', 'number'), false);
 const external = open({ name: string }, { types: ['boolean', 'object'] });
 const closedExternal = closed({ name: string }, { types: ['boolean', 'object'] });
 
-/** The newest version of the format, and what a file without a version or with version "3" is read as. */
+/** The newest minor version of the Compose format. It applies to files without a version, or with version "3". */
 export const NEWEST = 13;
 
 const made = new Map<number, Schema>();
 
 /**
- * What the docker command accepts in a file of version 3.`minor`; undefined when there is no such version. Keys are told
- * with the version that brought them, since an older version refuses them.
+ * Returns the docker command's schema for a format version, or undefined for an unknown version. Each key is listed
+ * with the version that added it, since older versions refuse it.
  */
 export function composeSchema(version: string): Schema | undefined {
   const match = /^3\.(\d|1[0-3])$/.exec(version);

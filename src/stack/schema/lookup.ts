@@ -2,7 +2,7 @@ import type { Path } from '../yaml/values';
 import { composeSchema, NEWEST } from './compose-schema';
 import type { Schema, TypeName } from './schema';
 
-/** The names of the entries that may stand in the mapping at a path, in files of a version. */
+/** Returns the keys that a format version allows in the mapping at a path. */
 export function knownEntries(version: string, path: Path): string[] {
   const schema = composeSchema(version);
   if (!schema) return [];
@@ -10,7 +10,7 @@ export function knownEntries(version: string, path: Path): string[] {
   return places.flatMap(alternatives).flatMap(({ properties }) => Object.keys(properties ?? {}));
 }
 
-/** The oldest version of the format that knows an entry; undefined when none does. */
+/** Returns the oldest format version that allows a key, or undefined if none does. */
 export function versionWith(path: Path, entry: string): string | undefined {
   for (let minor = 0; minor <= NEWEST; minor++) {
     if (knownEntries(`3.${minor}`, path).includes(entry)) return `3.${minor}`;
@@ -30,7 +30,10 @@ function step(schema: Schema, part: string | number): Schema[] {
   });
 }
 
-/** The entries of the mapping under some keys, whose lists are passed by; `inItem`: of an item of the list there. */
+/**
+ * Returns the keys and schemas allowed under a path of keys that omits list indexes. With `inItem`, returns those of an
+ * item of the list there.
+ */
 export function entriesUnder(version: string, keys: readonly string[], inItem: boolean): [string, Schema][] {
   const schema = composeSchema(version);
   if (!schema) return [];
@@ -44,7 +47,7 @@ export function entriesUnder(version: string, keys: readonly string[], inItem: b
   return among.flatMap(alternatives).flatMap(({ properties }) => Object.entries(properties ?? {}));
 }
 
-/** Whether all that fits a schema is of these types, or nothing. */
+/** Returns true if a schema allows only these types, or null. */
 export function holdsOnly(schema: Schema, types: readonly TypeName[]): boolean {
   const all = alternatives(schema).flatMap((one) => one.types ?? []);
   return all.length > 0 && all.every((type) => type === 'null' || types.includes(type));

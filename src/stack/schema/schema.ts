@@ -1,12 +1,11 @@
-/** The part of JSON Schema that Compose files need, spelt shortly. */
+/** A compact form of the subset of JSON Schema that Compose files need. */
 export interface Schema {
   readonly types?: readonly TypeName[];
-  /** Exactly one of these fits. */
+  /** Alternatives, of which exactly one must match. */
   readonly oneOf?: readonly Schema[];
   readonly properties?: Readonly<Record<string, Schema>>;
-  /** Entries whose name fits the first, and what they are. */
+  /** The schemas of entries whose key matches a pattern, like `patternProperties`. */
   readonly named?: readonly (readonly [RegExp, Schema])[];
-  /** No other entries than these. */
   readonly closed?: boolean;
   readonly required?: readonly string[];
   readonly items?: Schema;
@@ -32,7 +31,6 @@ export const oneOf = (...oneOfThem: readonly Schema[]): Schema => ({ oneOf: oneO
 export const list = (items: Schema): Schema => ({ types: ['array'], items });
 export const set = (items: Schema): Schema => ({ types: ['array'], items, unique: true });
 
-/** A mapping with these entries and no others. */
 export const closed = (properties: Properties, more: Schema = {}): Schema => ({
   types: ['object'],
   properties,
@@ -40,14 +38,12 @@ export const closed = (properties: Properties, more: Schema = {}): Schema => ({
   ...more,
 });
 
-/** A mapping that may have other entries too. */
 export const open = (properties: Properties, more: Schema = {}): Schema => ({
   types: ['object'],
   properties,
   ...more,
 });
 
-/** A mapping whose names fit a pattern. */
 export const dictionary = (name: RegExp, entry: Schema, isClosed = true): Schema => ({
   types: ['object'],
   named: [[name, entry]],

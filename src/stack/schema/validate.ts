@@ -4,21 +4,23 @@ import type { Path, YamlMap, YamlValue } from '../yaml/values';
 import { isList, isMap } from '../yaml/values';
 import type { Schema, TypeName } from './schema';
 
-/** Something in a file that does not fit its schema. */
 export interface SchemaError {
-  /** Where; for an entry that may not be there, the mapping that has it. */
+  /** The path of the invalid value. For an unknown key, the path of its mapping. */
   readonly path: Path;
   readonly kind: 'type' | 'oneOf' | 'unknown' | 'required' | 'unique' | 'choice' | 'format' | 'minimum';
-  /** In the docker command's words, without the path. */
+  /** The docker command's message, without the path. */
   readonly text: string;
-  /** The name of the entry that is unknown or missing. */
+  /** The unknown or missing key. */
   readonly entry?: string;
 }
 
-/** The way to what is looked at now: it grows and shrinks, and errors keep copies. */
+/** The mutable path of the value being validated. Errors keep copies of it. */
 type Way = (string | number)[];
 
-/** Errors, and how much of the schema fitted: of several alternatives the closest tells what is wrong. */
+/**
+ * Validation errors, with a score of how well the schema matched. Among alternatives, the best match supplies the
+ * errors.
+ */
 class Outcome {
   readonly errors: SchemaError[] = [];
   score = 0;
@@ -28,7 +30,6 @@ class Outcome {
     this.score -= 2;
   }
 
-  /** Adds what is wrong with an entry or item. */
   enter(schema: Schema, value: YamlValue, path: Way, part: string | number): void {
     path.push(part);
     check(schema, value, path, this);
@@ -41,14 +42,14 @@ class Outcome {
   }
 }
 
-/** All errors, in the order in which the docker command finds them. */
+/** Returns all schema errors, in the order in which the docker command finds them. */
 export function validate(schema: Schema, value: YamlValue): SchemaError[] {
   return check(schema, value, []).errors;
 }
 
 /**
- * The one error that the docker command prints: that of the deepest place. An error about alternatives is told by the error
- * that follows it.
+ * Returns the one error that the docker command prints: the one with the deepest path. A `oneOf` error takes its text
+ * from the next error.
  */
 export function firstError(errors: readonly SchemaError[]): string | undefined {
   let best = 0;
@@ -62,12 +63,11 @@ export function firstError(errors: readonly SchemaError[]): string | undefined {
   return `${fieldName(error.path)} ${told === error ? error.text : told.text}`;
 }
 
-/** A place as the docker command names it. */
 export function fieldName(path: Path): string {
   return path.length === 0 ? '(root)' : path.join('.');
 }
 
-/** Names with dots count as several steps, as in the docker command. */
+/** Keys with dots count as several levels, as in the docker command. */
 function depth(error: SchemaError): number {
   return fieldName(error.path).split('.').length;
 }
@@ -93,7 +93,7 @@ function check(schema: Schema, value: YamlValue, path: Way, outcome = new Outcom
 }
 
 function checkAlternatives(alternatives: readonly Schema[], value: YamlValue, path: Way, outcome: Outcome): void {
-  // No two alternatives of the Compose format fit the same value.
+  // No two alternatives in the Compose format match the same value, so the first match is enough.
   if (alternatives.some((one) => hasType(one, value) && check(one, value, path).errors.length === 0)) return;
   let closest: Outcome | undefined;
   for (const alternative of alternatives) {

@@ -6,7 +6,7 @@ import { SourceDocument } from './source';
 const octets = (...middle: readonly number[]) =>
   Uint8Array.from([...Buffer.from('a: "'), ...middle, ...Buffer.from('"\n')]);
 
-// As docker 28.2.2 answered.
+// The expected messages were recorded from docker 28.2.2.
 it.each([
   [[0xe9, 0x20, 0xfc], 'invalid trailing UTF-8 octet'],
   [[0xe2, 0x82], 'invalid trailing UTF-8 octet'],

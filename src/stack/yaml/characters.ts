@@ -5,7 +5,7 @@ import type { SyntaxProblem } from './syntax-problems';
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the ones that YAML excludes
 const excluded = /[\0-\x08\x0B\x0C\x0E-\x1F\x7F-\x84\x86-\x9F\uFFFE\uFFFF]/;
 
-/** The first character that Go's YAML reader doesn't take, in its words. It refuses the whole file then. */
+/** Finds the first character for which Go's YAML parser refuses a whole file, and returns that parser's message. */
 export function characterProblem(text: string): SyntaxProblem | undefined {
   const stray = strayOctet(text) ?? Number.POSITIVE_INFINITY;
   const control = excluded.exec(text)?.index ?? Number.POSITIVE_INFINITY;
@@ -16,7 +16,10 @@ export function characterProblem(text: string): SyntaxProblem | undefined {
   return { message: `yaml: ${words}`, kind: 'syntax', start, end: start + 1 };
 }
 
-/** Why these octets begin no character, as libyaml finds it: lead, trail, length, value. */
+/**
+ * Returns libyaml's message for invalid UTF-8. It checks the leading byte, trailing bytes, length and value, in that
+ * order.
+ */
 function wrongOctets([lead = 0, ...rest]: readonly number[]): string {
   const width =
     [0x00, 0xc0, 0xe0, 0xf0].findIndex((mark, index) => (lead & [0x80, 0xe0, 0xf0, 0xf8][index]!) === mark) + 1;

@@ -2,7 +2,7 @@ import { printYaml } from './print';
 import type { YamlValue } from './values';
 import { isList, isMap } from './values';
 
-/** A value in one line of YAML, which can stand anywhere in a file. */
+/** Formats a value as one line of flow YAML that is valid anywhere in a file. */
 export function flowYaml(value: YamlValue): string {
   if (isList(value)) return `[${value.map(flowYaml).join(', ')}]`;
   if (isMap(value)) {
@@ -14,7 +14,7 @@ export function flowYaml(value: YamlValue): string {
   return /[\n,[\]{}#]|: /.test(value) || plain.includes('\n') ? JSON.stringify(value) : plain;
 }
 
-/** The same for people: a text alone is not quoted. */
+/** Formats a value for display: like `flowYaml`, but a one-line string isn't quoted. */
 export function printedValue(value: YamlValue): string {
   return typeof value === 'string' && value !== '' && !value.includes('\n') ? value : flowYaml(value);
 }

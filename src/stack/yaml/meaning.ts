@@ -4,11 +4,13 @@ import type { SyntaxProblem } from './syntax-problems';
 import type { YamlValue } from './values';
 import { newMap } from './values';
 
-/** How often aliases may repeat things, as in Go's reader: a small file that means a huge one is refused. */
+/**
+ * The most nodes that a document may expand to through aliases. Like Go's parser, this refuses small files that expand
+ * hugely.
+ */
 const LIMIT = 400_000;
 export const tooLarge = 'yaml: document contains excessive aliasing';
 
-/** A key that stands in a mapping again. */
 export interface Duplicate {
   readonly name: string;
   readonly first: Node;
@@ -21,12 +23,11 @@ export interface Fault {
   readonly node: Node | null;
 }
 
-/** What the nodes of a file mean to Go's YAML reader: its anchors, merges and scalars, and what it refuses there. */
+/** Evaluates YAML nodes as Go's parser does: resolves anchors, merges and scalars, and collects the errors. */
 export class Meaning {
   readonly value: YamlValue | undefined;
   readonly faults: Fault[] = [];
   readonly duplicates: Duplicate[] = [];
-  /** What each alias stands for. */
   readonly targets = new Map<Alias, Node | undefined>();
   readonly #named = new Map<string, Node>();
   #steps = 0;
@@ -52,7 +53,7 @@ export class Meaning {
     return value;
   }
 
-  /** Mappings and lists that are being read: an alias of one would never end. */
+  /** The mappings and lists currently being read. An alias to one of them would recurse forever. */
   readonly #open = new Set<Node>();
 
   #readAlias(alias: Alias): YamlValue {
@@ -75,7 +76,7 @@ export class Meaning {
     this.#mappings++;
     const map = newMap();
     const merges: (Node | null)[] = [];
-    // Go's reader does not look into a mapping that has a key twice.
+    // Go's parser reports no further errors inside a mapping that has a duplicate key.
     const isDouble = this.#findDuplicates(entries);
     if (isDouble) this.#silenced++;
     for (const { key, value } of entries) {
@@ -117,7 +118,7 @@ export class Meaning {
     return found;
   }
 
-  /** Keys that are no text are read as text, and told: the docker command refuses them. */
+  /** Reads a key. A non-string key is converted to a string and reported, since the docker command refuses it. */
   #readKey(key: Node): string | undefined {
     const value = this.#read(key);
     if (typeof value === 'string') return value;
@@ -134,7 +135,9 @@ export class Meaning {
     return String(value);
   }
 
-  /** What stands in the mapping itself wins over what `<<` brings, and an earlier source over a later one. */
+  /**
+   * Applies a `<<` merge. The mapping's own entries win over merged ones, and an earlier source wins over a later one.
+   */
   #merge(map: Record<string, YamlValue>, from: Node | null): void {
     const value = this.#read(from);
     const sources = Array.isArray(value) ? (value as readonly YamlValue[]) : [value];
@@ -148,7 +151,7 @@ export class Meaning {
   }
 
   #report(message: string, node: Node | null, kind: SyntaxProblem['kind'] = 'syntax'): void {
-    // Behind the limit nothing is read, so later keys only seem wrong.
+    // Nothing is read past the alias limit, so errors about later keys would be false.
     if (this.#steps > LIMIT && message !== tooLarge) return;
     if (this.#silenced === 0) this.faults.push({ message, kind, node });
   }
@@ -160,7 +163,7 @@ export function isMergeKey(key: Node): boolean {
 
 function readScalar({ text, tag, style }: Scalar): YamlValue {
   const own = tag?.replace('tag:yaml.org,2002:', '');
-  // A tag that Go's reader does not know leaves text: `!reset null` is "null".
+  // With a tag that Go's parser doesn't know, a scalar stays a string: `!reset null` is "null".
   if (own === 'str' || own?.startsWith('!') || (style !== 'plain' && own === undefined)) return text;
   return resolvePlain(text);
 }

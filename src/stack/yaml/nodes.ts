@@ -1,17 +1,17 @@
 import type { Range } from './values';
 
-/** What stands in a YAML file, before anything is made of it. */
+/** A node of the YAML syntax tree, before aliases and scalars are resolved. */
 export type Node = Scalar | List | Mapping | Alias;
 
 interface Placed {
-  /** Undefined where only the thorough reader knows. */
+  /** The node's range, or undefined if only the thorough parser can determine it. */
   readonly range: Range | undefined;
   readonly anchor?: string | undefined;
 }
 
 export interface Scalar extends Placed {
   readonly kind: 'scalar';
-  /** Without quotes, escapes, folds and indentation. */
+  /** The scalar's content, after quotes, escapes, folding and indentation are processed. */
   readonly text: string;
   readonly style: 'plain' | 'quoted' | 'block';
   readonly tag?: string | undefined;
@@ -29,11 +29,11 @@ export interface Mapping extends Placed {
 
 export interface Entry {
   readonly key: Node;
-  /** Null where no colon stands behind the key. */
+  /** The value, or null if the key has no colon. */
   readonly value: Node | null;
 }
 
-/** Stands for the node that has the anchor. */
+/** A reference to the node with the anchor `name`. */
 export interface Alias extends Placed {
   readonly kind: 'alias';
   readonly name: string;

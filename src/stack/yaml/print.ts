@@ -3,7 +3,7 @@ import { strayOctet } from '../../formats/text';
 import { toBase64 } from '../../sim/base64';
 import { goText, resolvePlain } from './scalars';
 
-/** What can be printed: a map keeps its order. */
+/** A value that `printYaml` accepts. Mappings are Maps, so that they keep their order. */
 export type Printable =
   | string
   | number
@@ -13,7 +13,7 @@ export type Printable =
   | readonly Printable[]
   | ReadonlyMap<string, Printable>;
 
-/** Prints as Go's YAML writer does with an indentation of two: `docker stack config` gives exactly these bytes. */
+/** Prints YAML as Go's encoder does with an indentation of two, byte for byte like `docker stack config`. */
 export function printYaml(value: Printable): string {
   if (isEmptyOrScalar(value)) return `${inline(value, '')}\n`;
   return `${lines(value, '').join('\n')}\n`;
@@ -75,13 +75,13 @@ function scalar(value: string, indent: string): string {
   return value;
 }
 
-/** Bytes that aren't text. */
+/** Prints invalid UTF-8 as `!!binary` base64. */
 function binary(value: string, indent: string): string {
   const text = toBase64(bytesOf(value));
   return `!!binary ${text.length < 70 ? text : block(text.replace(/.{1,70}/g, '$&\n'), indent)}`;
 }
 
-/** Dates are read as something else than the text itself. */
+/** Returns true if the parser would read a string as a date, and so change it. */
 function isDateLike(value: string): boolean {
   return resolvePlain(value) !== value;
 }
@@ -89,7 +89,7 @@ function isDateLike(value: string): boolean {
 function block(value: string, indent: string): string {
   const hint = /^[ \n]/.test(value) ? '2' : '';
   const chomp = !value.endsWith('\n') ? '-' : /^\n$|\n\n$/.test(value) ? '+' : '';
-  // Go's writer loses a line's end at the very start: it takes it for that of the header.
+  // Go's encoder drops a leading line break, mistaking it for the end of the block's header.
   const text = value.replace(/^\n/, '').replace(/\n$/, '');
   if (text === '') return `|${hint}${chomp}`;
   const inner = indent === '' ? '  ' : indent;

@@ -3,15 +3,16 @@ import { COLLECTION_STYLE, EVENT_ID, getScalarValue, parseEvents, SCALAR_STYLE }
 import type { Entry, Node, Scalar } from './nodes';
 import type { Range } from './values';
 
-// The library gives these out one by one, through a function each.
+// The constants are cached, because the library exports each one through a getter.
 const { ALIAS, DOCUMENT, MAPPING, POP, SCALAR, SEQUENCE } = EVENT_ID;
 const { DOUBLE_QUOTED, PLAIN, SINGLE_QUOTED } = SCALAR_STYLE;
 
 /**
- * Reads a text without mistakes, several times as fast as the thorough reader. Undefined for a text that only that one can judge.
+ * Parses valid YAML several times faster than the thorough parser. Returns undefined if the text needs the thorough
+ * parser.
  */
 export function readQuickly(text: string): { readonly root: Node | null } | undefined {
-  // The library takes a line of blanks for empty, also where a tab begins something for libyaml.
+  // js-yaml treats a line of white space as empty, but libyaml treats a leading tab as the start of a token.
   if (/^ *\t/m.test(text)) return undefined;
   try {
     return { root: new Events(text).root() };
@@ -20,7 +21,7 @@ export function readQuickly(text: string): { readonly root: Node | null } | unde
   }
 }
 
-/** Makes nodes of the library's events. Throws where it isn't sure. */
+/** Builds nodes from js-yaml's events. Throws if the result might differ from libyaml's. */
 class Events {
   readonly #events: readonly Event[];
   #next = 0;
@@ -29,7 +30,7 @@ class Events {
     this.#events = parseEvents(text, {});
   }
 
-  /** Only the first document of a file counts. */
+  /** Returns the root of the first document. Later documents are ignored. */
   root(): Node | null {
     const document = this.#events[this.#next++];
     if (!document) return null;
@@ -37,7 +38,7 @@ class Events {
     return this.#node(undefined);
   }
 
-  /** `after`: where the text begins that an empty value would stand in. */
+  /** Reads the next node. `after` is the end of its key, from which an empty value is located. */
   #node(after: number | undefined): Node {
     const event = this.#events[this.#next++]!;
     switch (event.type) {
@@ -58,7 +59,7 @@ class Events {
         const entries: Entry[] = [];
         while (!this.#ends()) {
           const key = this.#node(undefined);
-          // YAML ends the search for a key's colon after 1,024 characters, and this library doesn't.
+          // YAML limits a key to 1,024 characters before its colon, but js-yaml doesn't.
           if (!key.range || key.range.end - key.range.start > 1_000) throw new Error('a long key');
           entries.push({ key, value: this.#node(key.range.end) });
         }
@@ -77,7 +78,9 @@ class Events {
     return true;
   }
 
-  /** `a: &b c: d` is wrong: behind a key or an anchor, what isn't in brackets begins in a line of its own. The library takes it. */
+  /**
+   * Throws for `a: &b c: d`, which js-yaml accepts: after a key or anchor, a block collection must start on a new line.
+   */
   #checkBegin(
     { anchorStart, anchorEnd, start, style }: SequenceEvent | MappingEvent,
     after = start,
@@ -107,16 +110,19 @@ class Events {
     return { kind: 'scalar', text, style: 'block', range: undefined, anchor };
   }
 
-  /** Where a list or mapping in brackets stands. Where one without them ends is a question of the comments behind it. */
+  /**
+   * Returns a flow collection's range. Returns undefined for a block collection, whose end depends on the comments
+   * after it.
+   */
   #bracketed({ start, style }: SequenceEvent | MappingEvent, last: Node | undefined): Range | undefined {
     if (style !== COLLECTION_STYLE.FLOW || !/[[{]/.test(this.text[start]!)) return undefined;
     const range = this.#through(closing, last ? last.range?.end : start + 1, start);
-    // The library passes over what follows a closing bracket.
+    // js-yaml ignores text after a closing bracket, so that is checked here.
     if (!range || !this.#through(behind, range.end, start)) throw new Error('text behind brackets');
     return range;
   }
 
-  /** A value that isn't there stands behind the colon and its blanks. */
+  /** Returns the range of a missing value: the position after the colon and its spaces. */
   #emptyRange(key: number | undefined, anchor: string | undefined): Range | undefined {
     const end = key === undefined || anchor !== undefined ? undefined : this.#through(colon, key, key)?.end;
     return end === undefined ? undefined : { start: end, end };

@@ -5,7 +5,7 @@ import type { SourceDocument } from './source';
 import type { Path, YamlMap, YamlValue } from './values';
 import { isList, isMap } from './values';
 
-/** Stops the reading of one part of a scenario; the message says what was expected there. */
+/** Thrown when a value in a file can't be read. The message says what was expected. */
 export class Unreadable extends Error {
   constructor(
     readonly path: Path,
@@ -15,10 +15,10 @@ export class Unreadable extends Error {
   }
 }
 
-/** One value of a scenario file with its way there: every reading says what it wants, or throws `Unreadable`. */
+/** A YAML value with its path. Each accessor returns the expected type, or throws `Unreadable`. */
 export class Value {
   constructor(
-    /** Absent where nobody asks for a place. */
+    /** The source document, or undefined if no positions are needed. */
     private readonly document: SourceDocument | undefined,
     readonly path: Path,
     readonly value: YamlValue | undefined,
@@ -36,7 +36,7 @@ export class Value {
     return new Value(this.document, [...this.path, key], isMap(this.value) ? this.value[key] : undefined);
   }
 
-  /** The entries of a mapping; only the named keys may be in it, if any are named. */
+  /** Returns a mapping's entries. If `known` lists any keys, other keys are refused. */
   entries(...known: string[]): [string, Value][] {
     if (!isMap(this.value)) return this.fail('must be a mapping');
     const unknown = known.length > 0 ? Object.keys(this.value).find((key) => !known.includes(key)) : undefined;
@@ -46,13 +46,13 @@ export class Value {
     return Object.keys(this.value).map((key) => [key, this.at(key)]);
   }
 
-  /** The items of a list; a single value is a list of one. */
+  /** Returns a list's items. A single value counts as a list of one. */
   items(): Value[] {
     if (!isList(this.value)) return [this];
     return this.value.map((item, index) => new Value(this.document, [...this.path, index], item));
   }
 
-  /** A single value as a text; a mapping or a list has none. */
+  /** The scalar as a string, or an empty string for a mapping or list. */
   get #plain(): string {
     return typeof this.value === 'object' ? '' : String(this.value ?? '');
   }
@@ -77,7 +77,7 @@ export class Value {
     return this.fail(`must be a whole number from ${low}${high === Number.MAX_SAFE_INTEGER ? '' : ` to ${high}`}`);
   }
 
-  /** What a parser makes of the text; its refusal becomes one of this value. */
+  /** Parses the value's text with a callback, and reports the callback's error at this value. */
   read<T>(parse: (text: string) => T): T {
     const text = this.text();
     try {
@@ -87,7 +87,7 @@ export class Value {
     }
   }
 
-  /** An entry of a mapping whose keys are the names of its items. */
+  /** Returns this mapping with a `name` entry added, for items that are listed by name. */
   named(name: string): Value {
     if (this.isPresent && !this.isMap) this.fail('must be a mapping');
     return new Value(this.document, this.path, { name, ...(this.value as YamlMap | null) });
@@ -107,14 +107,14 @@ export class Value {
     );
   }
 
-  /** A value that isn't quoted, as the file has it: a tag `1.10` isn't the number 1.1. */
+  /** Returns an unquoted scalar as written in the file: the tag `1.10` isn't the number 1.1. */
   #written(): string {
     const place = this.document?.locate(this.path).value;
     const text = place ? this.document!.text.slice(place.start, place.end) : '';
     return resolvePlain(text) === this.value ? text : String(this.value);
   }
 
-  /** Milliseconds. */
+  /** Reads a duration and returns it in milliseconds. */
   duration(): number {
     try {
       return parseDuration(this.text()) / 1e6;
@@ -135,13 +135,13 @@ export class Value {
   }
 }
 
-/** Where a value stands: its key, if it has one. */
+/** Returns the range of a value's key, or of the value if it has no key. */
 function placeOf(document: SourceDocument, path: Path): Place {
   const { key, value } = document.locate(path);
   return key ?? value;
 }
 
-/** Reads one part; what cannot be understood becomes a problem, and the rest goes on. */
+/** Runs a read callback. An `Unreadable` error becomes an entry of `problems`, so that the caller can continue. */
 export function attempt<T>(document: SourceDocument, problems: ScenarioProblem[], read: () => T): T | undefined {
   try {
     return read();

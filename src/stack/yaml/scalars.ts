@@ -16,8 +16,8 @@ const float = /^[-+]?(\.\d+|\d+(\.\d*)?)(e[-+]?\d+)?$/i;
 const date = /^(\d{4})-(\d{1,2})-(\d{1,2})(?:(?:[Tt]| )(\d{1,2}):(\d{1,2}):(\d{1,2})(\.\d+)?(Z|[-+]\d\d:\d\d)?)?$/;
 
 /**
- * The value of an unquoted scalar, by the rules of Go's YAML reader: `yes` and `on` are text, `0644` is octal, `22:22` is
- * text, a date becomes the text that Go prints for it.
+ * Resolves an unquoted scalar as Go's YAML parser does: `yes`, `on` and `22:22` are strings, `0644` is octal, and a
+ * date becomes the string that Go prints for it.
  */
 export function resolvePlain(text: string): YamlValue {
   const word = words.get(text);
@@ -58,7 +58,7 @@ function goDate(text: string): string | undefined {
   return `${day8601} ${time}${fraction.replace(/0+$/, '').replace(/^\.$/, '')} ${offset}`;
 }
 
-/** How Go prints any value (`%v`). */
+/** Formats any value like Go's `%v`. */
 export function goPrint(value: YamlValue): string {
   if (isList(value)) return `[${value.map(goPrint).join(' ')}]`;
   if (!isMap(value)) return goText(value);
@@ -66,7 +66,10 @@ export function goPrint(value: YamlValue): string {
   return `map[${entries.map((key) => `${key}:${goPrint(value[key]!)}`).join(' ')}]`;
 }
 
-/** How Go prints a scalar that stands where text is wanted (`fmt.Sprint`); nothing for lists and mappings, which never may. */
+/**
+ * Formats a scalar like Go's `fmt.Sprint`, for places that expect a string. Lists and mappings, which are invalid
+ * there, yield "".
+ */
 export function goText(value: YamlValue): string {
   if (value === null) return '<nil>';
   if (typeof value === 'object') return '';

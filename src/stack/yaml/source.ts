@@ -11,12 +11,11 @@ import type { Parsed } from './thorough';
 import { parsing } from './thorough';
 import type { Path, Range, YamlValue } from './values';
 
-/** Where something stands. */
 export interface Located {
   readonly value: Range;
-  /** Of a mapping's entry. */
+  /** The key's range, if the value belongs to a mapping entry. */
   readonly key?: Range;
-  /** The text of a scalar as it stands between its quotes; undefined for escapes, folded texts and all else. */
+  /** A scalar's source text without its quotes. Undefined for escaped or folded scalars, and for other nodes. */
   readonly verbatim?: { readonly start: number; readonly text: string };
 }
 
@@ -26,26 +25,26 @@ interface Child {
   readonly siblings: number;
 }
 
-/** The entries of a mapping by name, and those that bring others. */
+/** A mapping's entries by key, and its `<<` merge entries. */
 interface MapIndex {
   readonly entries: ReadonlyMap<string, Entry>;
   readonly merges: readonly Entry[];
 }
 
 /**
- * A YAML file, read as the docker command reads it, with the place of every value. Never throws: what is wrong is in
- * `problems`, and the rest is read as far as it can be.
+ * A YAML file, parsed as the docker command parses it, with the position of every value. Never throws: errors go into
+ * `problems`, and the rest is parsed as far as possible.
  */
 export class SourceDocument {
-  /** The whole document; undefined when there is nothing in it. */
+  /** The document's value, or undefined if the document is empty. */
   readonly value: YamlValue | undefined;
-  /** What Go's reader refuses; the first is what the docker command prints. */
+  /** The errors that Go's parser would report. The docker command prints the first. */
   readonly problems: readonly SyntaxProblem[] = [];
   readonly #root: Node | null;
   readonly #meaning: Meaning;
   #thorough: SourceDocument | undefined;
 
-  /** Without `parsed`, a text is read quickly, and thoroughly only where something is wrong. */
+  /** Without `parsed`, tries the quick parser first, and uses the thorough parser only if the text has errors. */
   constructor(
     readonly text: string,
     parsed?: Parsed,
@@ -54,7 +53,7 @@ export class SourceDocument {
     const quick = parsed || character ? undefined : readQuickly(text);
     if (quick) {
       const meaning = new Meaning(quick.root);
-      // The thorough reader would take many seconds to find that the text is too large.
+      // Excessive aliasing is reported at once, since the thorough parser would take many seconds to confirm it.
       const { faults, duplicates } = meaning;
       const isTooLarge = faults[0]?.message === tooLarge && faults.every(({ node }) => node?.range);
       if (duplicates.length === 0 && (faults.length === 0 || isTooLarge)) {
@@ -75,12 +74,12 @@ export class SourceDocument {
     this.problems = syntax ? [syntax] : [...faults, ...this.#inWords(this.#meaning.duplicates)];
   }
 
-  /** Reads a text in small steps, for an editor that has other things to do in between. */
+  /** Parses a text as a generator that yields regularly, so that the editor stays responsive. */
   static *reading(text: string): Generator<void, SourceDocument> {
     return new SourceDocument(text, yield* parsing(text));
   }
 
-  /** Line and column of an offset, both from 1. */
+  /** Returns the line and column of an offset, both counted from 1. */
   position(offset: number): { line: number; column: number } {
     const { line, col } = this.#lines().linePos(Math.min(offset, this.text.length));
     return { line: Math.max(1, line), column: Math.max(1, col) };
@@ -98,7 +97,7 @@ export class SourceDocument {
     return this.#counter;
   }
 
-  /** Where the value at a path stands; its nearest parent when it is not in the text itself. */
+  /** Returns the position of the value at a path, or of its nearest ancestor if the value isn't in the text. */
   locate(path: Path): Located {
     let node = this.#root;
     let key: Node | undefined;
@@ -113,15 +112,15 @@ export class SourceDocument {
     return { value: rangeOf(node), ...(key && { key: rangeOf(key) }), verbatim: this.#verbatim(node) };
   }
 
-  /** The same text as the thorough reader sees it, who knows every place. */
+  /** Returns this document parsed by the thorough parser, which knows every position. */
   #thoroughly(): SourceDocument {
     this.#thorough ??= new SourceDocument(this.text, finish(parsing(this.text)));
     return this.#thorough;
   }
 
   /**
-   * Where a part of a text stands. Texts may be folded, escaped or indented in the file: the part is looked for by how often it
-   * came before. The whole value, if it cannot be found.
+   * Returns the range of a substring of a value, or the value's whole range if it isn't found. The source may be
+   * folded, escaped or indented, so the substring is found by counting its earlier occurrences.
    */
   locatePart(path: Path, value: string, offset: number, length: number): Range {
     const whole = this.locate(path).value;
@@ -134,7 +133,6 @@ export class SourceDocument {
     return part === '' ? whole : { start: at, end: at + length };
   }
 
-  /** Whether a path leads to something that is written in this file. */
   has(path: Path): boolean {
     let node = this.#root;
     for (const part of path) {
@@ -145,7 +143,7 @@ export class SourceDocument {
     return true;
   }
 
-  /** Whether an entry or item is the only one of the mapping or list in which it is written. */
+  /** Returns true if an entry or item is the only one in the mapping or list that contains it. */
   isAlone(path: Path): boolean {
     let found: Child | undefined = { value: this.#root, siblings: 0 };
     for (const part of path) found = found && this.#child(found.value, part);
@@ -197,7 +195,7 @@ export class SourceDocument {
     return this.text.startsWith(node.text, start) ? { start, text: node.text } : undefined;
   }
 
-  /** Go's reader goes on after a key that was there already, and tells of all of them at once. */
+  /** Formats duplicate keys as Go's parser does, which reports all of them in one error. */
   #inWords(duplicates: readonly Duplicate[]): SyntaxProblem[] {
     const line = (node: Node) => this.position(rangeOf(node).start).line;
     const told = duplicates.map(

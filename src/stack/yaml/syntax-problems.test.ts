@@ -3,7 +3,7 @@ import { SourceDocument } from './source';
 
 const web = 'services:\n  web:\n    image: nginx\n';
 
-// As docker 28.2.2 answered; the place is where the mistake is.
+// The messages were recorded from docker 28.2.2. The expected position is that of the actual mistake.
 it.each([
   ['a variable within braces', `${web}    labels: {a: \${H}}\n`, "4:18 line 3: did not find expected ',' or '}'"],
   [
@@ -67,7 +67,7 @@ function thoroughly(text: string): SourceDocument {
   }
 }
 
-// As docker 28.2.2 read them.
+// The expected values were recorded from docker 28.2.2.
 it.each([
   ['a:\n  b: ["x",\n  "y"]\n  c: d', { b: ['x', 'y'], c: 'd' }],
   ['a:\n  b: {\nc: d\n}', { b: { c: 'd' } }],

@@ -1,6 +1,6 @@
 import type { YAMLError } from 'yaml';
 
-/** Something that Go's YAML reader refuses, in its words. */
+/** An error that Go's YAML parser reports, with that parser's message. */
 export interface SyntaxProblem {
   readonly message: string;
   readonly kind: 'syntax' | 'duplicate' | 'key';
@@ -9,11 +9,11 @@ export interface SyntaxProblem {
 }
 
 /**
- * The first error of the `yaml` package in the words of libyaml, which the docker command prints and which stops there: what
- * follows comes from the same mistake. The line is where libyaml says it is, which is often the line before.
+ * Translates the `yaml` package's first error into libyaml's message, which the docker command prints. Later errors
+ * follow from the first. The line number is libyaml's, which is often one too low.
  */
 export function syntaxProblem(errors: readonly YAMLError[], text: string): SyntaxProblem | undefined {
-  // Only the first document of a file is read.
+  // Extra documents aren't an error, because only the first is read.
   const real = errors.filter((error) => error.code !== 'MULTIPLE_DOCS');
   const [first] = real;
   if (!first) return undefined;
@@ -27,12 +27,15 @@ export function syntaxProblem(errors: readonly YAMLError[], text: string): Synta
   return { message: `yaml: ${line}${words}`, kind: 'syntax', start, end: Math.max(end, start + 1) };
 }
 
-/** A list's dash where a mapping goes on. */
+/** Returns true if the error is a list's dash in the middle of a mapping. */
 function isMisplacedDash({ code, message }: YAMLError): boolean {
   return code === 'BLOCK_AS_IMPLICIT_KEY' && message.startsWith('A block sequence');
 }
 
-/** `at` counts as libyaml does: the line after the first for what its scanner finds, the line before for its parser. */
+/**
+ * Returns libyaml's message and line for an error. Scanner errors count lines from 1, and parser errors name the line
+ * before.
+ */
 function wordsFor(error: YAMLError, text: string): { words: string; at: number } {
   const [start, end] = error.pos;
   const scanned = (offset: number) => {
@@ -66,7 +69,7 @@ function wordsFor(error: YAMLError, text: string): { words: string; at: number }
       if (/^Flow/.test(error.message)) return flow(error, text);
       return block(text, start);
     case 'UNEXPECTED_TOKEN':
-      // A bracket ends a plain text only within braces, as that of a variable does.
+      // A bracket ends a plain scalar only inside a flow collection, as in `{a: ${H}}`.
       if (/^[^\s"'\]}][[{]$/.test(text.slice(start - 1, start + 1))) return flow(error, text.slice(0, start));
       return block(text, start);
     case 'BAD_DQ_ESCAPE':
@@ -76,7 +79,10 @@ function wordsFor(error: YAMLError, text: string): { words: string; at: number }
   }
 }
 
-/** Where the plain text begins that the next line would go on with; undefined when the line before ends otherwise. */
+/**
+ * Returns the start of the plain scalar that the next line would continue, or undefined if the previous line doesn't
+ * end in one.
+ */
 function plainScalarBefore(text: string, offset: number): number | undefined {
   const before = text.slice(0, offset).trimEnd();
   const start = before.lastIndexOf('\n') + 1;
@@ -84,14 +90,14 @@ function plainScalarBefore(text: string, offset: number): number | undefined {
   return value === '' || /^["'[{&*!|>#]|\s#|:$/.test(value) ? undefined : start + key.length;
 }
 
-/** Whether a word begins where the mapping around it has its keys: then it must be one. */
+/** Returns true if a word starts in the key column of an enclosing mapping, and so must be a key. */
 function isKeyOfBlock(text: string, offset: number): boolean {
   const start = text.lastIndexOf('\n', offset - 1) + 1;
   const blocks = openBlocks(text.slice(0, start).split('\n').slice(0, -1));
   return blocks.some(({ kind, column }) => kind === 'map' && column === offset - start);
 }
 
-/** Whether a line begins left of the keys before it, where no block stands. */
+/** Returns true if a line starts left of the preceding keys, in a column where no block is open. */
 function isOutdented(text: string, offset: number): boolean {
   const start = text.lastIndexOf('\n', offset - 1) + 1;
   const column = text.slice(start).search(/[^ ]/);
@@ -99,7 +105,7 @@ function isOutdented(text: string, offset: number): boolean {
   return (blocks.at(-1)?.column ?? 0) > column && !blocks.some((open) => open.column === column);
 }
 
-/** Of a list or mapping in brackets: libyaml counts to the line before the one on which it begins. */
+/** Returns libyaml's error for an unclosed flow collection. It names the line before the collection's start. */
 function flow(error: YAMLError, text: string): { words: string; at: number } {
   const isList = /sequence/i.test(error.message);
   const opened = text.lastIndexOf(isList ? '[' : '{', error.pos[0]);
@@ -113,12 +119,14 @@ interface Block {
   readonly line: number;
 }
 
-/** Something that belongs to no open block: libyaml names the line before the one on which the innermost block begins. */
+/**
+ * Returns libyaml's error for a token that fits no open block. It names the line before the innermost block's start.
+ */
 function block(text: string, offset: number): { words: string; at: number } {
   const at = offset + text.slice(offset).search(/\S|$/);
   const start = text.lastIndexOf('\n', at - 1) + 1;
   const lines = text.slice(0, start).split('\n').slice(0, -1);
-  // The first word of the line decides: it may have closed blocks.
+  // The line's first word decides which blocks are still open.
   const column = text.slice(start, at).search(/\S/);
   const blocks = openBlocks(lines).filter((open) => open.column <= (column < 0 ? at - start : column));
   if (column >= 0) addBlocks(text.slice(start, at), lines.length, blocks);
@@ -127,7 +135,7 @@ function block(text: string, offset: number): { words: string; at: number } {
   return { words, at: innermost?.line || lines.length };
 }
 
-/** A list may stand below its key without being indented; it ends without a word. */
+/** Returns true for a list that isn't indented below its key. Such a list ends without an error. */
 function isIndentless(blocks: readonly Block[], index: number): boolean {
   const own = blocks[index];
   return own?.kind === 'list' && blocks[index - 1]?.column === own.column;
@@ -139,7 +147,7 @@ function openBlocks(lines: readonly string[]): Block[] {
   return blocks;
 }
 
-/** Closes the blocks that a line ends, and opens those that begin on it. */
+/** Closes the blocks that a line ends, and opens the blocks that start on it. */
 function addBlocks(line: string, number: number, blocks: Block[]): void {
   let column = line.search(/[^ ]/);
   if (column < 0 || line[column] === '#') return;
@@ -157,7 +165,7 @@ function addBlocks(line: string, number: number, blocks: Block[]): void {
   if (/^(?:"[^"]*"|'[^']*'|[^\s"'#[{][^#]*?)\s*:(?:\s|$)/.test(line.slice(column))) add('map');
 }
 
-/** Lines before the offset. */
+/** Returns the zero-based line number of an offset. */
 function lineOf(text: string, offset: number): number {
   let lines = 0;
   for (let at = text.indexOf('\n'); at >= 0 && at < offset; at = text.indexOf('\n', at + 1)) lines++;

@@ -2,8 +2,8 @@ import type { Path, YamlMap, YamlValue } from './values';
 import { isMap, newMap } from './values';
 
 /**
- * A file with its texts changed: what becomes undefined is left out of a mapping, and null in a list. What doesn't change is shared.
- * The path is that of the moment: whoever keeps it makes a copy.
+ * Maps all strings in a document, sharing unchanged parts. An undefined result removes a mapping entry, and becomes
+ * null in a list. The callback's path is reused, so copy it to keep it.
  */
 export function changeTexts(file: YamlMap, change: (text: string, path: Path) => YamlValue | undefined): YamlMap {
   const path: (string | number)[] = [];

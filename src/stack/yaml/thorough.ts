@@ -2,13 +2,12 @@ import type { Document, Pair, YAMLError, Node as YamlNode } from 'yaml';
 import { Composer, isAlias, isMap, isScalar, isSeq, Lexer, Parser, YAMLParseError } from 'yaml';
 import type { Node } from './nodes';
 
-/** A file with all that is wrong in it. */
 export interface Parsed {
   readonly root: Node | null;
   readonly errors: readonly YAMLError[];
 }
 
-/** The failsafe schema leaves every scalar as text: what it means is decided by Go's rules, not by this library's. */
+/** The failsafe schema leaves every scalar a string, so that Go's rules decide its type instead of the library's. */
 const options = {
   schema: 'failsafe',
   merge: false,
@@ -17,13 +16,13 @@ const options = {
   logLevel: 'silent',
 } as const;
 
-/** Parts of the library's lexer that it doesn't declare. */
+/** Members of the `yaml` package's lexer that its types don't declare. */
 type Inner = { indentNext: number } & Record<
   'parseFlowCollection' | 'parseQuotedScalar',
   () => Generator<string, unknown>
 >;
 
-/** A lexer for which lines within quotes and brackets may have any indentation, as for libyaml. */
+/** Returns a lexer that, like libyaml, allows any indentation inside quotes and brackets. */
 function lenientLexer(): Lexer {
   const lexer = new Lexer();
   const inner = lexer as unknown as Inner;
@@ -40,11 +39,11 @@ function lenientLexer(): Lexer {
   return lexer;
 }
 
-/** Reads any text, however much is wrong in it, with the place of everything; in small steps. */
+/** Parses any text, however broken, with the position of every node. Yields regularly. */
 export function* parsing(text: string): Generator<void, Parsed> {
   const strict = yield* parsingWith(new Lexer(), text);
   if (strict.errors.length === 0) return strict;
-  // The strict lexer shows better where a quote or bracket isn't closed.
+  // If both lexers fail, the strict one's errors are used, since they locate an unclosed quote or bracket better.
   const lenient = yield* parsingWith(lenientLexer(), text);
   return lenient.errors.length === 0 ? lenient : strict;
 }
@@ -60,16 +59,16 @@ function* parsingWith(lexer: Lexer, text: string): Generator<void, Parsed> {
   let last = '\n';
   let isLineEmpty = true;
   let isInComments = false;
-  // A carriage return alone ends a line as well, which the library doesn't know. It drops byte-order marks behind comments, too,
-  // as in files that were put together; for libyaml they are letters.
+  // Works around the `yaml` package: it doesn't treat a lone carriage return as a line break, and it drops byte-order
+  // marks after comments (as in concatenated files), which libyaml treats as letters.
   const known = text.replace(/\r(?!\n)/g, '\n').replace(/(?!^)\ufeff/g, innerMark);
   for (const lexeme of lexer.lex(known)) {
     for (const token of parser.next(lexeme)) tokens.push(token);
-    // The library takes a line of blanks for empty; for libyaml a tab outside of brackets begins something.
+    // The `yaml` package treats a line of white space as empty, but for libyaml a tab outside brackets starts a token.
     if (lexeme === '[' || lexeme === '{') depth++;
     else if (lexeme === ']' || lexeme === '}') depth--;
     else if (depth === 0 && /^ *\t\s*$/.test(lexeme)) {
-      // Only a comment that goes on from a line before may have one.
+      // A comment may be indented with a tab only if it continues a comment on the line before.
       const isComment = known[offset + lexeme.length] === '#';
       if (isComment ? isLineEmpty && !isInComments : last === '\n')
         tabs.push(new YAMLParseError([offset, offset + lexeme.length], 'TAB_AS_INDENT', ''));
@@ -85,22 +84,22 @@ function* parsingWith(lexer: Lexer, text: string): Generator<void, Parsed> {
   }
   for (const token of parser.end()) tokens.push(token);
   yield;
-  // Only the first document of a file counts.
+  // Only a file's first document is read.
   const [document] = new Composer(options).compose(tokens, true, text.length);
   const { contents, errors: all } = document as Document;
-  // For libyaml a comment may follow a quote or bracket at once.
+  // libyaml allows a comment directly after a quote or bracket.
   const errors = all.filter(({ message }) => !message.startsWith('Comments must be separated'));
-  // A quote that nobody closes is reported where it opens.
+  // An unclosed quote is reported at its opening position.
   for (const error of errors) if (/quote/.test(error.message)) error.pos = [quote, quote + 1];
   errors.push(...tabs);
   errors.sort((a, b) => a.pos[0] - b.pos[0]);
   return { root: contents && nodeOf(contents), errors };
 }
 
-/** Stands for a byte-order mark within a text: a character that YAML excludes. */
+/** The placeholder for a byte-order mark inside a text. YAML excludes this character, so it can't occur otherwise. */
 const innerMark = '\ufffe';
 
-/** Marks of the lexer that stand for no text: document, flow end, scalar, byte-order mark. */
+/** Returns true for the lexer's control tokens, which consume no text: document start, flow end and scalar start. */
 const isMark = (lexeme: string) => lexeme === '\x02' || lexeme === '\x18' || lexeme === '\x1f';
 
 function nodeOf(node: YamlNode): Node {

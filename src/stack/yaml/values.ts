@@ -1,17 +1,17 @@
-/** What a YAML file says, as Go's YAML reader hands it to the docker command. Whole numbers beyond 2^53 are bigints. */
+/** A YAML value as Go's parser passes it to the docker command. Integers beyond 2^53 are bigints. */
 export type YamlValue = string | number | bigint | boolean | null | readonly YamlValue[] | YamlMap;
 
 export interface YamlMap {
   readonly [key: string]: YamlValue;
 }
 
-/** Offsets into a text, the end excluded. */
+/** A range of offsets in a text. The end is exclusive. */
 export interface Range {
   readonly start: number;
   readonly end: number;
 }
 
-/** A way through a document: keys of mappings and indexes of lists. */
+/** A path into a document: mapping keys and list indexes. */
 export type Path = readonly (string | number)[];
 
 export function isMap(value: YamlValue | undefined): value is YamlMap {
@@ -22,11 +22,11 @@ export function isList(value: YamlValue | undefined): value is readonly YamlValu
   return Array.isArray(value);
 }
 
-/** A mapping without a prototype, so that a key named `constructor` or `__proto__` is a key like any other. */
+/** Creates an object without inherited members, so that `constructor` and `__proto__` are ordinary keys. */
 export function newMap<T = YamlValue>(): Record<string, T> {
   return new (Bare as unknown as new () => object)() as Record<string, T>;
 }
 
-/** V8 keeps what a constructor makes several times as fast as what `Object.create(null)` makes. */
+/** V8 handles objects from a constructor several times faster than those from `Object.create(null)`. */
 function Bare() {}
 Bare.prototype = Object.create(null);

@@ -9,19 +9,19 @@ import type { YamlValue } from '../../yaml/values';
 import { isList } from '../../yaml/values';
 import type { ClusterView } from './cluster-view';
 
-/** Most nodes that a description may have: as many as a simulated cluster. */
+/** The most nodes that a cluster description may have, the same as for a simulated cluster. */
 const mostNodes = 2_000;
 
 /**
- * Reads a description of a cluster. Two forms are taken, also mixed:
+ * Parses a cluster description in either of two forms, or a mix:
  *
- * - what `docker node inspect`, `docker service inspect` and so on print, one after the other in one file;
- * - a short one, written by hand: sections `nodes`, `services`, `networks`, `secrets` and `configs`.
+ * - the concatenated output of `docker node inspect`, `docker service inspect` and so on;
+ * - a short handwritten form with the sections `nodes`, `services`, `networks`, `secrets` and `configs`.
  *
- * A kind of object that is not mentioned is not known. Throws an Error that says what cannot be read, and where.
+ * A kind of object that isn't mentioned is unknown. Throws an Error with the problem and its position.
  */
 export function readCluster(text: string): ClusterView {
-  // A snapshot can have megabytes, which are read as JSON in no time. Places in the text are for what can't be read.
+  // Tries JSON first, which is fast for snapshots of megabytes. Only errors need the YAML parser's positions.
   const json = jsonIn(text);
   if (json !== undefined) {
     try {
@@ -30,7 +30,7 @@ export function readCluster(text: string): ClusterView {
       if (!(error instanceof Unreadable)) throw error;
     }
   }
-  // Each command prints a list of its own. Places stay as they are.
+  // Joins the JSON lists of several inspect commands into one, without shifting any position.
   const document = new SourceDocument(text.replace(/^\](\s*)^\[/gm, ',$1 '));
   const problem = document.problems[0];
   if (problem) throw new Error(problem.message);
@@ -64,7 +64,7 @@ function readSections(root: Value): ClusterView {
   return {
     nodes: root.at('nodes').isPresent ? readNodes(root.at('nodes')) : read('nodes', () => []),
     services: read('services', readService),
-    // A snapshot has all networks, so a swarm whose snapshot lacks the ingress network has none.
+    // A snapshot lists all networks, so no default ingress network is added to it.
     networks: networks && !root.at('tasks').isPresent ? withIngress(networks) : networks,
     secrets: read('secrets', readSecret),
     configs: read('configs', readSecret),
@@ -74,7 +74,6 @@ function readSections(root: Value): ClusterView {
   };
 }
 
-/** The parts that only a snapshot has. */
 function readMoment(root: Value): ClusterView {
   const [tasks, time, manager, pool] = [root.at('tasks'), root.at('time'), root.at('manager'), root.at('addressPool')];
   if (!tasks.isPresent) return {};
@@ -103,14 +102,14 @@ function readMoment(root: Value): ClusterView {
 type Section = (typeof sections)[number];
 const sections = ['nodes', 'services', 'networks', 'secrets', 'configs'] as const;
 
-/** The items of a list; a mapping has their names as keys. */
+/** Returns the items of a list, or the entries of a mapping as items named by their keys. */
 function itemsOf(section: Value): readonly Value[] {
   if (!section.isPresent) return [];
   if (section.isMap) return section.entries().map(([name, item]) => item.named(name));
   return isList(section.value) ? section.items() : section.fail('must be a list');
 }
 
-/** Nodes as a list, as a mapping, or as a number of plain ones. */
+/** Reads nodes from a list, a mapping, or a count of default nodes. */
 export function readNodes(section: Value): readonly Node[] {
   if (typeof section.value === 'number' || (typeof section.value === 'string' && /^\d+$/.test(section.value))) {
     const names = Array.from({ length: section.whole(1, mostNodes) }, (_, index) => `node-${index + 1}`);
@@ -124,7 +123,7 @@ export function readNodes(section: Value): readonly Node[] {
   return nodes;
 }
 
-/** Objects of the API, told apart by what only their kind has. */
+/** Groups API objects by kind, recognizing each kind by a field that only it has. */
 function sortedOut(objects: readonly Value[]): ClusterView {
   const view: { -readonly [K in Section]?: unknown[] } = {};
   for (const object of objects) {
@@ -147,7 +146,7 @@ function sortedOut(objects: readonly Value[]): ClusterView {
   return view as ClusterView;
 }
 
-/** What all who look at an object of the API rely on. */
+/** The fields that every API object of a kind must have. */
 const relied: Readonly<Record<Section | 'tasks' | 'volumes', readonly (readonly string[])[]>> = {
   tasks: [['ID'], ['CreatedAt'], ['DesiredState'], ['Status', 'State'], ['Status', 'Timestamp']],
   volumes: [['Name'], ['Driver']],
@@ -158,7 +157,6 @@ const relied: Readonly<Record<Section | 'tasks' | 'volumes', readonly (readonly 
   configs: [['ID'], ['Spec', 'Name']],
 };
 
-/** An object as the API has it. */
 function fromApi<T>(kind: keyof typeof relied, object: Value): T {
   for (const path of relied[kind]) path.reduce((value, key) => value.at(key), object).text();
   return object.value as T;
@@ -166,7 +164,6 @@ function fromApi<T>(kind: keyof typeof relied, object: Value): T {
 
 const isApiObject = (item: Value): boolean => item.at('Spec').isMap || item.at('IPAM').isPresent;
 
-/** Labels as a mapping, or as a list of `NAME=VALUE`. */
 function labels(value: Value): Readonly<Record<string, string>> {
   if (!value.isPresent) return {};
   if (value.isMap) return value.texts();
@@ -212,7 +209,7 @@ function readNode(item: Value): readonly Node[] {
   return names.map((one) => node(one, spec, description, state));
 }
 
-/** Nodes name the architecture as the kernel does. */
+/** Nodes report the kernel's name for their architecture. */
 const usualPlatform = { OS: 'linux', Architecture: 'x86_64' };
 
 function platform(value: Value): Node['Description']['Platform'] {
@@ -304,7 +301,9 @@ function network(Name: string, Subnet: string | undefined, scope: NetworkResourc
   };
 }
 
-/** Every swarm has one, and hardly anybody writes it down (ALLOC-11). */
+/**
+ * Adds the default ingress network if it is missing: every swarm has it, but descriptions rarely list it (ALLOC-11).
+ */
 function withIngress(networks: readonly NetworkResource[]): readonly NetworkResource[] {
   const has = networks.some((one) => one.Ingress || one.Name === 'ingress');
   return has ? networks : [...networks, network('ingress', '10.0.0.0/24', 'swarm')];

@@ -6,14 +6,13 @@ import type { ComposeService } from '../../compose/types';
 import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
 
-/** What a node makes of a service: how many of its tasks it can have at most, or why none. */
+/** The most tasks of a service that a node can run, or the reason why it can run none. */
 export interface NodeRoom {
   readonly hostname: string;
   readonly tasks: number;
   readonly why?: Message;
 }
 
-/** What a service asks of a node. */
 export interface Demand {
   readonly constraints: readonly Constraint[];
   readonly nanoCpus: number;
@@ -21,7 +20,7 @@ export interface Demand {
   readonly maximum: number;
 }
 
-/** Reads what a service asks for; undefined when some of it cannot be read, which is told elsewhere. */
+/** Returns a service's requirements for a node, or undefined if they are invalid, which another check reports. */
 export function demandOf({ deploy, ports = [] }: ComposeService): Demand | undefined {
   const { constraints = [], max_replicas_per_node: most } = deploy?.placement ?? {};
   const { cpus, memory = 0 } = deploy?.resources?.reservations ?? {};
@@ -38,19 +37,19 @@ export function demandOf({ deploy, ports = [] }: ComposeService): Demand | undef
   }
 }
 
-/** Whether the constraints leave one node at most. */
+/** Returns true if the constraints match at most one node. */
 export function isPinned({ constraints }: Demand): boolean {
   return constraints.some(({ key, operator }) => operator === '==' && /^node\.(id|hostname)$/i.test(key));
 }
 
-/** The room on every node, if nothing else ran there (SCHED-10 to SCHED-17). */
+/** Returns how many tasks would fit on each node if nothing else ran there (SCHED-10 to SCHED-17). */
 export function roomFor(demand: Demand, nodes: readonly Node[]): NodeRoom[] {
   return nodes.map((node) => {
     const hostname = node.Description?.Hostname ?? node.ID;
     const why = obstacle(demand, node, hostname);
     if (why) return { hostname, tasks: 0, why };
     const { NanoCPUs = 0, MemoryBytes = 0 } = node.Description?.Resources ?? {};
-    // Descriptions by hand may leave out what a node has.
+    // A handwritten description may omit a node's resources, which then count as unlimited.
     const share = (of: number, need: number) =>
       need === 0 || of === 0 ? Number.POSITIVE_INFINITY : Math.floor(of / need);
     const tasks = Math.min(share(NanoCPUs, demand.nanoCpus), share(MemoryBytes, demand.memory), demand.maximum);

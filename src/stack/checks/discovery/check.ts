@@ -20,7 +20,7 @@ import { referencesIn } from './references';
 import { describedImage, isServed } from './served-ports';
 import { textsOf } from './texts';
 
-/** Names that every container knows by itself, and the names of Docker's own machines. */
+/** Names that resolve in every container without a service, and the names of Docker's own hosts. */
 const ownNames = new Set([
   'localhost',
   '127.0.0.1',
@@ -31,13 +31,13 @@ const ownNames = new Set([
 ]);
 
 /**
- * The discovery check: wherever a service names another, does that name resolve from there? (DISC-35 to DISC-57)
- * `neighbours` knows what else is on networks that are not the stack's own.
+ * Checks that each host name a service uses resolves from that service (DISC-35 to DISC-57). `neighbours` lists the
+ * other services on shared networks.
  */
 export function checkDiscovery(view: StackView, report: Report, names: StackNames, neighbours: Neighbours): void {
   for (const [name, service] of view.services) {
     const check = new ServiceCheck(view, report, names, neighbours, name, service);
-    // `traefik storeconfig` only writes its arguments down.
+    // `traefik storeconfig` only stores its arguments and doesn't connect to them.
     if (service.command?.[0] === 'storeconfig') continue;
     for (const text of textsOf(view, name)) {
       for (const reference of referencesIn(text, names)) check.check(reference);
@@ -88,7 +88,7 @@ class ServiceCheck {
     ) {
       this.#checkSearch(reference);
     } else if (this.neighbours.mayResolve(this.view, this.#networks, reference.host)) {
-      // A service of another stack has the name, or may have it.
+      // A service of another stack has this name, or may have it.
       if (found.length === 0) this.#checkSpelling(reference, host, 'warning');
       else if (!this.neighbours.isKnown(this.view, this.#networks, reference.host))
         this.#reportUnreachable(reference, found, true);
@@ -102,7 +102,6 @@ class ServiceCheck {
     this.report.add(this.view, path, severity, code, message, { part, ...details });
   }
 
-  /** Puts another word in the host's place. */
   #rename(reference: Reference, to: string): Fix[] {
     const { path, offset } = reference.in;
     const part = { offset: offset + reference.start, length: reference.host.length };
@@ -179,20 +178,20 @@ class ServiceCheck {
       if (!host.includes('.') && reference.certainty === 'sure') this.#checkSearch(reference);
       return;
     }
-    // A dotted name is the world's, and a name on a host's network is the host's business.
+    // Skips dotted names, which are usually public, and names on a host's network, which the host resolves.
     if (host.includes('.') || reference.certainty !== 'sure' || this.#isOnHost()) return;
     if (this.#networks.some((key) => this.view.config.networks[key]?.attachable) || this.names.mayBeTask(host)) return;
     const message = say('No service on the networks of "{0}" has the name "{1}".', this.name, host);
     this.#add(reference, 'warning', 'unknown-name', message);
   }
 
-  /** The names that `dns_search` makes of a host. */
+  /** Returns the host name with each `dns_search` domain appended. */
   #searched(host: string): string[] {
     if (host.endsWith('.')) return [];
     return (this.service.dns_search ?? []).filter((domain) => domain !== '.').map((domain) => `${host}.${domain}`);
   }
 
-  /** The engine sets `ndots:0`, and with that musl never tries a search domain. */
+  /** Warns Alpine services that rely on `dns_search`: with the engine's `ndots:0`, musl never tries a search domain. */
   #checkSearch(reference: Reference): void {
     if (!/alpine/.test(this.service.image ?? '') && describedImage(this.service)?.base !== 'alpine') return;
     const names = this.#searched(reference.host);
@@ -205,7 +204,7 @@ class ServiceCheck {
     this.#add(reference, 'warning', 'search-domain', message, { fixes: this.#rename(reference, whole) });
   }
 
-  /** A service that writes a file may only pass the name on to another one. */
+  /** Returns true if the service's command writes a file, in which case it may only pass the host name on. */
   #writesFile(): boolean {
     const { entrypoint = [], command = [] } = this.service;
     return /(?<![2&=-])>\s*(?!\/dev\/)["']?[\w./$]|\btee\s|\b(?:sed|yq)\s+-i/.test(
@@ -219,7 +218,7 @@ class ServiceCheck {
     );
   }
 
-  /** A name that is nearly that of a service nearby. */
+  /** Reports a host that looks like a misspelt name of a reachable service, and returns true if so. */
   #checkSpelling(reference: Reference, host: string, severity: Severity): boolean {
     const meant = reference.certainty === 'sure' ? this.names.meantBy(host, this.#networks) : undefined;
     if (!meant) return false;
@@ -264,7 +263,9 @@ type ReportArguments = [
   Details?,
 ];
 
-/** Edits that let a service join one more network. A service without networks stays on the default one. */
+/**
+ * Returns edits that add a network to a service. A service that listed no networks also stays on the default network.
+ */
 function joining(view: StackView, name: string, network: string): TextEdit[] {
   const path: Path = ['services', name, 'networks'];
   const { document } = view.sourceOf(path);

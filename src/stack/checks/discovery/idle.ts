@@ -5,13 +5,13 @@ import type { StackView } from '../stack-view';
 import type { NetworkName } from './names';
 import type { Reference } from './references';
 
-/** These servers stay silent for hours. Redis and MongoDB send keep-alive packets within minutes. */
+/** Database images whose idle connections stay silent for hours. Redis and MongoDB send keep-alives within minutes. */
 const silent = /(?:^|\/)(?:postgres(?:ql)?|postgis|timescaledb|pgvector|mysql(?:-server)?|mariadb|percona)(?:[:@]|$)/;
 
 const keepsAlive = ({ sysctls, command, environment }: ComposeService): boolean =>
   /keepalive/i.test(JSON.stringify([sysctls, command, environment]));
 
-/** The balancer behind a virtual address forgets a connection after 900 s of silence. */
+/** Reports database connections through a virtual IP, whose load balancer drops them after 900 s of silence. */
 export function checkIdle(
   view: StackView,
   report: Report,

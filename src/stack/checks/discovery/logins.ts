@@ -10,7 +10,7 @@ import type { Reference } from './references';
 import type { ServiceText } from './texts';
 import { textsOf } from './texts';
 
-/** Variables by which servers get an account, with the name that it has when none is given. */
+/** The variables that create an account in each server image, and the default user name. */
 const accounts: readonly (readonly [image: RegExp, user: string, password: string, usual: string])[] = [
   [/postgres|postgis|pgvector|timescale/, 'POSTGRES_USER', 'POSTGRES_PASSWORD', 'postgres'],
   [/postgres/, 'POSTGRESQL_USERNAME', 'POSTGRESQL_PASSWORD', 'postgres'],
@@ -24,7 +24,7 @@ const accounts: readonly (readonly [image: RegExp, user: string, password: strin
   [/^server$/, '', 'SA_PASSWORD', 'sa'],
 ];
 
-/** Passwords that a server's own variables give to its users. */
+/** Returns the passwords by user name that a server's environment variables set up. */
 function accountsOf({ image = '', environment = {} }: ComposeService): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   let name: string;
@@ -47,7 +47,7 @@ interface Login {
   readonly path: Path;
 }
 
-/** The name and password that go with an address: in the same text, or in variables that begin like its own. */
+/** Finds the user and password for an address, in the same text or in variables with the same prefix. */
 function loginFor({ in: text, start }: Reference, beside: () => readonly ServiceText[]): Login | undefined {
   const [, user, password] = /:\/\/([^:@/\s]+):([^@/\s]+)@$/.exec(text.text.slice(0, start)) ?? [];
   if (user !== undefined) return { user: decoded(user), password: decoded(password!), path: text.path };
@@ -63,7 +63,7 @@ function loginFor({ in: text, start }: Reference, beside: () => readonly Service
   return other && its ? { user: other.text, password: its.text, path: its.path } : undefined;
 }
 
-/** Whether a service logs in to a server of its stack with the password that the server gets. */
+/** Warns if a service logs in to a server of its stack with a password other than the one that the server sets. */
 export function checkLogin(view: StackView, report: Report, name: string, reference: Reference, target: string): void {
   const server = view.config.services[target];
   const known = server && target !== name ? accountsOf(server) : undefined;
@@ -71,7 +71,7 @@ export function checkLogin(view: StackView, report: Report, name: string, refere
   const login = loginFor(reference, () => textsOf(view, name, 'environment'));
   const expected = login && known.get(login.user);
   if (expected === undefined || expected === login!.password) return;
-  // A password that only the environment of the deployment knows may well be the same.
+  // A password with an unset variable may still match at deployment.
   if (`${expected}${login!.password}`.includes(unsetText)) return;
   const message = say(
     '"{0}" logs in to "{1}" as "{2}", but not with the password that "{1}" gets.',

@@ -5,17 +5,17 @@ import type { StackView } from '../stack-view';
 import type { NetworkName } from './names';
 import type { Reference } from './references';
 
-/** Settings with which the members of a cluster find each other: they need the address of each, not one for all. */
+/** Matches settings for peer discovery, which need each member's address and not a virtual IP. */
 const membership =
   /agent_cluster_addr|seeds?$|seed_hosts|retry-?join|start-?join|(^|[-_.])join$|unicast\.hosts|initial_cluster|(^|[-_.])routes?$|cluster_(members|nodes|peers|address)|wsrep_cluster|gcomm|peers?$/i;
 
-/** Settings that list what is to be watched, one by one. */
+/** Matches settings that list monitoring targets. */
 const collection =
   /(scrape|prometheus|metrics|monitor|exporter)\w*[-_.]?(targets?|hosts?|endpoints?)$|(^|[-_.])targets$/i;
 
 /**
- * A member of a cluster that looks for the others under the name of its own service finds one address, the virtual one, and
- * whoever that leads to, often itself. `tasks.NAME` gives them all (DISC-51, DISC-53).
+ * Warns if a peer or monitoring setting uses a service's name, whose virtual IP leads to a single task, often the
+ * caller. `tasks.NAME` resolves to all tasks (DISC-51, DISC-53).
  */
 export function checkMembers(
   view: StackView,

@@ -3,7 +3,6 @@ import type { ComposeService } from '../../compose/types';
 import type { StackView } from '../stack-view';
 import { isForeseeable, isHostname } from './task-names';
 
-/** How a service comes to a name. */
 type NameKind = 'service' | 'alias' | 'hostname';
 
 /** A name that resolves on one network (DISC-50, DISC-52). */
@@ -12,20 +11,19 @@ export interface NetworkName {
   /** The network's name in the file. */
   readonly network: string;
   readonly kind: NameKind;
-  /** The name itself, as a host that asks for it says it: without `tasks.` and the network. In lower case. */
+  /** The queried name in lower case, without the `tasks.` prefix and the network suffix. */
   readonly called: string;
 }
 
-/** A name that docker compose would give and a swarm does not. */
+/** A name that resolves under Docker Compose but not in a swarm. */
 export interface DeadName {
   readonly service: string;
   readonly by: 'container_name' | 'links';
 }
 
-/** The names that a stack's services have, and on which networks. All are kept in lower case, as the resolver keeps them. */
+/** An index of the DNS names of a stack's services and their networks. Names are lower case, as in the resolver. */
 export class StackNames {
   readonly #live = new Map<string, NetworkName[]>();
-  /** Services whose tasks have names from a template. */
   readonly #templates: (readonly [string, ComposeService])[];
   readonly #dead = new Map<string, DeadName>();
 
@@ -57,7 +55,10 @@ export class StackNames {
     if (service.hostname && !service.hostname.includes('{{')) add(service.hostname, 'hostname');
   }
 
-  /** The owners of a name, on whatever network; or on the one that it ends in (DISC-35): `db.shop_back`. */
+  /**
+   * Returns the owners of a name on any network, or only on the network that the name ends in, as in `db.shop_back`
+   * (DISC-35).
+   */
   find(name: string): readonly NetworkName[] {
     const host = name.replace(/\.$/, '');
     const found = this.#called(bareName(host));
@@ -80,7 +81,7 @@ export class StackNames {
       return networks.map((network) => ({ service: name, network, kind: 'hostname', called: bare }));
     }
     if (this.view.name !== undefined) return [];
-    // `shop_db` is the full name of `db` in a stack called "shop", and this one may be called so.
+    // The stack's name is unknown, so `shop_db` may be the full name of its service `db`.
     for (let at = bare.indexOf('_'); at > 0; at = bare.indexOf('_', at + 1)) {
       const short = this.#live.get(bare.slice(at + 1))?.filter((one) => one.kind === 'service') ?? [];
       if (short.length > 0) return short.map((one) => ({ ...one, called: bare }));
@@ -95,12 +96,12 @@ export class StackNames {
     });
   }
 
-  /** Whether tasks may have a name that hangs on their nodes: `hostname: "{{.Node.Hostname}}"`. */
+  /** Returns true if a hostname template could produce this name, as `hostname: "{{.Node.Hostname}}"` can. */
   mayBeTask(name: string): boolean {
     return this.#ofTask(bareName(name)) !== undefined;
   }
 
-  /** Whether a network has this name in the cluster. Capitals count. */
+  /** Returns true if `name` is the cluster's name for the file's network `key`. The comparison is case-sensitive. */
   #isNetwork(name: string, key: string): boolean {
     const real = this.view.networkName(key);
     return real === undefined ? name.endsWith(`_${key}`) : name === real;
@@ -115,12 +116,12 @@ export class StackNames {
     return this.#dead.has(bare) || this.find(bare).length > 0;
   }
 
-  /** The name that somebody most likely meant who wrote one that nobody has; on some networks, or on any. */
+  /** Suggests a known name for an unknown one, optionally only from these networks. */
   meantBy(name: string, networks?: readonly string[]): string | undefined {
     const host = bareName(name);
     const isNear = (candidate: string) =>
       !networks || this.#live.get(candidate)!.some(({ network }) => networks.includes(network));
-    // `db.back` has the network's name in the file, but the cluster calls it `shop_back`.
+    // `db.back` uses the network's name in the file, but the cluster calls that network `shop_back`.
     for (let at = host.indexOf('.'); at > 0; at = host.indexOf('.', at + 1)) {
       const [start, end] = [host.slice(0, at), host.slice(at + 1)];
       const isThere = this.#live.get(start)?.some(({ network }) => network.toLowerCase() === end);
@@ -138,7 +139,7 @@ export class StackNames {
     );
   }
 
-  /** All names by what is left of them: there may be thousands, and as many that nobody has. */
+  /** Lazy indexes of the names by their stripped form, since a stack may have thousands of known and unknown names. */
   #plain: ReadonlyMap<string, readonly string[]> | undefined;
   #digits: ReadonlyMap<string, readonly string[]> | undefined;
 
@@ -154,10 +155,10 @@ export class StackNames {
 }
 
 const plain = (name: string) => name.replace(/[-_.]/g, '');
-/** `db1` is no misspelt `db2`. */
+/** Suggested names must have the same digits: `db1` isn't a misspelling of `db2`. */
 const digits = (name: string) => name.replace(/\D/g, '');
 
-/** A name without the `tasks.` that asks for the tasks' own addresses, in lower case. */
+/** Returns a name in lower case, without its `tasks.` prefix or trailing dot. */
 export function bareName(name: string): string {
   const host = (name.endsWith('.') ? name.slice(0, -1) : name).toLowerCase();
   return host.startsWith('tasks.') ? host.slice('tasks.'.length) : host;

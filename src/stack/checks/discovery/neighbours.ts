@@ -5,39 +5,39 @@ import type { StackView } from '../stack-view';
 import { bareName } from './names';
 import { isHostname } from './task-names';
 
-/** Somebody else on a network that stacks share. */
+/** A service of another stack, or of the cluster, on a shared network. */
 export interface Neighbour {
   readonly service: string;
-  /** For people: the stack's name, or the file that describes it. */
+  /** The stack's name or file, for use in messages. */
   readonly from: string;
-  /** Names on that network, in lower case. */
+  /** The service's DNS names on the shared network, in lower case. */
   readonly names: readonly string[];
-  /** The name that each task has besides, or a template of it. */
+  /** The hostname of each task, or its template. */
   readonly hostname: string | undefined;
   readonly replicas: number | undefined;
 }
 
-/** What is on networks that are not a stack's own: services of the cluster, and of other stacks that are checked with it. */
+/** Finds the other services on a stack's shared networks, in the cluster and in the stacks checked with it. */
 export class Neighbours {
   constructor(
     private readonly stacks: readonly StackView[],
     readonly cluster: ClusterView | undefined,
   ) {}
 
-  /** The other stacks that are checked. Those with the same base file are variants of this stack, and don't run beside it. */
+  /** Returns the other checked stacks, except those with the same base file: such variants don't run side by side. */
   stacksBeside(view: StackView): StackView[] {
     const baseOf = ({ loaded }: StackView) => loaded.sources[0]?.name;
     return this.stacks.filter((stack) => baseOf(stack) !== baseOf(view));
   }
 
-  /** Whether a name may belong to somebody outside the stack, as far as anybody knows. */
+  /** Returns true if a service outside the stack may have this name. */
   mayResolve(view: StackView, networks: readonly string[], host: string): boolean {
-    // Without a cluster nobody knows who else is there.
+    // Without the cluster's services, any name may exist on a shared network.
     if (!this.cluster?.services) return sharedBy(view, networks).length > 0;
     return this.isKnown(view, networks, host);
   }
 
-  /** Whether somebody outside the stack is known to have the name. */
+  /** Returns true if a service outside the stack is known to have this name. */
   isKnown(view: StackView, networks: readonly string[], host: string): boolean {
     const name = host.replace(/\.$/, '');
     return sharedBy(view, networks).some((network) => {
@@ -46,7 +46,7 @@ export class Neighbours {
     });
   }
 
-  /** Who is on a network besides a stack's own services. */
+  /** Returns the services on a network, except those of the stack `besides`. */
   on(network: string, besides: StackView): Neighbour[] {
     const others = this.stacksBeside(besides).flatMap((stack) => ofStack(stack, network));
     const own = ownServices(besides, this.cluster);
@@ -59,7 +59,7 @@ function isCalled({ service, names, hostname, replicas }: Neighbour, name: strin
   return names.includes(name) || (hostname !== undefined && isHostname(hostname, { name: service, replicas }, name));
 }
 
-/** The networks of a service on which other stacks may be. */
+/** Returns the names of those of a service's networks that other stacks may join. */
 function sharedBy(view: StackView, networks: readonly string[]): string[] {
   const names = networks.filter((key) => view.config.networks[key]?.external).map((key) => view.networkName(key)!);
   return names.filter((name) => !['host', 'bridge', 'none'].includes(name));
@@ -88,7 +88,7 @@ function ofCluster(service: Service, network: string, cluster: ClusterView): Nei
   return [{ service: service.Spec.Name, from, names, hostname, replicas: service.Spec.Mode?.Replicated?.Replicas }];
 }
 
-/** The running services that are the stack's own, from an earlier deployment. */
+/** Returns the running services that belong to an earlier deployment of this stack. */
 export function ownServices(stack: StackView, cluster: ClusterView | undefined): ReadonlySet<Service> {
   const byStack = new Map<string, Service[]>();
   for (const service of cluster?.services ?? []) {
@@ -96,7 +96,7 @@ export function ownServices(stack: StackView, cluster: ClusterView | undefined):
     if (label !== undefined) byStack.set(label, [...(byStack.get(label) ?? []), service]);
   }
   if (stack.name !== undefined) return new Set(byStack.get(stack.name));
-  // Without the stack's name, one whose services are all in the file is taken for it.
+  // If the stack's name is unknown, a running stack counts as this stack when all its services are in the file.
   const isOwn = (label: string, { Spec }: Service) => Spec.Name.slice(label.length + 1) in stack.config.services;
   const own = [...byStack].filter(([label, services]) => services.every((service) => isOwn(label, service)));
   return new Set(own.flatMap(([, services]) => services));

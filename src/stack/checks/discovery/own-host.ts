@@ -6,7 +6,7 @@ import type { StackView } from '../stack-view';
 import type { Reference } from './references';
 import { usualPorts } from './served-ports';
 
-/** What a variable calls a server, and the images that are one. */
+/** Pairs of patterns for each kind of server: its variable names and its images. */
 const kinds: readonly (readonly [RegExp, RegExp])[] = [
   [/redis/i, /(^|\/)(redis|valkey)(:|$)/],
   [/postgres|(^|_)pg/i, /(^|\/)(postgres|postgresql|postgis)(:|$)/],
@@ -19,8 +19,8 @@ const kinds: readonly (readonly [RegExp, RegExp])[] = [
 ];
 
 /**
- * `localhost` in a container is the container. Where its service plainly means another one of the stack, that one is named: the
- * only one of its kind, for a port or a variable that says which kind.
+ * Warns if `localhost` clearly means another service: the stack's only server of the kind that the port or variable
+ * name implies.
  */
 export function checkOwnHost(
   view: StackView,

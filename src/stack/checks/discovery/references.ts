@@ -2,25 +2,22 @@ import { unsetText } from '../../compose/interpolate';
 import type { StackNames } from './names';
 import type { ServiceText } from './texts';
 
-/** A host that a text names. */
 export interface Reference {
   readonly in: ServiceText;
   readonly host: string;
   readonly port?: number;
-  /** Of a URL. */
   readonly scheme?: string;
-  /** Where the host stands in the text. */
   readonly start: number;
-  /** `sure`: this is an address. `likely`: a word that may be one, if something has that name. */
+  /** `sure`: the word is an address. `likely`: the word may be an address, if a service has that name. */
   readonly certainty: 'sure' | 'likely';
 }
 
-/** After a comma may come another host, or another URL. */
+/** Matches a URL's scheme and hosts. A comma may start another host or another URL. */
 const url = /\b([a-z][a-z0-9+.-]*):\/\/([^\s'"`<>|()[\]{}\\/?#;,]*(?:,(?![^,\s]*:\/\/)[^\s'"`<>|()[\]{}\\/?#;,]+)*)/gi;
 const hostAndPort = /(?<![\w.:/@$%-])([a-z0-9][a-z0-9_.-]*):(\d{2,5})(?![\w.-]|:\D)/gi;
 const hostName = /^[a-z0-9](?:[a-z0-9_.-]*[a-z0-9])?$/i;
 
-/** Schemes whose first part is no host. */
+/** URL schemes that aren't followed by a host. */
 const hostless = new Set(
   [
     'arn azblob azure docker docker-archive docker-image doctrine env file gs image in-memory inproc jar memory mem npipe null oci',
@@ -32,15 +29,14 @@ const hostless = new Set(
 const hostKey =
   /(?:^|[_.-])(?:host|hosts|hostname|hostnames|addr|addrs|address|addresses|server|servers|url|urls|uri|uris|endpoint|endpoints|broker|brokers|seeds?|seed_hosts|nodes|dsn|upstream|backend|peers?|join|gateway|proxy|master|link|connect|bootstrap_?servers)$/i;
 
-/** Variables that list names without connecting to them, or are meant for a browser. */
+/** Matches variables that list names without connecting to them, or whose addresses are for browsers. */
 const noAddress =
   /no_proxy|allowed|origin|cors|virtual_?host|server_?name|redirect|callback|public|advertis|external|trusted|whitelist|allowlist|domain|letsencrypt|cookie|issuer|_title$|(^|_)(site|base|root|app|frontend)_?url|front_?end/i;
 
-/** Variables whose value is a word of its own: a user, a database, a kind. */
+/** Matches variables whose value isn't a host, such as a user, a database or a type. */
 const noHostWord =
   /name|user|login|passw|secret|_db$|database|schema|type|driver|engine|provider|mode|prefix|role|realm|bucket|topic|queue|image|version|tag|label|profile|store$|cache$|connection$|client|group|cluster$|env$|environment$|channel|index$|level|service$/i;
 
-/** The hosts that a text names, in a stack with these names. */
 export function referencesIn(text: ServiceText, names: StackNames): Reference[] {
   if (text.place === 'label' && !text.text.includes('://')) return [];
   if (text.place === 'environment' && noAddress.test(text.key)) return [];
@@ -55,10 +51,10 @@ export function referencesIn(text: ServiceText, names: StackNames): Reference[] 
   return [...found.values()];
 }
 
-/** Any address but a bare word has one of these: most texts have none, and needn't be searched. */
+/** Every address except a bare word matches this pattern, so most texts need no further search. */
 const marked = /[:='"]|tasks\./i;
 
-/** Addresses that their form gives away: in URLs, before a port, and in settings. */
+/** Finds addresses by their form: in URLs, before a port, and in settings. */
 function addressesIn(text: ServiceText, names: StackNames): Reference[] {
   const found = urlsIn(text);
   if (text.place === 'label') return found;
@@ -79,16 +75,16 @@ function addressesIn(text: ServiceText, names: StackNames): Reference[] {
   return found;
 }
 
-/** Nothing else is called so. */
+/** A name that starts with `tasks.` is always a host. */
 const tasksOf = /(?<![\w.-])tasks\.[a-z0-9][a-z0-9_.-]*[a-z0-9]/gi;
 
-/** `'DB_HOST', 'db'` and `"host": "db"`, in texts that hold a configuration; the second group is all before the value. */
+/** Matches `'DB_HOST', 'db'` and `"host": "db"` in embedded configuration. Group 2 is everything before the value. */
 const setting = /(?=['"]([\w.-]+)['"])(['"][\w.-]+['"]\s*(?:,|:|=>?)\s*['"])([\w.-]+)(?=['"])/g;
 
-/** `Server=db;Database=shop` and `host=db port=5432`; the second group is the host. */
+/** Matches `Server=db;Database=shop` and `host=db port=5432`. Group 2 is the host. */
 const pair = /(?<![\w-])((?:server|host|data source)\s*=\s*(?:tcp:)?)([\w.-]+)(?=[\s;,:]|$)/gi;
 
-/** As `matchAll` does it, which makes a new expression of each that it is given. */
+/** Works like `matchAll`, but doesn't copy the regular expression on each call. */
 function matchesOf(text: string, pattern: RegExp): RegExpExecArray[] {
   const found: RegExpExecArray[] = [];
   for (let match = pattern.exec(text); match; match = pattern.exec(text)) found.push(match);
@@ -108,10 +104,10 @@ function isHost(host: string): boolean {
   return hostName.test(host) && !host.includes(unsetText) && (isOwnHost(host) || !/^[\d.]+$/.test(host));
 }
 
-/** The name of a setting, where its value begins: `external_url "` and `'site_url' => '`. */
+/** Matches a setting's name just before its value, as in `external_url "` and `'site_url' => '`. */
 const settingBefore = /([\w.-]+)['"\]]*\s*(?:=>|[=:\s])\s*['"]?$/;
 
-/** One URL may name several hosts: `mongodb://a:27017,b:27017/test`. */
+/** Finds the hosts in URLs. One URL may have several: `mongodb://a:27017,b:27017/test`. */
 function urlsIn(text: ServiceText): Reference[] {
   return matchesOf(text.text, url).flatMap((match) => {
     const [whole, scheme, authority] = match;
@@ -119,7 +115,7 @@ function urlsIn(text: ServiceText): Reference[] {
     const setting = settingBefore.exec(text.text.slice(Math.max(0, match.index - 60), match.index))?.[1];
     if (setting !== undefined && noAddress.test(setting)) return [];
     const end = match.index + whole.length;
-    // What goes on with a template is no host yet.
+    // A host that continues with a template is incomplete.
     const isCut = /[{$(<`[]/.test(text.text[end] ?? '');
     const user = authority!.lastIndexOf('@') + 1;
     let start = end - authority!.length + user;
@@ -128,7 +124,7 @@ function urlsIn(text: ServiceText): Reference[] {
       const from = start;
       start += part.length + 1;
       const [host = '', port] = part.split(':');
-      // What ends in a colon begins the next URL of a list.
+      // A part that ends in a colon is the scheme of the next URL in a list.
       if (port === '' || host === '' || (isCut && start > end)) return [];
       const number = port === undefined ? {} : { port: Number(port) };
       return [{ in: text, host, ...number, scheme: scheme!.toLowerCase(), start: from, certainty: 'sure' }];
@@ -136,16 +132,16 @@ function urlsIn(text: ServiceText): Reference[] {
   });
 }
 
-/** Variables that say where a server is which a stack usually has itself. */
+/** Matches variables that hold the address of a server that is usually part of the stack. */
 const serverKey =
   /(^|_)(db|database|mysql|mariadb|postgres|postgresql|pg|mongo|mongodb|redis|cache|memcached?|rabbitmq|rabbit|amqp|kafka|zookeeper|zk|elasticsearch|es|opensearch|influxdb|consul|nats|minio|clickhouse|api|backend|worker|queue)_(\w+_)?(hosts?|hostname|addr|address|servers?|brokers?|endpoints?|url|uri)$/i;
 
-/** Whether a variable surely names a server, so that a word in it is one even if nobody has that name. */
+/** Returns true if a variable surely holds a server's address, even when the stack doesn't know the name. */
 function namesServer({ place, key }: ServiceText): boolean {
   return place === 'environment' && serverKey.test(key);
 }
 
-/** Whether a variable for hosts, or one that is called like a server, is made of hosts and ports only. */
+/** Returns true if a variable named after a host or server contains only `host:port` pairs. */
 function isAddress({ place, key, text }: ServiceText, [, host, port]: RegExpMatchArray): boolean {
   if (place !== 'environment' || Number(port) < 1024 || !/[a-z]/i.test(host!)) return false;
   return (
@@ -156,7 +152,7 @@ function isAddress({ place, key, text }: ServiceText, [, host, port]: RegExpMatc
 const serverWord =
   /(^|_)(kafka|zookeeper|redis|mongo|mongodb|etcd|consul|nats|rabbitmq|elasticsearch|memcached|bootstrap_?servers|zoo_?keepers)$/i;
 
-/** A variable that is a known name, or a list of them. */
+/** Finds hosts in a variable whose value is a bare name or a list of names. */
 function wordsIn(text: ServiceText, names: StackNames): Reference[] {
   const isHostKey = hostKey.test(text.key);
   if (!isHostKey && noHostWord.test(text.key)) return [];
@@ -174,13 +170,13 @@ function wordsIn(text: ServiceText, names: StackNames): Reference[] {
 }
 
 /**
- * The end of a command line that begins with a program which connects to its arguments. Clients of databases aren't among them:
- * they take a host after a flag only.
+ * Matches a command that connects to its next argument. Database clients are omitted, since they take a host only after
+ * a flag.
  */
 const client =
   /(?:^|[\s;&|(/])(?:curl|dig|getent|nc|ncat|nslookup|ping|telnet|wait-for|wait-for-it|wait-for-it\.sh|wget)(?:[ \t]+[^\s;&|]+){0,5}[ \t]+['"]?$/;
 
-/** Known names after flags such as `--host=db` and `-h db`, and after programs that connect. */
+/** Finds known names after flags such as `--host=db` and `-h db`, and after commands that connect. */
 function argumentsIn(text: ServiceText, names: StackNames): Reference[] {
   return matchesOf(text.text, /[^\s'"=,;]+/g).flatMap((word): Reference[] => {
     if (!names.isKnown(word[0])) return [];

@@ -7,7 +7,7 @@ import type { ComposeService } from '../../compose/types';
 const catalogue = new Catalogue();
 const images = new Map<string, ImageDefinition | undefined>();
 
-/** Several rules ask about each service, and the catalogue builds its answer each time. */
+/** Caches image lookups, because several rules look up each service and the catalogue rebuilds its result each time. */
 function findImage(repository: string, tag?: string): ImageDefinition | undefined {
   const key = `${repository}:${tag}`;
   if (images.size > 500) images.clear();
@@ -15,12 +15,12 @@ function findImage(repository: string, tag?: string): ImageDefinition | undefine
   return images.get(key);
 }
 
-/** Whether a service answers on a port, as far as its file tells. */
+/** Whether a service listens on a port, judging by its stack file. */
 export type Served =
   | { readonly answers: true }
-  /** Outside it is this port, inside another. */
+  /** The port is the published one, and the container listens on `inside`. */
   | { readonly answers: false; readonly inside: number; readonly by: 'publishing' }
-  /** The image answers elsewhere, or the file names its ports. */
+  /** The image, or the file's `expose`, lists other ports. */
   | { readonly answers: false; readonly inside: number; readonly by: 'image' | 'exposing' };
 
 export function isServed(service: ComposeService, port: number): Served {
@@ -37,13 +37,14 @@ export function isServed(service: ComposeService, port: number): Served {
   return { answers: false, inside: Number.parseInt(expose[0]!, 10), by: 'exposing' };
 }
 
-/** All ports of an image that answers nowhere else; undefined where a setting may move them, or nothing is known. */
+/**
+ * Returns all ports that a service's image listens on, or undefined if they are unknown or a setting may change them.
+ */
 export function usualPorts(service: ComposeService): readonly number[] | undefined {
   const { otherPorts, behaviour } = describedImage(service) ?? {};
   return otherPorts && !hasOwnPorts(service) ? [...(behaviour?.listens ?? []), ...otherPorts] : undefined;
 }
 
-/** The description of a service's image. */
 export function describedImage({ image = '' }: ComposeService): ImageDefinition | undefined {
   try {
     const { repository, tag } = parseReference(image);
@@ -53,20 +54,20 @@ export function describedImage({ image = '' }: ComposeService): ImageDefinition 
   }
 }
 
-/** Files that servers are configured by; data, certificates and scripts say nothing of ports. */
+/** Matches configuration files, but not data, certificates or scripts, which don't set ports. */
 const configuration =
   /^\/etc\/(?!localtime|timezone|ssl|passwd|group|hosts)|\.(conf|cnf|ini|ya?ml|toml|properties|json|cfg|hcl)$|\/conf(ig)?(\.d)?\/?$/;
-/** Arguments that name a configuration, or make another kind of server of a program. */
+/** Matches arguments that name a configuration file, or that change the server's role or port. */
 const role =
   /(^|[\s/-])(sentinel|shardsvr|configsvr|config([-_.]?file)?|defaults-file|port)([\s=]|$)|(^|\s)(-c|-f)\s|\S+\.(conf|cnf|ini|ya?ml|toml)(\s|$)/;
 
-/** Whether a command line or a configuration may move the ports of an image. */
+/** Returns true if a service's command or configuration files may change its image's ports. */
 function hasOwnPorts({ command = [], entrypoint = [], configs = [], volumes = [] }: ComposeService): boolean {
   const files = [...configs, ...volumes].map(({ target, source = '' }) => target ?? `/${source}`);
   return role.test([...entrypoint, ...command].join(' ')) || files.some((file) => configuration.test(file));
 }
 
-/** The number stands somewhere in what the service is told: it may well be the port that it listens on. */
+/** Returns true if the port number appears in a service's settings, so that the service may listen on it. */
 function mentions(
   { command, entrypoint, environment, labels, deploy, healthcheck }: ComposeService,
   port: number,

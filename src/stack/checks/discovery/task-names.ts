@@ -1,4 +1,7 @@
-/** Whether a task has a name by the `hostname` of its service, which may be a template: `kafka-{{.Task.Slot}}` (DISC-50). */
+/**
+ * Returns true if a name matches a service's `hostname`, which may be a template such as `kafka-{{.Task.Slot}}`
+ * (DISC-50).
+ */
 export function isHostname(
   hostname: string,
   service: { readonly name: string | undefined; readonly replicas: number | undefined },
@@ -16,7 +19,10 @@ export function isHostname(
   return match !== null && slot >= 1 && slot <= (service.replicas ?? Number.POSITIVE_INFINITY);
 }
 
-/** Whether the names of a template can be told from the file alone, so that another word isn't taken for one. */
+/**
+ * Returns true if the stack file alone determines a hostname template's results, so that it can't match unrelated
+ * words.
+ */
 export function isForeseeable(hostname: string): boolean {
   return !/\{\{/.test(hostname.replace(/\{\{\s*\.(Task\.Slot|Service\.Name)\s*\}\}/g, ''));
 }

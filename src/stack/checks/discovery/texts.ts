@@ -3,19 +3,18 @@ import type { Path, YamlValue } from '../../yaml/values';
 import { isList, isMap } from '../../yaml/values';
 import type { StackView } from '../stack-view';
 
-/** Where a service says something that may name another one. */
 export type Place = 'environment' | 'command' | 'healthcheck' | 'label' | 'logging';
 
-/** A text of a service, with the part of its value that it begins at. */
+/** A string from a service's settings, with its position in the stack file. */
 export interface ServiceText {
   readonly place: Place;
   readonly path: Path;
   /** The name of the variable, label or option. */
   readonly key: string;
   readonly text: string;
-  /** Where `text` begins in the value at `path`. */
+  /** The offset of `text` in the value at `path`. */
   readonly offset: number;
-  /** Of an argument: those before it, with a blank after each. */
+  /** For a command argument: the preceding arguments, each followed by a space. */
   readonly before: string;
 }
 
@@ -29,7 +28,10 @@ const places: readonly (readonly [Place, Path])[] = [
   ['logging', ['logging', 'options']],
 ];
 
-/** Every text of a service that a program in it, or the engine, may read as an address; those of one place alone, if it is given. */
+/**
+ * Returns a service's strings that its program or the engine may read as addresses, optionally of one kind of setting
+ * only.
+ */
 export function textsOf(view: StackView, service: string, only?: Place): ServiceText[] {
   const texts: ServiceText[] = [];
   for (const [place, rest] of places) {

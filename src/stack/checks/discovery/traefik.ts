@@ -3,22 +3,21 @@ import type { StackView } from '../stack-view';
 import type { Neighbours } from './neighbours';
 import { ownServices } from './neighbours';
 
-/** A Traefik of the stack, of another stack that is checked with it, or one that runs in the cluster. */
+/** A Traefik proxy in this stack, in another checked stack, or running in the cluster. */
 export interface Traefik {
   readonly name: string;
   readonly service: Pick<ComposeService, 'image' | 'command' | 'environment'>;
-  /** Whether it is on a network of the stack's file. */
+  /** Returns true if the proxy is attached to this network of the checked stack. */
   readonly isOn: (network: string) => boolean;
   readonly usesMesh: boolean;
 }
 
 const isTraefik = (image = ''): boolean => /(?:^|\/)traefik(?:[:@]|$)/.test(image);
 
-/** Whether all requests from outside come through the routing mesh. */
 export const usesMesh = ({ ports = [] }: ComposeService): boolean =>
   ports.length > 0 && ports.every(({ mode }) => mode !== 'host');
 
-/** Whether a network of one stack is a network of another. An unknown stack name may be any prefix. */
+/** Returns true if networks of two stacks are the same network. An unknown stack name matches any prefix. */
 function isSameNetwork(view: StackView, key: string, other: StackView, otherKey: string): boolean {
   if (view === other) return key === otherKey;
   const [name, otherName] = [view.networkName(key), other.networkName(otherKey)];

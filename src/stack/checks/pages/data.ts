@@ -1,6 +1,5 @@
 import type { Page } from './page';
 
-/** Data that gets lost, and values that reach a container as something else. */
 export const dataPages = {
   'local-data': {
     title: 'The data stays on one machine',

@@ -1,6 +1,5 @@
 import type { Page } from './page';
 
-/** Whether services find each other. */
 export const discoveryPages = {
   'no-shared-network': {
     title: 'The name does not resolve from here',

@@ -1,6 +1,6 @@
 import type { Page } from './page';
 
-/** Tried with Compose 2.40 and docker 28. */
+/** This script was tested with Compose 2.40 and docker 28. */
 const throughCompose = {
   about:
     'For `extends`, `include` and `profiles`, let docker compose write the stack. docker stack deploy refuses parts of its output: the top-level `name`, quoted ports and modes, unquoted `cpus`, `depends_on` and `profiles`. This command corrects them. `-p` keeps the names of volumes and networks, and `--profile` adds the services of a profile.',
@@ -13,7 +13,6 @@ const throughCompose = {
   docker stack deploy -c - NAME`,
 };
 
-/** What is wrong with the file itself: `docker stack deploy` does not read it, or leaves parts out. */
 export const filePages = {
   'yaml-syntax': {
     title: 'The file is not valid YAML',

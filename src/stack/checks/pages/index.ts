@@ -4,14 +4,13 @@ import { filePages } from './file';
 import type { Page } from './page';
 import { swarmPages } from './swarm';
 
-/** What can be told about a stack file, by its code. Codes are for good: people filter by them. */
+/** The help pages by diagnostic code. Codes never change, because users filter by them. */
 export const pages = { ...filePages, ...swarmPages, ...discoveryPages, ...dataPages };
 export type PageCode = keyof typeof pages;
 
-/** Texts that all pages have. */
 const frame = { rule: 'The rule', mend: 'Solution', code: 'Code: {0}' };
 
-/** Every text of the pages, for the test of the translations. */
+/** All texts of the help pages, for the translation test. */
 export const pageTexts: readonly string[] = [
   ...Object.values(frame),
   ...Object.values<Page>(pages).flatMap(({ title, what, rule, mend, script }) => [
@@ -23,7 +22,7 @@ export const pageTexts: readonly string[] = [
   ]),
 ];
 
-/** The page of a code as Markdown, in the language of `translate`; undefined when there is no such code. */
+/** Returns a code's help page as translated Markdown, or undefined for an unknown code. */
 export function pageText(code: string, translate: (text: string) => string = (text) => text): string | undefined {
   if (!Object.hasOwn(pages, code)) return undefined;
   const { title, what, rule, mend, example, script }: Page = pages[code as PageCode];

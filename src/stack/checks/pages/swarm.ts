@@ -1,6 +1,5 @@
 import type { Page } from './page';
 
-/** What the swarm makes of a stack that it was given. */
 export const swarmPages = {
   'dnsrr-ingress-port': {
     title: 'The endpoint mode dnsrr does not allow ports on the routing mesh',

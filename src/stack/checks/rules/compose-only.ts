@@ -3,7 +3,7 @@ import type { Diagnostic } from '../diagnostic';
 import type { PageCode } from '../pages';
 import type { StackView } from '../stack-view';
 
-/** Entries that `docker compose` knows and `docker stack deploy` refuses, by the place that they stand in. */
+/** The keys that `docker compose` accepts and `docker stack deploy` refuses, by their parent's path. */
 const entries: readonly (readonly [RegExp, ReadonlySet<string>])[] = [
   [/^$/, new Set(['name', 'include', 'models'])],
   [
@@ -56,7 +56,7 @@ export function isComposeOnlyEntry(path: Path, entry: string): boolean {
   return entries.some(([places, names]) => places.test(place) && names.has(entry));
 }
 
-/** Places where `docker compose` takes forms that `docker stack deploy` refuses. */
+/** The paths at which `docker compose` accepts value forms that `docker stack deploy` refuses. */
 const forms = [
   /^services\.[^.]+\.(depends_on|command|entrypoint|env_file|extra_hosts|gpus)\b/,
   /\.(environment|labels|args|sysctls|driver_opts|options)(\.|$)/,
@@ -74,9 +74,9 @@ export function isComposeOnlyForm(path: Path): boolean {
   return forms.some((places) => places.test(place));
 }
 
-/** These codes report something that a stack lacks, and an included file may have it. */
+/** Codes for something missing from a stack, which an included file may provide. */
 const lackedByStack: ReadonlySet<string> = new Set<PageCode>(['undeclared', 'unknown-name']);
-/** These codes report something that a service lacks, and the service that it extends may have it. */
+/** Codes for something missing from a service, which the service that it extends may provide. */
 const lackedByService: ReadonlySet<string> = new Set<PageCode>([
   'no-image',
   'no-shared-network',
@@ -89,7 +89,7 @@ const lackedByService: ReadonlySet<string> = new Set<PageCode>([
   'changing-hostname',
 ]);
 
-/** Whether a finding may be wrong because `include` or `extends` brings entries that the checks don't read. */
+/** Returns true if a finding may be wrong because `include` or `extends` adds entries that the checks don't read. */
 export function restsOnUnread(view: StackView, { code, subject = '', related }: Diagnostic): boolean {
   if (lackedByStack.has(code)) return view.has(['include']);
   const isExtending = (service = '') => view.has(['services', service, 'extends']);

@@ -11,7 +11,7 @@ import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
 const keys = ['node.id', 'node.hostname', 'node.role', 'node.ip', 'node.platform.os', 'node.platform.arch'];
-/** What images call an architecture, and what the kernel of a node does. */
+/** Maps the architecture names of images to the kernel's names, which nodes report. */
 const machines: Readonly<Record<string, string>> = {
   amd64: 'x86_64',
   arm64: 'aarch64',
@@ -20,7 +20,7 @@ const machines: Readonly<Record<string, string>> = {
 };
 const prefixes = ['node.labels.', 'engine.labels.'];
 
-/** Constraints that the engine refuses, or that no node of any cluster could satisfy. */
+/** Reports constraints that the engine refuses, or that no node of any cluster could satisfy. */
 export function checkConstraints(view: StackView, report: Report): void {
   for (const [name, { deploy }] of view.services) {
     const path: Path = ['services', name, 'deploy', 'placement', 'constraints'];
@@ -42,7 +42,7 @@ export function checkConstraints(view: StackView, report: Report): void {
   }
 }
 
-/** SCHED-50: nodes differ by their labels only. */
+/** Reports spread preferences that don't name a label, since the scheduler spreads only by labels (SCHED-50). */
 export function checkPreferences(view: StackView, report: Report): void {
   for (const [name, { deploy }] of view.services) {
     for (const [index, { spread = '' }] of (deploy?.placement?.preferences ?? []).entries()) {
@@ -50,7 +50,7 @@ export function checkPreferences(view: StackView, report: Report): void {
       if (spread === '' || prefixes.some((prefix) => lower.startsWith(prefix))) continue;
       const path = ['services', name, 'deploy', 'placement', 'preferences', index, 'spread'];
       const label = `node.labels.${spread.replace(/^(node\.)?(labels?\.)?/, '')}`;
-      // Tasks are spread over nodes in any case.
+      // A built-in key such as `node.id` is harmless, because tasks are spread over nodes anyway.
       const isHarmless = keys.includes(lower);
       const message = say(
         'Spreading over "{0}" has no effect. Use a node label, such as {1}.',

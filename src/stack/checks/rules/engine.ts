@@ -13,8 +13,8 @@ import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 /**
- * Whatever else the docker command or the engine would refuse about a service, in their own words: the service is converted and
- * checked as they do it. Services that other rules have found wrong are left out.
+ * Converts and validates each service as the docker command and the engine do, and reports their errors verbatim. Skips
+ * services that already have an error.
  */
 export function checkEngine(view: StackView, report: Report, engine: ProfileName): void {
   for (const [name, service] of view.services) {
@@ -27,7 +27,7 @@ export function checkEngine(view: StackView, report: Report, engine: ProfileName
   }
 }
 
-/** The entry without which nobody would refuse the service; the service itself where there is none, or several. */
+/** Returns the path of the single entry whose removal makes the service valid, or else the service's path. */
 function causeOf(view: StackView, name: string, service: ComposeService, engine: ProfileName): Path {
   const isFine = (changed: ComposeService) => problemOf(view, name, changed, engine) === undefined;
   const { deploy = {} } = service;
@@ -42,7 +42,7 @@ function causeOf(view: StackView, name: string, service: ComposeService, engine:
   return causes.length === 1 && view.has(causes[0]!) ? causes[0]! : ['services', name];
 }
 
-/** The longest value of a service that the engine's message has in it; else one whose name it has. */
+/** Finds the service's longest value that an error message quotes, or else a value whose key the message names. */
 function valueIn(value: YamlValue | undefined, message: string, path: Path): { text: string; path: Path } | undefined {
   if (isMap(value) || isList(value)) {
     const found = Object.entries(value).flatMap(([key, item]: [string, YamlValue]) => {
@@ -62,17 +62,17 @@ function valueIn(value: YamlValue | undefined, message: string, path: Path): { t
 function problemOf(view: StackView, name: string, service: ComposeService, engine: ProfileName) {
   const refers = service.secrets ?? service.configs ?? service.credential_spec;
   const plain = refers ? { ...service, secrets: undefined, configs: undefined, credential_spec: undefined } : service;
-  // Most services need no copy, which takes as long as the check.
+  // Avoids copying the config for most services, since a copy takes as long as the check.
   const config = plain === view.config.services[name] ? view.config : { ...view.config, services: { [name]: plain } };
   let spec: ReturnType<typeof convertService>;
   try {
-    // Their identities are not known; whether they go together is.
+    // The IDs of secrets and configs are unknown, but the references to them can still be validated.
     secretReferences(service, view.config, 'stack');
     configReferences(service, view.config, 'stack');
     spec = convertService(name, config, view.name ?? 'stack');
   } catch (error) {
     const { message } = error as Error;
-    // A volume whose name a variable gives may well be a path.
+    // An unset variable in a volume's source may turn out to be a path, so the error isn't certain.
     return message.includes(unsetText) ? undefined : say('docker stack deploy refuses "{0}": {1}', name, message);
   }
   try {

@@ -7,7 +7,6 @@ import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
-/** Values that reach the container as something else than they seem to be. */
 export function checkEnvironment(view: StackView, report: Report): void {
   for (const [name] of view.services) {
     for (const section of ['environment', 'labels']) checkQuotes(view, report, ['services', name, section]);
@@ -15,7 +14,6 @@ export function checkEnvironment(view: StackView, report: Report): void {
   }
 }
 
-/** Where a service's file sets a variable, in a list or in a mapping. */
 export function placeOfVariable(view: StackView, service: string, key: string): Path {
   const environment: Path = ['services', service, 'environment'];
   const items = view.at(environment);
@@ -23,7 +21,7 @@ export function placeOfVariable(view: StackView, service: string, key: string): 
   return [...environment, index];
 }
 
-/** In a list, `KEY="value"` is one text: YAML takes away no quotes within it. */
+/** Reports list items such as `KEY="value"`, whose inner quotes YAML keeps. */
 function checkQuotes(view: StackView, report: Report, path: Path): void {
   const items = view.at(path);
   if (!isList(items)) return;
@@ -45,7 +43,7 @@ function checkQuotes(view: StackView, report: Report, path: Path): void {
   }
 }
 
-/** Images read `NAME_FILE` when they start: a secret that the service doesn't have is no file. */
+/** Reports `NAME_FILE` variables, which images read at startup, that point to a secret the service doesn't mount. */
 function checkSecretFiles(view: StackView, report: Report, name: string): void {
   const service = view.config.services[name]!;
   const files = new Set(

@@ -6,14 +6,13 @@ import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
-/** The account that a container runs as. A number is undefined where only the image knows it. */
+/** The account that a container runs as. An ID is undefined if only the image knows it. */
 interface Account {
   readonly name: string;
   readonly uid: number | undefined;
   readonly gid: number | undefined;
 }
 
-/** Secrets and configs whose owner and mode keep the service's user from reading them. */
 export function checkFileModes(stack: StackView, report: Report): void {
   for (const [name, service] of stack.services) {
     for (const list of ['secrets', 'configs'] as const) {
@@ -46,7 +45,9 @@ export function checkFileModes(stack: StackView, report: Report): void {
 
 const numberOf = (text = ''): number | undefined => (/^\d+$/.test(text) ? Number(text) : undefined);
 
-/** Returns undefined for root, which reads every file, and for a user that a variable hides. */
+/**
+ * Returns a service's account, or undefined for root, which reads every file, and for a user set by an unset variable.
+ */
 function accountOf(service: ComposeService): Account | undefined {
   const image = describedImage(service);
   const [name = '', group] = (service.user ?? image?.user ?? '').split(':');
@@ -54,11 +55,14 @@ function accountOf(service: ComposeService): Account | undefined {
   const accounts = Object.entries(image?.accounts ?? {}).map(([key, numbers]) => [key, ...numbers.split(':')]);
   const [, uid = name, gid = uid] = accounts.find(([key, number]) => key === name || number === name) ?? [];
   const isListed = accounts.some((account) => account[1] === uid);
-  // A number that the image doesn't list gets the group of root.
+  // A user ID that the image doesn't list gets root's group.
   return { name, uid: numberOf(uid), gid: numberOf(group === 'root' ? '0' : (group ?? (isListed ? gid : ''))) };
 }
 
-/** False only if the user surely can't read the file. The owner's bits apply first, then the group's, then the others'. */
+/**
+ * Returns false only if the user surely can't read the file. The owner's bits apply first, then the group's, then the
+ * others'.
+ */
 function mayRead(account: Account, { uid = '0', gid = '0', mode = 0o444 }: FileReference): boolean {
   const [owner, group] = [numberOf(uid), numberOf(gid)];
   if (owner === undefined || group === undefined) return true;

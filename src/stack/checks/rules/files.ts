@@ -9,19 +9,17 @@ import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
-/** Contents of files that a stack names, in base64, by absolute path. Null: there is no such file. */
+/** The base64 contents of the files that a stack refers to, by absolute path. Null means that the file is missing. */
 export type FileContents = ReadonlyMap<string, string | null>;
 
-/** A file that a stack names besides its own. */
 interface NamedFile {
-  /** Absolute path. */
+  /** The absolute path. */
   readonly file: string;
-  /** As the stack names it, where that is known. */
+  /** The path as written in the stack file, if known. */
   readonly name: string | undefined;
   readonly path: Path;
 }
 
-/** The files that a stack names besides its own, with their places in it. */
 function filesOf({ config, folder }: Pick<LoadedStack, 'config' | 'folder'>): NamedFile[] {
   const found: NamedFile[] = [];
   for (const [service, { env_file: files = [] }] of Object.entries(config.services)) {
@@ -30,7 +28,7 @@ function filesOf({ config, folder }: Pick<LoadedStack, 'config' | 'folder'>): Na
   }
   for (const section of ['secrets', 'configs'] as const) {
     for (const [name, { file, external, driver }] of Object.entries(config[section])) {
-      // Without a file, the path is that of the folder.
+      // An object without a `file` has the stack's folder as its path.
       if (file && file !== folder && !external && !driver)
         found.push({ file, name: undefined, path: [section, name, 'file'] });
     }
@@ -38,7 +36,6 @@ function filesOf({ config, folder }: Pick<LoadedStack, 'config' | 'folder'>): Na
   return found;
 }
 
-/** The files of settings that a proxy mounts. */
 export const mountedSettings = ({ image = '', volumes = [] }: ComposeService): string[] =>
   /nginx|openresty|haproxy|caddy|httpd/.test(image)
     ? volumes.flatMap(({ type, source = '' }) =>
@@ -46,7 +43,7 @@ export const mountedSettings = ({ image = '', volumes = [] }: ComposeService): s
       )
     : [];
 
-/** Reads both kinds for the checks. `read` rejects when there is no such file. */
+/** Reads a stack's env, secret, config and proxy configuration files. `read` rejects if a file is missing. */
 export async function readContents(
   stack: Pick<LoadedStack, 'config' | 'folder'>,
   read: (file: string) => Promise<Uint8Array>,
@@ -65,12 +62,12 @@ export async function readContents(
 const missingFiles = (names: readonly string[]) =>
   say('{0} files don’t exist here. Create them before you deploy the stack: {1}.', names.length, names.join(', '));
 
-/** Files without which a deployment stops. */
+/** Reports missing, empty or invalid files that would stop a deployment. */
 export function checkFiles(view: StackView, report: Report, contents: FileContents): void {
   for (const one of filesOf(view.loaded)) {
     const data = contents.get(one.file);
     const isEnvironment = one.path[0] === 'services';
-    // A single file may stand there without a list.
+    // `env_file` may be a single string instead of a list.
     const path = view.has(one.path) ? one.path : one.path.slice(0, -1);
     const name = one.name ?? String(view.at(path) ?? one.file);
     if (data === null) {
@@ -83,7 +80,7 @@ export function checkFiles(view: StackView, report: Report, contents: FileConten
   }
 }
 
-/** A file of variables: the docker command may refuse it, and it takes quotes as they are. */
+/** Reports an env file that the docker command refuses, or whose quotes would become part of the values. */
 function checkVariables(view: StackView, report: Report, path: Path, file: string, text: string): void {
   let variables: ReturnType<typeof parseEnvFile>;
   try {
@@ -94,7 +91,7 @@ function checkVariables(view: StackView, report: Report, path: Path, file: strin
   }
   const { environment = {} } = view.config.services[String(path[1])]!;
   const quoted = variables.filter(
-    // The service itself may say something else.
+    // The service's own `environment` may override the quoted value.
     ([key, value]) => /^(["']).*\1$/.test(value ?? '') && value!.length > 1 && (environment[key] ?? value) === value,
   );
   if (quoted.length === 0) return;

@@ -8,12 +8,12 @@ import type { StackView } from '../stack-view';
 
 const operators = new Set(['||', '&&', '|', ';']);
 
-/** Lists of a health check that do not run what they seem to say (ORCH-119). */
+/** Reports health checks in list form that don't run the intended command (ORCH-119). */
 export function checkHealthCommands(view: StackView, report: Report): void {
   for (const [name, { healthcheck }] of view.services) {
     const path: Path = ['services', name, 'healthcheck', 'test'];
     const test = healthcheck?.test ?? [];
-    // A text became a list with CMD-SHELL; there is nothing wrong with it.
+    // A test written as a string becomes a valid CMD-SHELL list, so only written lists are checked.
     if (healthcheck?.disable || test.length === 0 || !Array.isArray(view.at(path))) continue;
     const [kind = '', ...words] = test;
     if (kind === 'CMD') checkWords(view, report, path, words);
@@ -46,7 +46,7 @@ function checkWords(view: StackView, report: Report, path: Path, words: readonly
     program,
     words[at]!,
   );
-  // Words that a shell takes as they are can stand in one text.
+  // The words can be joined into one shell command only if none needs quoting.
   const isPlain = words.every((word) => operators.has(word) || /^[\w./:=@%+,-]+$/.test(word));
   const line = words.join(' ');
   const fixes = isPlain

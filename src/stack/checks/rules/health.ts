@@ -15,8 +15,8 @@ interface Need {
 }
 
 /**
- * A service has no name until one of its tasks is healthy (DISC-53, DISC-60). Health checks that wait for each other's names, or
- * for their own, never succeed.
+ * Reports health checks that wait for each other's service names, or their own. They never pass, because a name
+ * resolves only once a task is healthy (DISC-53, DISC-60).
  */
 export function checkHealth(view: StackView, report: Report, names: StackNames): void {
   const needs = new Map(view.services.map(([name]) => [name, needsOf(view, name, names)]));
@@ -44,13 +44,13 @@ export function checkHealth(view: StackView, report: Report, names: StackNames):
   }
 }
 
-/** Commands that go on once another service answers. */
+/** Matches commands that block until another service answers. */
 const waiting = /\bwait-for(-it)?(\.sh)?\b|\bdockerize\b.*-wait|\buntil\b.*\bdo\b|\bwhile\s+!.*\bdo\b/s;
 
 function needsOf(view: StackView, name: string, names: StackNames): Need[] {
   const service = view.config.services[name]!;
   const test = service.healthcheck?.test?.join(' ') ?? '';
-  // A check that cannot fail gates nothing.
+  // A health check that can't fail doesn't hold back its service.
   const isGate = test !== '' && !service.healthcheck?.disable && !/(\|\||;)\s*(true|exit 0|:)\s*['"]?\s*$/.test(test);
   const isWaiting = waiting.test([...(service.entrypoint ?? []), ...(service.command ?? [])].join(' '));
   const texts = [
@@ -67,7 +67,7 @@ function needsOf(view: StackView, name: string, names: StackNames): Need[] {
   });
 }
 
-/** The needs that lead from a service back to itself, the shortest way; undefined when there are none. */
+/** Returns the shortest chain of dependencies from a service back to itself, or undefined if there is none. */
 function cycleFrom(name: string, needs: ReadonlyMap<string, readonly Need[]>): Need[] | undefined {
   const ways: Need[][] = (needs.get(name) ?? []).map((need) => [need]);
   const seen = new Set<string>();

@@ -8,7 +8,7 @@ import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { isLocal } from './networks';
 
-/** The bridges that each node has unless its settings move them. */
+/** The default bridges of each node, with their default subnets. */
 const usualBridges = [
   ['docker0', '172.17.0.0/16'],
   ['docker_gwbridge', '172.18.0.0/16'],
@@ -21,7 +21,7 @@ const covers = (subnet: string, address: string): boolean =>
 const subnetsIn = ({ IPAM }: NonNullable<ClusterView['networks']>[number]): string[] =>
   (IPAM?.Config ?? []).flatMap(({ Subnet = '' }) => (parsePrefix(Subnet) ? Subnet : []));
 
-/** An overlay's range wins over the same addresses outside of it: those of nodes, of their bridges and of the LAN. */
+/** Reports overlay subnets that shadow outside addresses: those of nodes, of their bridges and of the LAN. */
 export function checkHiddenAddresses(view: StackView, report: Report, cluster: ClusterView | undefined): void {
   const ranges = new Map<string, readonly string[]>();
   const overlays = cluster?.networks?.filter(({ Scope }) => Scope === 'swarm') ?? [];
@@ -38,7 +38,7 @@ export function checkHiddenAddresses(view: StackView, report: Report, cluster: C
     });
     const running = overlays.find(({ Name }) => Name === view.networkName(name));
     if (own.length === 0 && !network?.external && !running && hasUsualPool) {
-      // ALLOC-10: the network gets the next free range of the pool.
+      // A new network gets the next free range of the address pool (ALLOC-10).
       do next++;
       while (taken.includes(`10.0.${next}.0/24`));
       if (next < 256) own.push(`10.0.${next}.0/24`);

@@ -13,7 +13,7 @@ import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
-/** Entries whose absence changes what a container may do or how it runs. All others are told, not warned of. */
+/** Ignored keys that change a container's rights or behaviour. They get a warning, and the other keys only a hint. */
 const telling = new Set([
   'cgroup_parent',
   'devices',
@@ -39,7 +39,7 @@ const instead: Readonly<Record<string, Message>> = {
   devices: say('A swarm ignores "devices". Its containers can’t use devices of their node.'),
 };
 
-/** What docker stack deploy leaves out, whether it says so or not. */
+/** Reports the keys that `docker stack deploy` ignores, with or without a message. */
 export function checkIgnored(view: StackView, report: Report): void {
   const keys = [...unsupported, ...Object.keys(deprecated), 'depends_on', 'oom_score_adj', 'tmpfs'];
   for (const [name, service] of view.services) {
@@ -51,7 +51,7 @@ export function checkIgnored(view: StackView, report: Report): void {
         key === 'restart' ? restartMessage(service) : (instead[key] ?? say('docker stack deploy ignores "{0}".', key));
       if (!message) continue;
       const remove = fix(view, path, say('Remove "{0}"', key), (file) => removal(file, path));
-      // People build their images from the same file.
+      // No fix removes `build`, because users build their images from the same file.
       const fixes = key === 'build' ? [] : key === 'tmpfs' ? [asVolumes(view, name), remove] : [remove];
       report.add(view, path, severityOf(key, service.restart), 'ignored-key', message, {
         key: true,
@@ -63,7 +63,7 @@ export function checkIgnored(view: StackView, report: Report): void {
   }
 }
 
-/** Mounts the folders of `tmpfs` as volumes, which a swarm knows. */
+/** Returns a quick fix that turns `tmpfs` entries into volumes of the type tmpfs, which a swarm supports. */
 function asVolumes(view: StackView, name: string): Fix {
   const path = ['services', name, 'tmpfs'];
   const volumes = ['services', name, 'volumes'];
@@ -88,8 +88,8 @@ function asVolumes(view: StackView, name: string): Fix {
 }
 
 /**
- * `restart` is among the keys that docker stack deploy says to ignore, yet `on-failure` becomes a restart policy (API-104,
- * recorded). A swarm restarts what has ended, also what should not be.
+ * Returns the message for `restart`. Docker claims to ignore the key, but turns `on-failure` into a restart policy
+ * (API-104, recorded). A swarm restarts ended tasks even with `restart: no`.
  */
 function restartMessage({ restart = '', deploy }: ComposeService): Message | undefined {
   if (deploy?.restart_policy) return say('A swarm ignores "restart", because "deploy.restart_policy" is set.');

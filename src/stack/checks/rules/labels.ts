@@ -7,12 +7,11 @@ import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { followsSwarm, settingsOf } from './watchers';
 
-/** Whether a service tells Traefik to leave it out. */
 export function isHiddenFromTraefik(view: StackView, service: string): boolean {
   return textsOf(view, service, 'label').some(({ key, text }) => key === 'traefik.enable' && text !== 'true');
 }
 
-/** Traefik is told by a label on which network it reaches a service; it wants the network's name in the cluster. */
+/** Checks that Traefik's network label uses the network's full name in the cluster. */
 export function checkNetworkLabels(view: StackView, report: Report): void {
   for (const [name, service] of view.services) {
     if (isHiddenFromTraefik(view, name)) continue;
@@ -36,7 +35,7 @@ export function checkNetworkLabels(view: StackView, report: Report): void {
   }
 }
 
-/** Proxies that follow a swarm read the labels of services; those of containers are for single machines. */
+/** Reports proxy labels on containers: in a swarm, proxies read the labels of services. */
 export function checkLabelPlaces(view: StackView, report: Report, neighbours: Neighbours): void {
   const proxies = traefiksOf(view, neighbours).map(({ service }) => service);
   const follows = proxies.some(followsSwarm);
@@ -48,7 +47,7 @@ export function checkLabelPlaces(view: StackView, report: Report, neighbours: Ne
   for (const [name, { labels = {}, deploy }] of view.services) {
     const own = Object.keys(labels).find((key) => key.startsWith('com.df.') || key.startsWith('traefik.'));
     if (!own || Object.keys(deploy?.labels ?? {}).some((key) => key.startsWith(own.split('.')[0]!))) continue;
-    // One Traefik on one machine may read the labels of containers, also of a swarm's.
+    // A Traefik on a single machine may read container labels, even those of swarm tasks.
     if (!own.startsWith('com.df.') && (readsContainers || (!follows && !deploy))) continue;
     const severity = own.startsWith('com.df.') || follows ? 'warning' : 'information';
     const message = say(

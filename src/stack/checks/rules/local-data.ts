@@ -10,7 +10,7 @@ import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
-/** Data that a task leaves behind when it moves to another node, and data that two tasks write at once. */
+/** Reports data that a task leaves behind when it moves to another node, and data that two tasks write at once. */
 export function checkLocalData(view: StackView, report: Report, cluster: ClusterView | undefined): void {
   for (const [name, service] of view.services) {
     const replicas = view.replicasOf(service);
@@ -29,7 +29,7 @@ export function checkLocalData(view: StackView, report: Report, cluster: Cluster
     }
     if (losable.length > 0) reportMove(report, name, losable, nodes);
     const data = isDatabase(service) ? mounts.find(({ mount }) => isDataDirectory(mount)) : undefined;
-    // With one task to a node, each has files of its own.
+    // With one task per node, each task has its own local files.
     const alone = service.deploy?.placement?.max_replicas_per_node === 1;
     const apart = alone && data !== undefined && isLocal(view, data);
     if (data && !apart) checkTwice(view, report, name, service, replicas, data);
@@ -42,7 +42,10 @@ const appendsOnly = ({ command = [] }: ComposeService): boolean => /--appendonly
 const cacheName = /cache(?!t)|(?:^|[_.-])te?mp(?:$|[_.-])/i;
 const cacheFolder = /cache(?!t)|\/te?mp(?:\/|$)|^(?:\/var)?\/run(?:\/|$)|^\/var\/lib\/varnish|\/node_modules\/?$/i;
 
-/** A mount that fills again by itself. Redis counts as a cache unless its command asks it to keep data. */
+/**
+ * Returns true if a mount holds only data that can be rebuilt. Redis counts as a cache unless its command turns on
+ * persistence.
+ */
 const isCache = (service: ComposeService, { source, mount: { type, target = '' } }: Placed): boolean =>
   cacheName.test(source.replace(/^.*\/(?=.)/, '')) ||
   cacheFolder.test(target) ||
@@ -51,16 +54,16 @@ const isCache = (service: ComposeService, { source, mount: { type, target = '' }
     !appendsOnly(service) &&
     !/--save \d|\.conf/.test(service.command?.join(' ') ?? ''));
 
-/** Programs read settings and scripts, also where the mount would let them write. */
+/** Matches settings and scripts, which programs only read, even from a writable mount. */
 const settings = /\.(?:conf|cnf|cfg|ini|ya?ml|toml|sh|sql)$|\/Caddyfile$|^\/docker-entrypoint/;
 
 const isOnlyRead = ({ mount: { type, target = '', read_only } }: Placed): boolean =>
   read_only === true || (type === 'bind' && settings.test(target));
 
-/** A path beside the stack file is on the machine that has the file, wherever that is. */
+/** Returns true for a bind mount relative to the stack file, which exists only on the deploying machine. */
 const isBeside = ({ mount, source }: Placed): boolean => mount.type === 'bind' && !source.startsWith('/');
 
-/** Such mounts lose no data, but a node without the path rejects the task. */
+/** Reports relative paths that lose no data, but make a node without the path reject the task. */
 function reportPaths(report: Report, name: string, mounts: readonly Placed[], nodes: Choice): void {
   for (const { view, path, source } of mounts) {
     const message = say(
@@ -82,7 +85,10 @@ function checkAppendOnly(view: StackView, report: Report, name: string, service:
   report.add(view, ['services', name, 'command'], 'warning', 'no-volume', message, { key: true });
 }
 
-/** A global service wants each node's own folders, but a path beside the stack file is on one machine. */
+/**
+ * Reports a global service's relative bind mounts. Per-node folders are intended, but a relative path exists on one
+ * machine only.
+ */
 function checkGlobal(report: Report, name: string, mounts: readonly Placed[], nodes: Choice): void {
   for (const { view, mount, path, source } of mounts) {
     if (mount.type !== 'bind' || !source.startsWith('.')) continue;
@@ -96,31 +102,31 @@ function checkGlobal(report: Report, name: string, mounts: readonly Placed[], no
   }
 }
 
-/** Whether one node may have the service's tasks, surely several, or perhaps several. */
+/** The number of nodes that can run a service's tasks: one, surely several, or perhaps several. */
 type Choice = 'one' | 'some' | 'perhaps';
 
 function nodesFor(service: ComposeService, nodes: readonly Node[] | undefined): Choice {
   const demand = demandOf(service);
-  // Other rules report a demand that can't be read.
+  // Other rules report invalid placement settings.
   if (!demand || demand.constraints.some(({ key, value }) => `${key}${value}`.includes(unsetText))) return 'one';
   if (nodes) return roomFor(demand, nodes).filter(({ tasks }) => tasks > 0).length > 1 ? 'some' : 'one';
   const { constraints } = demand;
   const choosing = constraints.filter(({ operator, key }) => operator === '==' && !/^node\.platform\./i.test(key));
-  // People put such a label on the one node that has the data.
+  // Users usually put such a label only on the node that has the data.
   if (choosing.some(({ key }) => /^node\.(id|hostname|ip)$|^(node|engine)\.labels\./i.test(key))) return 'one';
   return choosing.length > 0 ? 'perhaps' : 'some';
 }
 
-/** Paths that each machine has, with contents of its own. */
+/** Matches system paths that exist on every node, each with its own contents. */
 export const everywhere =
   /^\/(|dev|proc|sys|boot|tmp|run|var\/run|lib\/modules|var\/log|var\/lib\/docker|etc\/(localtime|timezone|hostname|os-release|machine-id|passwd|group|hosts|resolv\.conf|ssl|docker)|usr\/(share\/zoneinfo|share\/ca-certificates|bin\/docker))(\/|$)/;
-/** Folders where people mount storage that all machines share. */
+/** Matches folders where users typically mount storage that all nodes share. */
 export const sharedFolder =
   /^\/(mnt|media|net)\/|nfs|efs|cifs|smb|gluster|ceph|lustre|moosefs|seaweed|beegfs|longhorn|shared?\b|storage/i;
 
 function isLocal(view: StackView, placed: Placed): boolean {
   const { type, source = '', target = '' } = placed.mount;
-  // Templates give each task a volume of its own.
+  // A templated source gives each task its own volume.
   if (source === '' || target === '' || source.includes('{{') || source.includes(unsetText)) return false;
   if (type === 'bind') return isBeside(placed) || (!everywhere.test(source) && !sharedFolder.test(source));
   const volume = view.config.volumes[source];
@@ -132,12 +138,11 @@ function isLocal(view: StackView, placed: Placed): boolean {
   return kind !== 'tmpfs' && !/\baddr=/.test(o) && !sharedFolder.test(device) && !device.startsWith(':');
 }
 
-/** A mount, with the file that has it. */
 interface Placed {
   readonly mount: ComposeMount;
   readonly view: StackView;
   readonly path: Path;
-  /** As the file has it: the mount has relative paths made absolute. */
+  /** The source as written in the file. In `mount`, relative paths are already absolute. */
   readonly source: string;
 }
 
@@ -148,7 +153,7 @@ function placeOf(stack: StackView, service: string, mount: ComposeMount): Placed
   return { mount, view, path, source: String(source) };
 }
 
-/** One message for a service, at the first of its mounts. */
+/** Reports all of a service's node-local mounts in one message, at the first mount. */
 function reportMove(report: Report, service: string, mounts: readonly Placed[], nodes: Choice): void {
   const sources = [...new Set(mounts.map(({ source }) => source))];
   const [{ view, mount, path }] = mounts as [Placed];
@@ -194,7 +199,7 @@ function reportMove(report: Report, service: string, mounts: readonly Placed[], 
   report.add(view, path, severity, 'local-data', message, { group });
 }
 
-/** Images whose servers want their files for themselves. */
+/** Images whose servers need exclusive access to their files. */
 const databases = new Set(
   `postgres postgresql postgis timescaledb pgvector mysql mysql-server mariadb percona mongo mongodb redis valkey keydb influxdb
   elasticsearch opensearch couchdb cassandra scylla neo4j rabbitmq clickhouse-server clickhouse etcd prometheus victoria-metrics zookeeper
@@ -212,7 +217,7 @@ function isDatabase({ image = '' }: ComposeService): boolean {
   }
 }
 
-/** Where images have no data of their own: configuration, scripts, certificates, backups, logs. */
+/** Matches mount targets that don't hold a server's data: configuration, scripts, certificates, backups and logs. */
 const otherThanData =
   /^\/(etc|docker-entrypoint|run|var\/run|var\/log|tmp|opt\/certs)|conf|cert|backup|dump|log|plugin|init|script|\.\w{2,5}$/i;
 

@@ -14,9 +14,11 @@ import { settingsOf } from './watchers';
 /** Servers that listen on IPv6 too, unless their settings name an address. */
 const dualStack = /(?:^|\/)(?:caddy|httpd|nginx|traefik)(?:[:@]|$)/;
 
-/** Alpine's wget connects to `::1` for `localhost`, and tries no other address. */
+/**
+ * Reports health checks in which Alpine's wget requests `localhost`: it connects to `::1` and tries no other address.
+ */
 export function checkLocalhostProbes(view: StackView, report: Report, engine: Profile, contents: FileContents): void {
-  // Containers of older engines have no IPv6 address on their loopback interface.
+  // On older engines, a container's loopback interface has no IPv6 address.
   if (!engine.checksNetworks) return;
   for (const [name, service] of view.services) {
     const { test = [], disable } = service.healthcheck ?? {};
@@ -29,14 +31,14 @@ export function checkLocalhostProbes(view: StackView, report: Report, engine: Pr
     if (/\[::1?\]|[\s=]::(?:\s|$)/.test(settings)) continue;
     const text = textsOf(view, name, 'healthcheck').find(({ text }) => /\blocalhost\b/.test(text));
     if (!text) continue;
-    // In a list of words, wget and the address are two texts.
+    // In a list of words, `wget` and the address are separate strings.
     const part = { offset: text.text.indexOf('localhost', text.text.indexOf('wget')), length: 'localhost'.length };
     const message = say(
       'The wget of Alpine asks ::1 for "localhost", so the health check of "{0}" fails if its server listens on IPv4 only. Use 127.0.0.1.',
       name,
     );
     const fixes = changePartTo(view, text.path, part, '127.0.0.1');
-    // An application that is only built on Alpine chooses its own addresses.
+    // An application that is merely built on Alpine chooses its own addresses, so it gets only a hint.
     const isLikely = namesAlpine(service) && !hasIPv6(service);
     report.add(view, text.path, isLikely ? 'warning' : 'information', 'localhost-ipv6', message, { part, fixes });
   }
@@ -46,7 +48,7 @@ const namesAlpine = ({ image = '' }: ComposeService): boolean => image.includes(
 const isAlpine = (service: ComposeService): boolean =>
   namesAlpine(service) || describedImage(service)?.base === 'alpine';
 
-/** The script of nginx's image adds IPv6 only to the site that comes with it. */
+/** Returns true if the image's server listens on IPv6. The nginx image enables IPv6 only for its default site. */
 function hasIPv6({ image = '', configs = [], volumes = [] }: ComposeService): boolean {
   return dualStack.test(image) && ![...configs, ...volumes].some(({ target }) => target?.startsWith('/etc/nginx'));
 }

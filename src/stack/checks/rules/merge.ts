@@ -1,4 +1,4 @@
-// Entries that the merge of several files drops although no file asks for it. `compose/merge.ts` has the rules of the merge.
+// Reports entries that merging several files drops unexpectedly. `compose/merge.ts` has the merge rules.
 
 import type { ComposePort } from '../../compose/types';
 import type { Path, YamlValue } from '../../yaml/values';
@@ -13,7 +13,7 @@ import { valueAt } from '../stack-view';
 import { placeOfVariable } from './environment';
 import { publishedPorts } from './ports';
 
-/** One file of a stack, between the files that it overrides and those that override it. */
+/** One file of a stack, with the earlier files that it overrides and the later files that override it. */
 interface Layer {
   readonly merged: StackView;
   readonly own: StackView;
@@ -43,7 +43,7 @@ export function checkMerge(merged: StackView, report: Report): void {
 const protocolOf = ({ protocol }: ComposePort): string => protocol || 'tcp';
 const portText = (port: ComposePort): string => `${port.published || port.target}/${protocolOf(port)}`;
 
-/** The merge keeps one port for each published number, and one of all those that have none. */
+/** Reports dropped ports. The merge keeps one port per published number, and only one port without a number. */
 function checkPorts({ merged, own, later, warn }: Layer, name: string): void {
   const portsOf = ({ config }: StackView) => config.services[name]?.ports ?? [];
   const keyOf = (port: ComposePort) => `${Boolean(port.published)} ${portText(port)}`;
@@ -62,7 +62,10 @@ function checkPorts({ merged, own, later, warn }: Layer, name: string): void {
   }
 }
 
-/** The merge keeps one secret or config for each source. A later file may move a single one to another target. */
+/**
+ * Reports dropped secrets and configs. The merge keeps one per source, but a later file may move a single one to
+ * another target.
+ */
 function checkSources({ merged, own, warn }: Layer, name: string): void {
   for (const list of ['secrets', 'configs'] as const) {
     const items = own.config.services[name]![list] ?? [];
@@ -81,7 +84,7 @@ function checkSources({ merged, own, warn }: Layer, name: string): void {
   }
 }
 
-/** A later file with other settings for a network takes the aliases away. */
+/** Reports aliases that are lost because a later file has other settings for the network. */
 function checkAliases({ merged, own, later, warn }: Layer, name: string): void {
   for (const [network, attachment] of Object.entries(own.config.services[name]!.networks ?? {})) {
     const path = ['services', name, 'networks', network, 'aliases'];
@@ -90,7 +93,7 @@ function checkAliases({ merged, own, later, warn }: Layer, name: string): void {
   }
 }
 
-/** Values of a later file that the merged service doesn't get. */
+/** Reports values of a later file that the merge ignores. */
 function checkOverrides({ merged, own, later, warn }: Layer, name: string): void {
   const service = own.config.services[name]!;
   const root = ['services', name];
@@ -113,7 +116,7 @@ function checkOverrides({ merged, own, later, warn }: Layer, name: string): void
   }
 }
 
-/** The merge joins the lists of two health checks, so the later one never runs as it is written. */
+/** Reports health checks in two files: the merge joins their lists, so the later check never runs as written. */
 function checkHealthTest({ own, earlier, warn }: Layer, name: string): void {
   const path = ['services', name, 'healthcheck', 'test'];
   if (!own.has(path) || !earlier.some((view) => view.has(path))) return;
@@ -127,7 +130,7 @@ function checkHealthTest({ own, earlier, warn }: Layer, name: string): void {
 const isEmpty = (value: YamlValue | undefined): boolean =>
   isList(value) ? value.length === 0 : !value || (typeof value === 'string' && /^0(?:ms|[smh])$/.test(value));
 
-/** The paths of `false`, zeros, empty texts and empty lists in a service, without those of its variables. */
+/** Returns the paths of a service's `false`, zero and empty values, except in `environment`. */
 function emptyValues(value: YamlValue | undefined, path: Path): Path[] {
   if (!isMap(value)) return value !== null && isEmpty(value) ? [path] : [];
   return Object.entries(value).flatMap(([key, item]) =>
@@ -135,10 +138,13 @@ function emptyValues(value: YamlValue | undefined, path: Path): Path[] {
   );
 }
 
-/** A declaration with one of these entries describes another object, which needs nothing of the earlier one. */
+/**
+ * A declaration that changes one of these keys describes a different object, so nothing is lost by replacing the
+ * earlier one.
+ */
 const redefining = ['external', 'file', 'driver'];
 
-/** A later declaration replaces the whole earlier one. */
+/** Reports entries that are lost because a later declaration replaces the whole earlier one. */
 function checkDeclarations({ merged, own, earlier, warn }: Layer): void {
   for (const section of ['networks', 'volumes', 'secrets', 'configs'] as const) {
     for (const [key, object] of Object.entries(own.config[section])) {
@@ -147,7 +153,7 @@ function checkDeclarations({ merged, own, earlier, warn }: Layer): void {
       if (!before || merged.config[section][key] !== object) continue;
       const entries = own.entryNames(path);
       const differs = (entry: string) => own.at([...path, entry]) !== before.at([...path, entry]);
-      // `overlay` and `local` are the drivers without an entry, too.
+      // `overlay` and `local` are also the default drivers.
       const isDefault = (view: StackView, entry: string) =>
         entry === 'driver' && /^(?:overlay|local)$/.test(String(view.at([...path, entry])));
       const isNew = (entry: string) =>

@@ -5,7 +5,7 @@ import { describedImage } from '../discovery/served-ports';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
-/** Versions of images that have their data in another folder than earlier ones, and end when something is mounted at the old one. */
+/** Reports mounts at an image's old data folder, for image versions that moved their data and exit on such a mount. */
 export function checkMovedData(view: StackView, report: Report): void {
   for (const [name, service] of view.services) {
     const { refuses = [], volumes: [place] = [] } = describedImage(service) ?? {};

@@ -6,12 +6,12 @@ import { textsOf } from '../discovery/texts';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
-/** Names of services that the engine refuses, or that programs do not take for hosts. */
+/** Reports service names that the engine refuses, or that programs don't accept as host names. */
 export function checkNames(view: StackView, report: Report): void {
   for (const [name] of view.services) {
     const path = ['services', name];
     const full = `${view.name ?? 's'}_${name}`;
-    // The managers take no other names (API-26).
+    // Managers accept only names of this form (API-26).
     if (!/^[a-zA-Z0-9](?:[-_]*[A-Za-z0-9]+)*$/.test(full) || full.length > 63) {
       const message =
         full.length > 63
@@ -40,7 +40,7 @@ export function checkNames(view: StackView, report: Report): void {
   }
 }
 
-/** Whether another service says the name somewhere, most likely to connect to it. */
+/** Returns true if another service mentions this name, most likely to connect to it. */
 function isUsed(view: StackView, name: string): boolean {
   return view.services.some(
     ([other]) =>
@@ -49,7 +49,7 @@ function isUsed(view: StackView, name: string): boolean {
   );
 }
 
-/** Names of secrets and configs that the engine refuses, with the stack's own before them (API-26). */
+/** Reports secret and config names that are too long for the engine with the stack's prefix (API-26). */
 export function checkObjectNames(view: StackView, report: Report): void {
   for (const section of ['secrets', 'configs'] as const) {
     for (const [key, { name, external }] of Object.entries(view.config[section])) {
@@ -64,7 +64,7 @@ export function checkObjectNames(view: StackView, report: Report): void {
   }
 }
 
-/** Name servers have addresses: nobody could look up their names. */
+/** Reports `dns` entries that aren't IP addresses, since a name server's own name can't be resolved. */
 export function checkNameServers(view: StackView, report: Report): void {
   for (const [name, { dns = [] }] of view.services) {
     const wrong = dns.find((server) => !isValid(server) && !server.includes(unsetText));
@@ -77,7 +77,7 @@ export function checkNameServers(view: StackView, report: Report): void {
   }
 }
 
-/** DISC-57: a name that two services have on one network stands for both of them. */
+/** Reports names that two services have on the same network, which resolve to both (DISC-57). */
 export function checkSharedNames(view: StackView, report: Report, neighbours: Neighbours): void {
   for (const [name, service] of view.services) {
     for (const network of view.networksOf(service)) {

@@ -5,14 +5,13 @@ import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
-/** Drivers whose networks end where their node ends. */
+/** Drivers whose networks span only one node. */
 const localDrivers = new Set(['bridge', 'host', 'null', 'macvlan', 'ipvlan', 'nat', 'transparent', 'l2bridge']);
 
-/** Whether the deployment would make this network on one node only. */
 export const isLocal = (network: ComposeNetwork | undefined): boolean =>
   !network?.external && localDrivers.has(network?.driver ?? '');
 
-/** The network is created, on the manager only, and the first service on it is refused. */
+/** Reports networks with a local driver: the manager creates them, but refuses the first service on them. */
 export function checkNetworkDrivers(view: StackView, report: Report): void {
   for (const name of joinedNetworks(view.config)) {
     const network = view.config.networks[name];

@@ -8,7 +8,7 @@ import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 
-/** What must be in the cluster already, and what is there and cannot be changed. */
+/** Reports external objects that the cluster lacks, and existing secrets and configs that can't be changed. */
 export function checkObjects(
   view: StackView,
   report: Report,
@@ -21,7 +21,7 @@ export function checkObjects(
     if (!existing) continue;
     for (const [key, object] of Object.entries(view.config[kind])) {
       const name = object.name ?? (view.name === undefined ? undefined : `${view.name}_${key}`);
-      // Without the stack's name, the end of a name has to do.
+      // If the stack's name is unknown, the name's suffix has to match.
       const found = existing.find(({ Spec }) =>
         name === undefined ? Spec.Name.endsWith(`_${key}`) : Spec.Name === name,
       );
@@ -33,7 +33,7 @@ export function checkObjects(
         report.add(view, [kind, key], 'error', 'missing-object', message, { key: true, isAboutCluster: true });
       }
       if (!object.external && found) {
-        // A snapshot has no contents, but it tells them apart.
+        // A snapshot has fingerprints of the configs instead of their contents.
         const known = kind === 'configs' ? cluster.fingerprints?.[found.Spec.Name] : undefined;
         checkChange(view, report, kind, key, object, found.Spec, contents, known);
       }
@@ -58,7 +58,9 @@ function checkNetworks(view: StackView, report: Report, cluster: ClusterView): v
   }
 }
 
-/** Only labels of secrets and configs can be changed: with other contents the deployment fails. */
+/**
+ * Reports an existing secret or config whose contents may differ. Only labels can change, so the deployment would fail.
+ */
 function checkChange(
   view: StackView,
   report: Report,

@@ -7,12 +7,15 @@ import { placeOfVariable } from './environment';
 
 type Version = readonly [major: number, minor: number, patch: number];
 
-/** Programs that ask for one version of the Engine API, whatever the engine speaks, and the first of each generation that does not. */
+/**
+ * Programs that always request a fixed Engine API version. `mended` lists the first release of each major version that
+ * doesn't.
+ */
 const clients: readonly {
   readonly image: RegExp;
   readonly api: string;
   readonly mended?: readonly Version[];
-  /** It may reach the engine through another service. */
+  /** True if the program may reach the engine through another service. */
   readonly byAgent?: true;
 }[] = [
   {
@@ -30,7 +33,7 @@ const clients: readonly {
 
 const variables = ['DOCKER_API_VERSION', 'SWARMPIT_DOCKER_API'];
 
-/** What talks to the engine must speak a version of its API: each generation of Docker drops old ones. */
+/** Reports services that request an Engine API version that the target engine has dropped. */
 export function checkOldClients(view: StackView, report: Report, { name: engine, minApiVersion }: Profile): void {
   const isTooOld = (api: string) => /^v?\d+\.\d+$/.test(api) && numberOf(api) < numberOf(minApiVersion);
   for (const [name, service] of view.services) {
@@ -50,10 +53,10 @@ export function checkOldClients(view: StackView, report: Report, { name: engine,
   }
 }
 
-/** Minor numbers alone count: there is one major version. */
+/** Only the minor number is compared, because the API has a single major version. */
 const numberOf = (api: string): number => Number(api.split('.')[1]);
 
-/** The version that a service's program asks for, where it cannot speak another. */
+/** Returns the API version that a service's program requests, if the program can't use another. */
 function fixedVersion({ image = '', volumes = [] }: ComposeService): string | undefined {
   const [, repository = '', tag = ''] = /^([^:@]*(?::\d+\/[^:@]*)?)(?::([^/@]*))?/.exec(image) ?? [];
   const client = clients.find((one) => one.image.test(repository));
@@ -62,12 +65,12 @@ function fixedVersion({ image = '', volumes = [] }: ComposeService): string | un
   if (!client.mended) return client.api;
   const numbers = /^v?(\d+)(?:\.(\d+))?(?:\.(\d+))?/.exec(tag)?.slice(1);
   const major = Number(numbers?.[0]);
-  // A tag without numbers, or of a generation that came later, is that of a new one.
+  // A tag without numbers, or of a later major version, counts as fixed.
   const mended = client.mended.find((version) => version[0] >= major);
   return mended && isBefore(numbers!, mended) ? client.api : undefined;
 }
 
-/** Whether a tag stands for a version before another; parts that it leaves out are the newest. */
+/** Returns true if a tag is older than a version. The tag's missing parts count as the newest. */
 function isBefore(tag: readonly (string | undefined)[], version: Version): boolean {
   for (const [index, wanted] of version.entries()) {
     const part = tag[index] === undefined ? Number.POSITIVE_INFINITY : Number(tag[index]);

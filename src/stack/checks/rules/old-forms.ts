@@ -7,7 +7,9 @@ import { fix } from '../report';
 import type { StackView } from '../stack-view';
 import { entriesAt } from '../stack-view';
 
-/** `external: {name: x}` is the old way to say `name: x` and `external: true`; the docker command warns of it. */
+/**
+ * Reports `external: {name: x}`, the deprecated form of `name: x` with `external: true`, as the docker command does.
+ */
 export function checkOldForms(view: StackView, report: Report): void {
   for (const section of ['networks', 'volumes', 'secrets', 'configs'] as const) {
     for (const [key, value] of entriesAt(view, [section])) {

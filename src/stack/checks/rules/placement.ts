@@ -9,7 +9,6 @@ import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
-/** Whether the tasks of a service find a place, as far as the cluster is known. */
 export function checkPlacement(view: StackView, report: Report, cluster: ClusterView | undefined): void {
   for (const [name, service] of view.services) {
     checkReservations(view, report, name, service);
@@ -19,7 +18,7 @@ export function checkPlacement(view: StackView, report: Report, cluster: Cluster
   if (cluster?.nodes) checkTotal(view, report, cluster.nodes);
 }
 
-/** A service that reserves what it may never use keeps it from all others. */
+/** Reports reservations above the limits, which withhold resources that the service can never use. */
 function checkReservations(view: StackView, report: Report, name: string, { deploy }: ComposeService): void {
   const { limits = {}, reservations = {} } = deploy?.resources ?? {};
   const path = ['services', name, 'deploy', 'resources', 'reservations'];
@@ -34,7 +33,7 @@ function checkReservations(view: StackView, report: Report, name: string, { depl
   }
 }
 
-/** The tasks of a job take turns where there isn't room for all. */
+/** A job's tasks run in turn if they don't all fit, so one free place is enough. */
 const isJob = ({ deploy }: ComposeService): boolean => deploy?.mode?.endsWith('-job') ?? false;
 
 function cpusOf(text: string): number {
@@ -45,7 +44,7 @@ function cpusOf(text: string): number {
   }
 }
 
-/** A service that may run on one node alone gets no more tasks than that node may have. */
+/** Reports a service that is pinned to one node and has more replicas than a node may run. */
 function checkOneNode(view: StackView, report: Report, name: string, service: ComposeService): void {
   const demand = demandOf(service);
   const wanted = view.replicasOf(service) ?? 1;
@@ -88,14 +87,14 @@ function checkRoom(
   report.add(view, path, 'error', 'too-many-replicas', message, { isAboutCluster: true });
 }
 
-/** Every node with its reason; the first ones of many. */
+/** Returns the reason why each node can't run the service, cutting a long list after six nodes. */
 function matrix(rooms: readonly NodeRoom[]): Message[] {
   const reasons = rooms.map(({ hostname, why }) => why ?? say('{0} has too little', hostname));
   const rest = reasons.length - 6;
   return rest > 1 ? [...reasons.slice(0, 6), say('and {0} more', rest)] : reasons;
 }
 
-/** Reservations are kept whether they are used or not: all of the stack must fit at once. */
+/** Checks that the whole stack's reservations fit at once, since they are held even when unused. */
 function checkTotal(view: StackView, report: Report, nodes: ClusterView['nodes'] & object): void {
   const active = nodes.filter((node) => node.Spec.Availability === 'active' && node.Status?.State !== 'down');
   const has = { cpus: 0, memory: 0 };

@@ -14,7 +14,6 @@ import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
-/** A published port, and where the file says so. */
 interface PublishedPort {
   readonly view: StackView;
   readonly service: string;
@@ -25,7 +24,7 @@ interface PublishedPort {
   readonly isHost: boolean;
 }
 
-/** The ports that a stack publishes under numbers of its own choice. */
+/** Returns the ports that a stack publishes under explicit numbers. */
 export function publishedPorts(view: StackView, services = view.services): PublishedPort[] {
   return services.flatMap(([service]) => {
     const ports: Path = ['services', service, 'ports'];
@@ -49,7 +48,7 @@ function shortPorts(text: string): readonly ComposePort[] {
   }
 }
 
-/** ALLOC-32: one virtual address is what the routing mesh needs, and dnsrr has none. */
+/** Reports dnsrr services with ingress ports: the routing mesh needs a virtual IP, and dnsrr has none (ALLOC-32). */
 export function checkRoundRobin(view: StackView, report: Report): void {
   for (const [name, { ports = [], deploy }] of view.services) {
     if (deploy?.endpoint_mode?.toLowerCase() !== 'dnsrr' || ports.every((port) => port.mode === 'host')) continue;
@@ -77,7 +76,7 @@ function toHostMode(view: StackView, name: string, ports: readonly ComposePort[]
   ];
 }
 
-/** ALLOC-53: a number can be published once for each protocol; only ports of the nodes themselves may share one. */
+/** Reports ports that are published twice for one protocol. Only host-mode ports may share a number (ALLOC-53). */
 export function checkPortConflicts(view: StackView, report: Report, cluster: ClusterView | undefined): void {
   const taken = new Map<string, PublishedPort[]>();
   for (const port of publishedPorts(view)) {
@@ -122,12 +121,13 @@ function reportRunning(port: PublishedPort, report: Report, cluster: ClusterView
   report.add(port.view, port.path, 'error', 'port-conflict', message, { isAboutCluster: true });
 }
 
-/** A published port leads nowhere if the image listens on another one. */
+/** Reports published ports whose target the image doesn't listen on. */
 export function checkTargetPorts(view: StackView, report: Report): void {
   const known = view.services.filter(([, service]) => service.ports && usualPorts(service));
   for (const { service: name, path, target, protocol } of publishedPorts(view, known)) {
     const service = view.config.services[name]!;
-    // The ports themselves prove nothing, and these entries may bring settings that the file doesn't show.
+    // These keys may bring settings that the file doesn't show. The check ignores `ports` and `expose`, which prove
+    // nothing here.
     const isPlain = ['build', 'entrypoint', 'env_file'].every((key) => !view.has(['services', name, key]));
     if (protocol !== 'tcp' || !isPlain || typeof target !== 'number') continue;
     const served = isServed({ ...service, ports: [], expose: [] }, target);

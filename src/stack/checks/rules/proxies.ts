@@ -15,7 +15,7 @@ const portLabel =
 
 const entryPointLabel = /^traefik\.(?:http|tcp|udp)\.routers\.[^.]+\.entrypoints$/i;
 
-/** The entry points that the flags of these proxies name. Traefik reads no file besides flags. */
+/** Returns the entry points in these proxies' flags. A Traefik configured by flags reads no configuration file. */
 function entryPointsOf(proxies: readonly (readonly [string, ComposeService])[]): readonly string[] {
   return proxies.flatMap(([, { command = [] }]) =>
     command.flatMap((word) => /^--entrypoints\.([^.=]+)/i.exec(word)?.[1]?.toLowerCase() ?? []),
@@ -32,7 +32,7 @@ function checkEntryPoints(
   for (const { key, text, path, offset } of labels) {
     if (!entryPointLabel.test(key)) continue;
     for (const { 0: name, index } of text.matchAll(/[^\s,]+/g)) {
-      // The dashboard has one of its own.
+      // The dashboard has its own entry point, `traefik`.
       if (['traefik', ...known].includes(name.toLowerCase()) || name.includes(unsetText)) continue;
       const all = [...new Set(known)].join(', ');
       const message = say(
@@ -47,7 +47,9 @@ function checkEntryPoints(
   }
 }
 
-/** Whether the Traefik of a stack reaches the services that their labels give it: by a network, and on a port that they name. */
+/**
+ * Checks that a stack's Traefik can reach each labelled service: they share a network, and a label names a served port.
+ */
 export function checkProxies(view: StackView, report: Report): void {
   const proxies = view.services.filter(([, service]) => followsSwarm(service));
   const [proxy] = proxies;
@@ -71,7 +73,7 @@ export function checkProxies(view: StackView, report: Report): void {
       report.add(view, route.path, 'warning', 'missing-port-label', message);
       continue;
     }
-    // What the label says is no proof of itself.
+    // Omits the labels, so that the port label doesn't count as proof of its own port.
     const { labels: _, deploy: __, ...rest } = service;
     const served = /^\d+$/.test(port.text) ? isServed(rest, Number(port.text)) : { answers: true as const };
     if (served.answers || port.text.includes(unsetText)) continue;

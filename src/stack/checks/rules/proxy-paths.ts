@@ -1,4 +1,4 @@
-// The way of a request through a proxy: the address that it comes from, and the one that it goes to.
+// Checks the path of a request through a proxy: its client address and its upstream address.
 
 import { utf8Of } from '../../../formats/text';
 import { fromBase64 } from '../../../sim/base64';
@@ -17,7 +17,7 @@ import { isHiddenFromTraefik } from './labels';
 import { routeLabel } from './proxies';
 import { followsSwarm, settingsOf } from './watchers';
 
-/** Without a label or a default, Traefik takes any network of a service, also one that it isn't on. */
+/** Reports services without a network label or default, for which Traefik may pick a network that it isn't on. */
 export function checkProxyNetworks(view: StackView, report: Report, neighbours: Neighbours): void {
   const proxies = traefiksOf(view, neighbours);
   if (proxies.some(({ service }) => /(?:docker|swarm)[._]network\b/i.test(settingsOf(service)))) return;
@@ -38,13 +38,13 @@ export function checkProxyNetworks(view: StackView, report: Report, neighbours: 
       /swarmmode/i.test(settingsOf(proxy?.service ?? {})) ? 'docker' : 'swarm',
       view.networkName(near) ?? `STACK_${near}`,
     );
-    // The settings of a Traefik elsewhere, or in a file, may name a default.
+    // An unknown Traefik, or one configured by a file, may have a default network.
     const severity = proxy ? 'warning' : 'information';
     report.add(view, ['services', name, 'networks'], severity, 'proxy-network', message, { key: true });
   }
 }
 
-/** The texts of a service's configs and mounted settings, without comments. */
+/** Returns the text of a service's configs and mounted configuration files, without comments. */
 export function settingFiles(view: StackView, service: ComposeService, contents: FileContents): string {
   const configs = (service.configs ?? []).map(({ source = '' }) => view.config.configs[source]?.file ?? '');
   return [...configs, ...mountedSettings(service)]
@@ -52,7 +52,10 @@ export function settingFiles(view: StackView, service: ComposeService, contents:
     .join('\n');
 }
 
-/** nginx looks a name up once, at its start. Only a virtual address outlives the tasks. */
+/**
+ * Reports nginx upstreams that resolve to task IPs. nginx resolves names once at startup, and only a virtual IP
+ * outlives the tasks.
+ */
 export function checkUpstreams(view: StackView, report: Report, names: StackNames, contents: FileContents): void {
   for (const [name, service] of contents.size > 0 ? view.services : []) {
     if (!/nginx|openresty/.test(service.image ?? '')) continue;
@@ -76,10 +79,10 @@ export function checkUpstreams(view: StackView, report: Report, names: StackName
 
 const allowLabel = /^traefik\..*(?:allow|white)list\.?sourcerange/i;
 const allowRule = /\b(?:allow|deny|Require ip|src|remote_ip|client_ip)\s+(?!127\.)\d+\.\d|\bsourceRange\b/i;
-/** With these settings, a balancer in front passes the client's address on. */
+/** Matches settings with which a load balancer in front forwards the client's address. */
 const forwarded = /proxy_?protocol|accept-proxy|ipstrategy|real_ip_header|RemoteIPHeader|trusted_proxies/i;
 
-/** The routing mesh replaces the client's address with one of the ingress network. */
+/** Reports IP allow lists behind the routing mesh, which replaces the client's address with an ingress address. */
 export function checkAllowLists(view: StackView, report: Report, neighbours: Neighbours, contents: FileContents): void {
   const warn = (path: Path, proxy: string) => {
     const message = say(

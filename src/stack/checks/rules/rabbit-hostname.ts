@@ -12,10 +12,10 @@ import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 import { settingsOf } from './watchers';
 
-/** Bitnami's image names its node `rabbit@localhost`. */
+/** Matches RabbitMQ images except Bitnami's, whose node name is always `rabbit@localhost`. */
 const rabbit = /(?<!bitnami\w*)(?:^|\/)rabbitmq(?:[:@]|$)/;
 
-/** RabbitMQ names its data folder after its host, and each task has another host name. */
+/** Reports RabbitMQ without a fixed hostname: it names its data folder after the host, which differs for each task. */
 export function checkRabbitHostnames(view: StackView, report: Report, contents: FileContents): void {
   for (const [name, service] of view.services) {
     const { image = '', hostname, volumes = [] } = service;
@@ -39,7 +39,7 @@ export function checkRabbitHostnames(view: StackView, report: Report, contents: 
   }
 }
 
-/** Whether a variable or a mounted file may give the node a name with a fixed host. */
+/** Returns true if a variable or mounted file may give RabbitMQ a node name with a fixed host. */
 function mayNameNode(view: StackView, service: ComposeService, contents: FileContents): boolean {
   const { env_file: files = [], configs = [], volumes = [] } = service;
   const texts = files.map((file) => utf8Of(fromBase64(contents.get(absolute(view.loaded.folder, file)) ?? '')));

@@ -11,7 +11,10 @@ import type { StackView } from '../stack-view';
 
 type Section = 'networks' | 'volumes' | 'secrets' | 'configs';
 
-/** What services use must be declared: the docker command looks for it only after it has made half of the stack. */
+/**
+ * Reports bad images and undeclared objects. The docker command notices the latter only after creating half of the
+ * stack.
+ */
 export function checkReferences(view: StackView, report: Report): void {
   for (const [name, service] of view.services) {
     const path: Path = ['services', name];
@@ -36,7 +39,7 @@ export function checkReferences(view: StackView, report: Report): void {
   }
 }
 
-/** Bitnami has moved its images, but for the newest ones, to a place of their own. */
+/** Matches Bitnami images with a tag other than `latest`, which have moved to `bitnamilegacy`. */
 const bitnami = /^(?:docker\.io\/)?bitnami\/([\w.-]+:(?!latest$)[\w.-]+)$/;
 
 function checkGone(view: StackView, report: Report, name: string, image: string): void {

@@ -18,10 +18,10 @@ import { fix } from '../report';
 import type { StackView } from '../stack-view';
 import { isComposeOnlyEntry, isComposeOnlyForm } from './compose-only';
 
-/** Why the docker command would not even read the file. */
+/** Reports the errors for which the docker command refuses to load a file. */
 export function checkRefusals(view: StackView, report: Report): void {
   const { problems } = view.loaded;
-  // What does not read well as a whole says little in its parts.
+  // Syntax errors hide all other problems, which are unreliable in a broken file.
   const broken = problems.filter(({ kind }) => kind === 'syntax');
   for (const problem of broken.length > 0 ? broken : problems) {
     switch (problem.kind) {
@@ -41,7 +41,7 @@ export function checkRefusals(view: StackView, report: Report): void {
       case 'variable':
         report.add(view, problem.path, 'error', 'bad-variable', say('{0}', withoutValue(problem)), {
           fixes: escaped(view, problem),
-          // The first word tells a stray dollar sign from a value of the wrong type.
+          // The message's first word distinguishes a stray dollar sign from a value of the wrong type.
           group: { key: problem.message.split(' ')[0]! },
         });
         break;
@@ -64,7 +64,7 @@ function syntaxMessage({ message, range }: LoadProblem, text: string): Message {
   }
   if (range && /did not find expected key/.test(told)) {
     const before = text.slice(text.lastIndexOf('\n', range.start - 1) + 1, range.start);
-    // The place may be an empty line above the one that is meant.
+    // The error's position may be an empty line above the faulty line.
     const line = `${before}${text.slice(range.start)}`.replace(/^(?: *\n)+/, '');
     const isIndented = before.trim() === '' && line.startsWith(' ');
     if (isIndented) return say('The indentation of this line fits none of the lines above. ({0})', told);
@@ -73,7 +73,7 @@ function syntaxMessage({ message, range }: LoadProblem, text: string): Message {
   return /UTF-8/.test(told) ? say('{0}. Save the file as UTF-8.', told) : say('{0}', told);
 }
 
-/** Docker quotes a value with a stray dollar sign, and that of a variable is often a password. */
+/** Hides the value that Docker quotes in an interpolation error, since an environment variable is often a password. */
 const withoutValue = ({ path, message }: LoadProblem): string =>
   path[2] === 'environment' ? message.replace(/(?<=^invalid interpolation.*?: )".*"/s, hiddenValue) : message;
 
@@ -95,7 +95,10 @@ function reportForbidden(view: StackView, report: Report, { path }: LoadProblem)
   report.add(view, path, 'error', 'refused-key', message, { key: true, fixes });
 }
 
-/** `extends`, `include` and `profiles` decide which services a stack has, so their removal makes another stack. */
+/**
+ * Reports `extends`, `include` or `profiles`. They decide which services a stack has, so removing them is only the
+ * second choice.
+ */
 function reportComposed(view: StackView, report: Report, path: Path, code: PageCode): void {
   const key = String(path.at(-1));
   const message = say(
@@ -106,7 +109,7 @@ function reportComposed(view: StackView, report: Report, path: Path, code: PageC
   report.add(view, path, 'error', code, message, { key: true, fixes: [{ ...remove, isSecondChoice: true }] });
 }
 
-/** A dollar sign that begins no variable has to be doubled. */
+/** Returns a quick fix that doubles each dollar sign that doesn't start a variable. */
 function escaped(view: StackView, { path }: LoadProblem): Fix[] {
   const { verbatim } = view.sourceOf(path).document.locate(path);
   if (!verbatim) return [];
@@ -116,7 +119,7 @@ function escaped(view: StackView, { path }: LoadProblem): Fix[] {
   return [{ title: say('Double the dollar sign'), edits }];
 }
 
-/** What is told of alternatives is told by the error that follows. */
+/** Reports a schema error. A `oneOf` error is skipped, because the next error has the details. */
 function reportSchema(view: StackView, report: Report, error: SchemaError): void {
   if (error.kind === 'oneOf') return;
   if (error.kind === 'unknown') {
@@ -134,7 +137,7 @@ function reportSchema(view: StackView, report: Report, error: SchemaError): void
 
 function reportUnknown(view: StackView, report: Report, parent: Path, entry: string): void {
   const path = [...parent, entry];
-  // A forbidden entry has its own message.
+  // A forbidden key gets its own message from `reportForbidden`.
   if (parent.length === 2 && parent[0] === 'services' && Object.hasOwn(forbidden, entry)) return;
   const remove = fix(view, path, say('Remove "{0}"', entry), (file) => removal(file, path));
   const newer = versionWith(parent, entry);
@@ -174,7 +177,9 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
   });
 }
 
-/** A value that only lacks its quotes, has them without need, or is a mapping where a list of its names is wanted. */
+/**
+ * Returns a quick fix that adds or removes quotes, adds a duration's unit, or turns a mapping into a list of its keys.
+ */
 function retyped(view: StackView, { path, text }: SchemaError): Fix[] {
   const value = view.at(path);
   const wanted = retypedText(value, text, path);
@@ -196,7 +201,7 @@ const durations: ReadonlySet<string> = new Set([
 function retypedText(value: YamlValue | undefined, text: string, path: Path): string | undefined {
   if (isMap(value) && path.at(-1) === 'depends_on') return `[${Object.keys(value).join(', ')}]`;
   if (typeof value === 'object') return undefined;
-  // A number of seconds is a duration with its unit; quotes alone would be refused next.
+  // A number of seconds needs a unit: with quotes alone, Docker would still refuse it.
   if (/^\d+$/.test(String(value)) && durations.has(String(path.at(-1)))) return `${String(value)}s`;
   if (typeof value === 'number' || typeof value === 'boolean')
     return text.includes('string') ? `"${value}"` : undefined;

@@ -4,14 +4,17 @@ import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 import { settingFiles } from './proxy-paths';
 
-/** The host and port of a `proxy_pass`; undefined for an address, or while a variable is left in them. */
+/** Returns the host and port of a `proxy_pass`, or undefined for an IP address or an unresolved variable. */
 function placeOf(url: string): { readonly host: string; readonly key: string } | undefined {
   const [, scheme, host, port] = /^(https?):\/\/([\w.-]+)(?::(\d+))?(?:$|\/|\$(?:request_)?uri)/.exec(url) ?? [];
   if (host === undefined || /^[\d.]+$/.test(host)) return undefined;
   return { host, key: `${host.toLowerCase()}:${port ?? (scheme === 'https' ? 443 : 80)}` };
 }
 
-/** nginx asks no resolver for a variable whose host and port another `proxy_pass` names directly (DISC-115). */
+/**
+ * Reports a `proxy_pass` variable that nginx never resolves again, because another `proxy_pass` names the same host and
+ * port directly (DISC-115).
+ */
 export function checkSharedUpstreams(view: StackView, report: Report, contents: FileContents): void {
   for (const [name, service] of contents.size > 0 ? view.services : []) {
     if (!/nginx|openresty/.test(service.image ?? '')) continue;

@@ -6,9 +6,9 @@ import type { StackView } from '../stack-view';
 interface Slip {
   readonly pattern: RegExp;
   readonly message: Message;
-  /** The fix, and the text that it puts in the place of each match. */
+  /** The quick fix's title, and the replacement for each match. */
   readonly mend?: readonly [title: Message, text: string];
-  /** The file may still be YAML, with other keys than it seems to have. */
+  /** True if the file may still parse as YAML, but with other keys than it appears to have. */
   readonly mayParse?: boolean;
 }
 
@@ -27,13 +27,13 @@ const slips: readonly Slip[] = [
   { pattern: /\t(?<=^ *\t)/gm, message: say('This line is indented with a tab. YAML needs spaces.') },
 ];
 
-/** Names the marks that copying and editors leave in a file which Docker refuses. Gives whether it found one. */
+/** Reports Markdown fences, no-break spaces or tabs in a file that Docker refuses. Returns true if it found any. */
 export function checkSlips(view: StackView, report: Report): boolean {
   const { problems } = view.loaded;
   for (const source of new Set(problems.map(({ file }) => file))) {
     const { text } = source.document;
     const broken = problems.find(({ file, kind }) => file === source && kind === 'syntax');
-    // A script within the file may have tabs, and they do no harm there.
+    // Searches for tabs only from the error's line on, since tabs in an embedded script are harmless.
     const from = text.lastIndexOf('\n', (broken?.range?.start ?? 0) - 1) + 1;
     const isTab = /tab character|cannot start any token/.test(broken?.message ?? '') && /^ *\t/.test(text.slice(from));
     for (const { pattern, message, mend, mayParse } of slips) {

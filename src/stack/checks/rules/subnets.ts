@@ -16,13 +16,12 @@ interface Subnet {
   readonly path?: Path;
 }
 
-/** What swarm init gives to the network of published ports, unless it is told otherwise (ALLOC-11). */
+/** The default subnet of the ingress network (ALLOC-11). */
 const ingress: Subnet = { network: 'ingress', text: '10.0.0.0/24', prefix: parsePrefix('10.0.0.0/24')! };
 
-/** The size of a network that asks for no subnet (ALLOC-10). */
+/** The prefix length of a network that specifies no subnet (ALLOC-10). */
 const usualSize = 24;
 
-/** Subnets that overlap, and subnets with fewer addresses than the services on them need. */
 export function checkSubnets(view: StackView, report: Report, cluster: ClusterView | undefined): void {
   const taken: Subnet[] = cluster?.networks ? running(view, cluster) : [ingress];
   for (const name of joinedNetworks(view.config)) {
@@ -53,7 +52,7 @@ export function checkSubnets(view: StackView, report: Report, cluster: ClusterVi
 function running(view: StackView, cluster: ClusterView): Subnet[] {
   const own = new Set(Object.keys(view.config.networks));
   return cluster.networks!.flatMap((network) => {
-    // The stack's own network from an earlier deployment.
+    // Skips the stack's own networks from an earlier deployment.
     const isOwn = [...own].some((name) => view.networkName(name) === network.Name || network.Name.endsWith(`_${name}`));
     if (network.Scope !== 'swarm' || isOwn) return [];
     return (network.IPAM?.Config ?? []).flatMap(({ Subnet: text = '' }): Subnet[] => {
@@ -63,7 +62,7 @@ function running(view: StackView, cluster: ClusterView): Subnet[] {
   });
 }
 
-/** ALLOC-15: the network is made all the same, and nothing on it ever starts. */
+/** Reports an overlapping subnet. The network is still created, but no task on it ever starts (ALLOC-15). */
 function reportOverlap(view: StackView, report: Report, subnet: Subnet, taken: readonly Subnet[]): void {
   const other = taken.find((one) => overlaps(one.text, subnet.text));
   if (!other) return;
@@ -82,7 +81,10 @@ function reportOverlap(view: StackView, report: Report, subnet: Subnet, taken: r
   });
 }
 
-/** ALLOC-21, ALLOC-30, ALLOC-40, ALLOC-42: what takes an address on a network. */
+/**
+ * Checks that a network has addresses for its virtual IPs, tasks and load balancers (ALLOC-21, ALLOC-30, ALLOC-40,
+ * ALLOC-42).
+ */
 function checkSize(
   view: StackView,
   report: Report,

@@ -9,7 +9,7 @@ import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
-/** Updates that never end, or that leave nobody to answer while they last (ORCH-85 to ORCH-89). */
+/** Reports updates that never finish, or that stop all tasks at once (ORCH-85 to ORCH-89). */
 export function checkUpdates(view: StackView, report: Report, cluster: ClusterView | undefined): void {
   for (const [name, service] of view.services) {
     if (service.deploy?.update_config?.order === 'start-first') checkStartFirst(view, report, name, service, cluster);
@@ -18,8 +18,8 @@ export function checkUpdates(view: StackView, report: Report, cluster: ClusterVi
 }
 
 /**
- * The new task needs a place while the old one still has its own. Where there is none it stays pending, and the update waits for
- * it without end (SCHED-16 to SCHED-18, ORCH-89).
+ * Reports `start-first` updates without room for a new task beside the old one. The new task stays pending, and the
+ * update waits forever (SCHED-16 to SCHED-18, ORCH-89).
  */
 function checkStartFirst(
   view: StackView,
@@ -81,7 +81,7 @@ function checkStartFirst(
   add('warning', message);
 }
 
-/** All tasks of a service stop at once, and answer again when the new ones run. */
+/** Reports updates that stop all tasks at once, so that the service is down until the new tasks run. */
 function checkCapacity(view: StackView, report: Report, name: string, service: ComposeService): void {
   const update = service.deploy?.update_config;
   const replicas = view.replicasOf(service);

@@ -6,7 +6,6 @@ import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
-/** Variables that will not be what the file seems to say. */
 export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv = { variables: {} }): void {
   const { variables, refusal } = dotEnv;
   const told = new Set<string>();
@@ -48,7 +47,7 @@ export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv =
   }
 }
 
-/** Hashes of passwords as `htpasswd` and `mkpasswd` write them, with single dollar signs. */
+/** Matches password hashes as `htpasswd` and `mkpasswd` write them, with unescaped dollar signs. */
 const hash = /(?<!\$)\$(?:apr1|2[abxy]|5|6|g?y|argon2id?)\$[^\s'",]+/g;
 
 function isOfHash(view: StackView, path: Path, name: string): boolean {
@@ -73,7 +72,7 @@ function checkHashes(view: StackView, report: Report, text: string, path: Path):
   }
 }
 
-/** Whether a command or health check means the variable of its own container. */
+/** Returns true if a command or health check uses a variable that its own service sets. */
 function isForContainer(view: StackView, path: Path, name: string): boolean {
   const [section, service, key, part] = path;
   const isRun = key === 'command' || key === 'entrypoint' || (key === 'healthcheck' && part === 'test');
@@ -95,7 +94,7 @@ function reportForContainer(view: StackView, report: Report, path: Path, name: s
   report.add(view, path, 'warning', 'container-variable', message, { range, fixes });
 }
 
-/** `${NAME:?why}`: without a value the docker command stops. */
+/** Returns true for the form `${NAME:?why}`, which makes the docker command fail if the variable has no value. */
 function isRequired(view: StackView, path: Path, name: string): boolean {
   const raw = rawAt(view.sourceOf(path).raw, path);
   return typeof raw === 'string' && new RegExp(`\\$\\{?${name}:?\\?`).test(raw);
@@ -108,7 +107,7 @@ function rawAt(file: YamlValue, path: Path): YamlValue | undefined {
   );
 }
 
-/** Dollar signs that the docker command makes something else of than their writer thought, without a word. */
+/** Reports dollar signs that the docker command silently reads differently than intended. */
 function checkDollars(view: StackView, report: Report, text: string, path: Path): void {
   const { verbatim } = view.sourceOf(path).document.locate(path);
   const place = (start: number, end: number) =>
@@ -124,7 +123,7 @@ function checkDollars(view: StackView, report: Report, text: string, path: Path)
     report.add(view, path, 'warning', 'nested-default', message, { range: place(start, end + 1) });
   }
   if (text.search(hash) >= 0) return;
-  // One that begins no variable is an error, unless a variable follows.
+  // A dollar sign that starts no variable is an error, unless a variable follows it.
   const last = uses.at(-1)?.start ?? -1;
   for (const { index } of text.matchAll(/(?<!\$)(?:\$\$)*(?<bare>\$)(?![$_a-z{])/gi)) {
     const at = text.indexOf('$', index + (/^\$*/.exec(text.slice(index))![0].length - 1));
@@ -138,7 +137,7 @@ function checkDollars(view: StackView, report: Report, text: string, path: Path)
   }
 }
 
-/** Without braces, what follows a variable after a dash is its default: it is lost when the variable is set. */
+/** Reports `$NAME-text`: Docker reads the text as a default, and drops it when the variable is set. */
 function checkSwallowed(view: StackView, report: Report, text: string, path: Path): void {
   for (const { name, start, end, swallowed } of variablesIn(text)) {
     if (swallowed === undefined) continue;

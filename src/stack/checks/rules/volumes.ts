@@ -4,7 +4,10 @@ import { declaration, replacement, scalar } from '../edits';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
-/** TALK-20: a volume without a name belongs to one task. The next task gets another, and the old one stays behind. */
+/**
+ * Reports anonymous volumes. Each belongs to one task: the next task gets a new one, and the old one stays behind
+ * (TALK-20).
+ */
 export function checkVolumes(view: StackView, report: Report): void {
   for (const [service, { volumes = [] }] of view.services) {
     for (const [index, mount] of volumes.entries()) {

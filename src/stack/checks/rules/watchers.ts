@@ -9,15 +9,15 @@ import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
-/** Programs that ask the engine for the swarm's services: a worker's engine refuses to tell. */
+/** Matches programs that list the swarm's services, which a worker's engine refuses to do. */
 const watchers =
   /(^|\/)(docker-flow-swarm-listener|swarm-cronjob|shepherd|swarmpit|visualizer|caddy-docker-proxy|swarm-launcher)$/;
 
 const socket = '/var/run/docker.sock';
-/** Settings with which a program asks an engine elsewhere. */
+/** Matches settings that point a program at a remote engine. */
 const otherEngine = /endpoint\s*=\s*(?!unix:)\S|docker_?(host|sock)/i;
 
-/** A program that reads the swarm needs the engine's socket, and works on managers alone. */
+/** Checks that programs which watch the swarm mount the engine's socket and run on managers. */
 export function checkWatchers(view: StackView, report: Report, cluster: ClusterView | undefined): void {
   const hasWorkers = !cluster?.nodes?.every(({ Spec }) => Spec.Role === 'manager');
   for (const [name, service] of view.services) {
@@ -53,7 +53,7 @@ export function checkWatchers(view: StackView, report: Report, cluster: ClusterV
 const watchesSwarm = (service: ComposeService): boolean =>
   watchers.test((service.image ?? '').replace(/(:[^/]*)?(@.*)?$/, '')) || followsSwarm(service);
 
-/** Whether this is a Traefik that takes its routes from the labels of a swarm's services. */
+/** Returns true for a Traefik that takes its routes from the labels of swarm services. */
 export function followsSwarm(service: Settings & Pick<ComposeService, 'image'>): boolean {
   return (
     /traefik/.test(service.image ?? '') &&
@@ -77,7 +77,7 @@ function socketMount(view: StackView, file: SourceDocument, name: string): TextE
   return entryBefore(file, [...path, first!], `volumes: [${mount}]`);
 }
 
-/** What is missing of `deploy.placement.constraints`, and the entry before which it can stand. */
+/** Returns the path to insert at, and the YAML entry that adds a manager constraint to a service. */
 function managerEntry(view: StackView, name: string): [Path | undefined, string] {
   const constraints = '[node.role == manager]';
   const service: Path = ['services', name];

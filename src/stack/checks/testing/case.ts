@@ -3,15 +3,14 @@ import type { ProfileName } from '../../../api';
 export const services = (...lines: string[]) => `services:\n${lines.map((line) => `  ${line}\n`).join('')}`;
 export const service = (more: string) => services(`web: {image: nginx, ${more}}`);
 
-/** A fault with what is marked, and a file that looks alike and has nothing wrong with it. */
+/** A test case: a faulty file, the text to be underlined in it, and a similar file that is correct. */
 export interface Case {
   readonly bad: string;
   readonly marks: string;
   readonly fine: string;
   readonly cluster?: string;
   readonly engine?: ProfileName;
-  /** The `.env` file beside it. */
   readonly dotEnv?: string;
-  /** Files beside it: their contents in base64, or null for one that isn't there. */
+  /** The base64 contents of the files beside the stack file, or null for a missing file. */
   readonly files?: Readonly<Record<string, string | null>>;
 }

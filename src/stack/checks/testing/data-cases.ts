@@ -22,7 +22,7 @@ const files = {
   '/stack/there.env': '',
   '/stack/empty.txt': '',
   '/stack/full.txt': 'eA==',
-  // TOKEN="a b".
+  // The base64 of `TOKEN="a b"`.
   '/stack/quoted.env': 'VE9LRU49ImEgYiIK',
   '/stack/json.env': 'SlNPTj17ImEiOiAiYiJ9Ck5BTUU9aXQncwo=',
 };
@@ -64,7 +64,7 @@ export const dataCases = {
       marks: mount,
       fine: db(deploy('resources: {reservations: {memory: 2G}}')),
     },
-    // A cluster tells what a constraint leaves.
+    // With a known cluster, the check counts the nodes that match a constraint.
     { cluster: nodes, bad: db(on('node.role == worker')), marks: mount, fine: db(on('node.labels.zone == a')) },
     {
       bad: db('', '/srv/db:/var/lib/mysql'),
@@ -96,7 +96,7 @@ export const dataCases = {
     { bad: keyed('1000', 'mode: 0400, uid: "999"'), marks: '0400', fine: keyed('0', 'mode: 0400, uid: "999"') },
     { bad: keyed('app', 'mode: 0600'), marks: '0600', fine: keyed('app', 'mode: 0600, uid: "1000"') },
     { bad: keyed('1000:1000', 'mode: 0440'), marks: '0440', fine: keyed('1000:1000', 'mode: 0440, gid: "1000"') },
-    // A user that the image doesn't list is in the group of root.
+    // A user that the image doesn't list is in root's group.
     { bad: keyed('nginx', 'mode: 0440'), marks: '0440', fine: keyed('1000', 'mode: 0440') },
     { bad: keyed('1000', 'mode: 400'), marks: '400', fine: keyed('$UNSET', 'mode: 0400') },
   ],

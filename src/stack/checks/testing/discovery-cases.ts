@@ -1,7 +1,6 @@
 import type { Case } from './case';
 import { service, services } from './case';
 
-/** A web server on a network with Traefik, with these labels. */
 const behindTraefik = (labels: string, more = '') =>
   services(
     'proxy: {image: "traefik:v3", command: --providers.swarm, deploy: {placement: {constraints: [node.role == manager]}}}',
@@ -37,7 +36,6 @@ const onSubnet = (subnet: string) =>
 const searching = (image: string) =>
   services(`a: {image: ${image}, dns_search: [corp.test], environment: {A: "http://files"}}`);
 
-/** Names that do not resolve, or not to what the file means. */
 export const discoveryCases = {
   'idle-connection': [
     { bad: withDatabase('db'), marks: 'db', fine: withDatabase('tasks.db') },
@@ -88,7 +86,7 @@ export const discoveryCases = {
       fine: `${services('a: {image: x, networks: [n], environment: {DB: "Server=c.org;Database=b"}}', 'b: {image: x}')}networks: {n: {}}`,
     },
     {
-      // Somebody else on the shared network may have the name, but hardly the one that is meant.
+      // Another stack on the shared network may have the name, but is unlikely to be the intended target.
       bad: `${services('a: {image: x, networks: [n], environment: {DB_HOST: b}}', 'b: {image: x}')}networks: {n: {external: true}}`,
       marks: 'b',
       fine: `${services('a: {image: x, networks: [n], environment: {DB_HOST: c}}', 'b: {image: x}')}networks: {n: {external: true}}`,
@@ -146,7 +144,7 @@ export const discoveryCases = {
   'unknown-name': [
     { bad: searching('debian').replace('corp.test', ''), marks: 'files', fine: searching('debian') },
     {
-      // A network's name in the cluster may follow a name, the one in the file may not.
+      // A name may end in the network's name in the cluster, but not in its name in the file.
       bad: `${services('web: {image: x, environment: {DB_HOST: db.default}}', 'db: {image: x}')}`,
       marks: 'db.default',
       fine: `${services(
@@ -298,7 +296,7 @@ export const discoveryCases = {
         'db: {image: "mysql:8", environment: {MYSQL_ROOT_PASSWORD: two}}',
       ),
       marks: 'one',
-      // Only the deployment's environment knows.
+      // The password is known only at deployment, so it may match.
       fine: services(
         // biome-ignore lint/suspicious/noTemplateCurlyInString: a variable of the file
         'app: {image: x, environment: {DB_HOST: db, DB_USER: root, DB_PASS: "${SECRET}"}}',

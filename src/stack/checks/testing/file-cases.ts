@@ -9,7 +9,6 @@ const nodes = `nodes:
 const probed = (image: string, test: string, more = '') =>
   services(`web: {image: "${image}", healthcheck: {test: ${test}}${more}}`);
 
-/** Faults of the file itself, and what the swarm makes of it. */
 export const fileCases = {
   'yaml-syntax': [
     { bad: 'services:\n  a:\n\timage: x\n', marks: '\t', fine: 'services:\n  a:\n    image: x\n' },
@@ -90,7 +89,7 @@ export const fileCases = {
       fine: service('volumes: [{type: tmpfs, target: /run}]'),
     },
     { bad: service('restart: always'), marks: 'restart', fine: service('deploy: {restart_policy: {condition: any}}') },
-    // API-104: this one has an effect, although the docker command says that it ignores the key (recorded).
+    // `on-failure` has an effect, although the docker command says that it ignores `restart` (API-104, recorded).
     { bad: service('restart: "no"'), marks: 'restart', fine: service('restart: on-failure:3') },
   ],
   'ignored-address': [
@@ -245,7 +244,7 @@ export const fileCases = {
     {
       bad: service('deploy: {resources: {reservations: {memory: 5G}}}'),
       marks: 'reservations',
-      // Nobody said how many CPUs there are.
+      // The node's CPU count is unknown, so any reservation fits.
       fine: service('deploy: {resources: {reservations: {cpus: "9"}}}'),
       cluster: 'nodes: [{name: a, memory: 4G}]',
     },
@@ -321,7 +320,7 @@ export const fileCases = {
     {
       bad: `${service('')}networks: {default: {driver: macvlan}}`,
       marks: 'macvlan',
-      // No service joins it, so it is never made.
+      // No service joins the network, so it is never created.
       fine: `${service('')}networks: {a: {driver: bridge}}`,
     },
   ],
@@ -344,7 +343,7 @@ export const fileCases = {
   ],
   'subnet-too-small': [
     {
-      // Five addresses besides the gateway: one for the service, one for the node, three for tasks.
+      // The subnet has five addresses besides the gateway: one for the service, one for the node, three for tasks.
       bad: `${service('networks: [a], deploy: {replicas: 4}')}networks: {a: {ipam: {config: [{subnet: 10.9.0.0/29}]}}}`,
       marks: '10.9.0.0/29',
       fine: `${service('networks: [a], deploy: {replicas: 3}')}networks: {a: {ipam: {config: [{subnet: 10.9.0.0/29}]}}}`,
@@ -476,7 +475,7 @@ export const fileCases = {
       cluster: 'configs: [c1]',
     },
     {
-      // The contents are an x; a snapshot has their fingerprint.
+      // The config contains "x", and the snapshot has only its fingerprint.
       files: { '/stack/x': 'eA==', '/stack/y': 'eQ==' },
       bad: `${service('configs: [c]')}configs: {c: {file: ./y, name: c1}}`,
       marks: 'c',
