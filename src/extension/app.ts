@@ -5,59 +5,66 @@ import type { OpenCluster, Session } from '../views/session';
 import type { Travel } from '../views/timeline/travel';
 import type { RealPlace } from './cluster/real';
 
-/** What all faces share. Each face gets this, registers what it adds, and knows no other face. */
+/** The state that all features share. Each feature registers itself with it and knows no other feature. */
 export interface App {
   readonly context: vscode.ExtensionContext;
   readonly log: vscode.LogOutputChannel;
-  /** Opens the cluster when it is first needed. */
+  /** The session opens the cluster on first use. */
   readonly session: Session;
-  /** The client of the cluster on show; its requests wait until the cluster is open. */
+  /** The active cluster's client. Its requests wait until the cluster is open. */
   readonly client: EngineClient;
   readonly model: ClusterModel;
-  /** Which moment of the simulation's history is on show; `model.clock.present` tells that it is an earlier one. */
+  /**
+   * Selects the displayed moment of the simulation's history. `model.clock.present` is set while that is in the past.
+   */
   readonly travel: Travel;
   /** Fires after services, tasks, nodes or networks changed. */
   readonly onDidChange: vscode.Event<void>;
-  /** Fires after something was done to the simulation itself (time, faults, reset), with the path of the request. */
+  /** Fires with the request's path after an action on the simulation itself (time, faults, reset). */
   readonly onDidChangeLab: vscode.Event<string>;
   /** Fires just before the editor connects to a real cluster or leaves one. */
   readonly onWillSwitch: vscode.Event<void>;
-  /** Opens the cluster and follows it; the same promise until it is started over. `again`: a failed start is repeated. */
+  /**
+   * Opens the cluster and subscribes to it. Returns the same promise until a start-over; `again` retries a failed
+   * start.
+   */
   start(again?: boolean): Promise<void>;
-  /** A factory-new cluster by the present settings. */
+  /** Replaces the simulation with a new one, built from the current settings. */
   startOver(): Promise<void>;
-  /** Opens a simulation that ended by itself; `undo`: as it was before its last change. */
+  /** Reopens a simulation that crashed. With `undo`, its last change is dropped. */
   openAgain(undo: boolean): Promise<void>;
-  /** The context or host of the real swarm on show; undefined while it is the simulation. */
+  /** The active real swarm's context or host name; undefined for the simulation. */
   readonly real: string | undefined;
-  /** The context or the whole address that `real` stands for. */
+  /** The real swarm's context name or full address. */
   readonly realLabel: string | undefined;
-  /** Name of the real swarm that the simulation on show is a copy of, if it is one. */
+  /** The name of the real swarm that the simulation was copied from, if any. */
   readonly copyOf: string | undefined;
-  /** Name of the file whose cluster is on show, if one is. */
+  /** The name of the file that the active cluster was opened from, if any. */
   readonly file: string | undefined;
-  /** Shows the cluster of a file, which can only be looked at; undefined shows the simulation again. */
+  /** Shows a file's cluster, read only. Undefined returns to the simulation. */
   showFile(shown: { readonly name: string; readonly cluster: OpenCluster } | undefined): Promise<void>;
-  /** Shows a real cluster. When it cannot be reached, the simulation stays, and the promise rejects. */
+  /** Switches to a real cluster. If it is unreachable, rejects and keeps the simulation. */
   connect(place: RealPlace, readOnly?: boolean): Promise<void>;
-  /** Whether the current cluster refuses changes: a read-only connection, a file, or the swarm of another window. */
+  /** True if the active cluster refuses changes: a read-only connection, a file, or another window's swarm. */
   readonly readOnly: boolean;
-  /** Switches the connection to the real cluster; `model.onDidChange` fires. */
+  /** Makes the real connection read only or writable, and fires `model.onDidChange`. */
   setReadOnly(readOnly: boolean): void;
-  /** Lends a connection to the current real cluster that outlasts a switch, so that work which has begun can clean up. */
+  /**
+   * Runs `act` on a separate connection to the real cluster that survives a switch, so that running work can clean up.
+   */
   withOwnConnection<T>(act: (client: EngineClient) => Promise<T>): Promise<T>;
-  /** Shows the simulation again. */
+  /** Returns to the simulation. */
   disconnect(): Promise<void>;
-  /** Follows the cluster on show anew. */
+  /** Subscribes to the active cluster again. */
   reconnect(): Promise<void>;
 }
 
-/** What `activate` returns, for tests and other extensions. */
+/** The result of `activate`, for tests and other extensions. */
 export interface SwarmscopeApi {
   readonly client: EngineClient;
-  /** Resolves when the cluster is open and listed; asking for it opens it. */
+  /** Resolves when the cluster is open and listed. Reading this property opens the cluster. */
   readonly ready: Promise<void>;
-  /** The rows of a tree, as texts: for tests. */
+  /** Returns a tree's rows as text, for tests. */
   rows(view: TreeName): RowTexts[];
 }
 

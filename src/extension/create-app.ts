@@ -13,10 +13,10 @@ import { rememberPace, simulationOpener } from './cluster/simulation';
 import { adviseOn } from './ui/errors';
 import { notify } from './ui/notify';
 
-/** How long after a change the passed time is written down, in wall milliseconds. */
+/** The delay between a change and saving the elapsed time, in wall-clock milliseconds. */
 const CHECKPOINT_DELAY = 5_000;
 
-/** Builds what all faces share, and ties it together. */
+/** Builds and wires the state that all features share. */
 export function createApp(context: vscode.ExtensionContext): App {
   const log = vscode.window.createOutputChannel('Swarmscope', { log: true });
   const session: Session = new Session(
@@ -52,7 +52,7 @@ export function createApp(context: vscode.ExtensionContext): App {
     tellMenus(model, shown, session.guest);
     if (model.state === 'failed' && before === 'running' && real !== undefined) void tellLost(real, model.failure);
     before = model.state;
-    // The clock of a guest stands: it goes as the other window says.
+    // Don't save a guest's pace: its clock is paused and follows the other window's journal.
     if (model.clock && !model.clock.present && file === undefined && !session.guest && model.state === 'running')
       rememberPace(context, model.clock);
     if (!change.clock || change.services.size + change.nodes.size + change.networks.size > 0) changed.fire();
@@ -84,7 +84,7 @@ export function createApp(context: vscode.ExtensionContext): App {
     start: (again) => shown.start(again),
     async startOver() {
       await shown.startOver();
-      labChanged.fire('/lab/reset'); // as when a program asks for a new swarm
+      labChanged.fire('/lab/reset'); // The same event as a program's reset.
     },
     openAgain: (undo) => shown.openAgain(undo),
     get real() {
@@ -112,7 +112,7 @@ export function createApp(context: vscode.ExtensionContext): App {
   };
 }
 
-/** A real cluster went away: what can be done about it. */
+/** Reports a lost connection, and offers to reconnect or to return to the simulation. */
 async function tellLost(label: string, why: string): Promise<void> {
   const again = t('Reconnect');
   const back = t('Return to the Simulation');
@@ -121,10 +121,10 @@ async function tellLost(label: string, why: string): Promise<void> {
   else if (chosen === back) await vscode.commands.executeCommand('swarmscope.disconnectReal');
 }
 
-/** What the editor was told: each message takes time that it needs for its pictures. */
+/** The context keys already sent to the editor. Each message takes time from its rendering. */
 const told = new Map<string, unknown>();
 
-/** Context keys that menus and welcome texts look at. */
+/** Sets the context keys that menus and welcome texts depend on. */
 function tellMenus(model: ClusterModel, { real, file, readOnly }: OnShow, guest: boolean): void {
   const { clock, state } = model;
   const keys = {
@@ -144,7 +144,7 @@ function tellMenus(model: ClusterModel, { real, file, readOnly }: OnShow, guest:
   }
 }
 
-/** A changed setting that only a new cluster can follow: says so, and offers one. */
+/** Returns a listener that offers to start over when a changed setting needs a new cluster. */
 function offerStartOver(open: () => boolean): (event: vscode.ConfigurationChangeEvent) => void {
   return async (event) => {
     if (!open() || !needNewCluster.some((name) => event.affectsConfiguration(name))) return;

@@ -28,7 +28,7 @@ import { registerTrees } from './trees';
 let app: App | undefined;
 let terminals: { close(): Promise<void> } | undefined;
 
-/** The extension as a list: what all faces share, then each face. Nothing is simulated before a face needs it. */
+/** Creates the shared state and registers each feature. The simulation doesn't start until a feature needs it. */
 export function activate(context: vscode.ExtensionContext): SwarmscopeApi {
   const began = performance.now();
   useTranslator((message, ...values) => vscode.l10n.t(message, ...values));
@@ -67,7 +67,7 @@ export function activate(context: vscode.ExtensionContext): SwarmscopeApi {
   };
 }
 
-/** Closes what listens, and writes the cluster's last moment down, before the window goes. */
+/** Closes the listeners and saves the cluster's final state before the window closes. */
 export async function deactivate(): Promise<void> {
   app?.model.stop();
   await trials.close();

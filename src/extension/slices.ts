@@ -1,7 +1,10 @@
-/** The longest time that the editor's other work waits for a step to end, in milliseconds. */
+/** The time for which a job may run before it yields to the event loop, in milliseconds. */
 const SLICE = 8;
 
-/** Does work in steps, and lets others have their turn; undefined when `isWanted` says no in between. */
+/**
+ * Runs a generator in time slices, yielding to the event loop between them. Returns undefined once `isWanted` returns
+ * false.
+ */
 export async function inSlices<T>(steps: Generator<void, T>, isWanted: () => boolean): Promise<T | undefined> {
   for (let until = performance.now() + SLICE; ; ) {
     const { done, value } = steps.next();

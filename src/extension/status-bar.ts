@@ -5,7 +5,7 @@ import { code } from '../views/model/markdown';
 import { markText, speedText, statusText, untilNextMinute } from '../views/model/status';
 import type { App } from './app';
 
-/** A passing state that the item shows at its end, such as an update. The item's list offers `command`. */
+/** A temporary state, such as an update, shown at the end of the status bar item. The item's menu offers `command`. */
 export interface StatusPart {
   readonly icon: string;
   readonly text: string;
@@ -15,7 +15,7 @@ export interface StatusPart {
 const parts = new Map<string, StatusPart>();
 let redraw = (): void => {};
 
-/** Adds a part to the item, replaces it, or removes it. */
+/** Adds, replaces or removes a part of the status bar item. */
 export function setStatusPart(key: string, part: StatusPart | undefined): void {
   if (JSON.stringify(part) === JSON.stringify(parts.get(key))) return;
   if (part) parts.set(key, part);
@@ -23,14 +23,17 @@ export function setStatusPart(key: string, part: StatusPart | undefined): void {
   redraw();
 }
 
-/** The entries that the parts add to the item's list. */
+/** Returns the entries that the parts add to the status bar item's menu. */
 export const statusActions = () =>
   [...parts.values()].map(({ icon, command: { title, command, arguments: given = [] } }) => ({
     label: `$(${icon}) ${title}`,
     run: async () => vscode.commands.executeCommand(command, ...given),
   }));
 
-/** Our only item: it names the swarm, with its time or its access. A click lists the actions for these. */
+/**
+ * Registers the extension's only status bar item. It names the swarm and its time or access mode, and a click opens
+ * their menu.
+ */
 export function registerStatusBar(app: App): void {
   const item = vscode.window.createStatusBarItem('swarmscope.status', vscode.StatusBarAlignment.Left, 10);
   item.name = 'Swarmscope';
@@ -77,7 +80,7 @@ export function registerStatusBar(app: App): void {
         : real === undefined && !past && !file
           ? undefined
           : new vscode.ThemeColor('statusBarItem.warningBackground');
-    // Any YAML file or script loads the extension. The item waits until the user opens a swarm.
+    // Any YAML file or script activates the extension, so the item stays hidden until the user opens a swarm.
     if (model.state !== 'stopped' || parts.size > 0) item.show();
     const delay = real === undefined ? untilNextMinute(model) : undefined;
     if (delay !== undefined) next = setTimeout(show, delay);

@@ -2,14 +2,14 @@
 import type { Shell } from '../../cli/aliases/shells';
 import { t } from '../../views/model/l10n';
 
-/** A short name for daily work on a swarm. */
+/** A built-in alias for everyday work on a swarm. */
 export interface DailyAlias {
   readonly name: string;
   readonly operands: string;
   readonly about: string;
-  /** Written for bash. */
+  /** The alias's command, in Bash syntax. */
   readonly text: string;
-  /** The function's body in shells that need more than other names for the arguments. */
+  /** The function body for shells in which renaming the arguments isn't enough. */
   readonly bodies?: Readonly<Partial<Record<Shell, string>>>;
 }
 

@@ -1,4 +1,4 @@
-// The dialog in which a person keeps aliases: what is on the list, and what is chosen, typed and pressed.
+// Tests the dialog that edits aliases: its list, and the user's choices and input.
 import { beforeEach, expect, it, vi } from 'vitest';
 
 interface Row {
@@ -12,7 +12,7 @@ const editor = vi.hoisted(() => ({
   accept: () => {},
   remove: (_: { item: Row }) => {},
   hide: () => {},
-  /** What the person answers to questions, one after the other; undefined: they turn back. */
+  /** The user's answers to the prompts, in order. Undefined cancels a prompt. */
   answers: [] as (string | undefined)[],
   refused: [] as (string | undefined)[],
   warned: [] as string[],
@@ -73,7 +73,7 @@ beforeEach(() => {
 });
 
 const row = (label: string) => editor.list.items.find((item) => item.label.replace(/^\$\(add\) /, '') === label)!;
-/** Chooses a row, answers what is asked, and waits until the list is there again. */
+/** Picks a row, answers the prompts, and waits until the list is shown again. */
 async function choose(label: string, ...answers: (string | undefined)[]) {
   editor.answers = answers;
   editor.list.selectedItems = [row(label)];

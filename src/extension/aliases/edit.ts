@@ -13,10 +13,13 @@ function aliasesIn(value: unknown): Aliases {
   return Object.fromEntries(entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
 }
 
-/** The aliases in effect: the user's, and those of a trusted workspace. */
+/** Returns the aliases in effect: the user's, and a trusted workspace's. */
 export const ownAliases = (): Aliases => aliasesIn(setting('aliases'));
 
-/** The aliases of the user's settings. Only these are edited, so that a workspace's never get into other workspaces. */
+/**
+ * Returns the aliases in the user's settings. Only these are edited, so that a workspace's aliases don't leak into
+ * other workspaces.
+ */
 const userAliases = (): Aliases =>
   aliasesIn(vscode.workspace.getConfiguration('swarmscope').inspect('aliases')?.globalValue);
 
@@ -25,7 +28,10 @@ async function save(aliases: Aliases): Promise<void> {
   await configuration.update('aliases', aliases, vscode.ConfigurationTarget.Global);
 }
 
-/** A text with the mistake of the talk's first alias is explained, and the right one offered. Undefined: not to be kept. */
+/**
+ * If the text repeats the mistake in the talk's first alias, explains it and offers the fix. Returns undefined if the
+ * user cancels.
+ */
 async function checked(text: string): Promise<string | undefined> {
   const mistake = mistakeIn(text);
   if (!mistake) return text;
@@ -40,7 +46,7 @@ async function checked(text: string): Promise<string | undefined> {
   return chosen === right ? mistake.right : chosen === keep ? text : undefined;
 }
 
-/** Asks for name and text of an alias and keeps it. */
+/** Prompts for an alias's name and command, and saves the alias. */
 async function edit(name: string | undefined): Promise<void> {
   const own = userAliases();
   const title = name === undefined ? t('New alias') : t('Alias {0}', name);
@@ -85,7 +91,7 @@ function rows(): Row[] {
   ];
 }
 
-/** The list of aliases, in which they are added, changed and removed until it is left. */
+/** Shows the list in which the user adds, changes and removes aliases. Resolves when it closes. */
 export function editAliases(): Promise<void> {
   const list = vscode.window.createQuickPick<Row>();
   list.title = t('Aliases of the Swarm terminal');

@@ -75,7 +75,7 @@ async function compose(
   return shell && { text: aliasText(names, shell, ownAliases()), shell };
 }
 
-/** Registers the commands that keep aliases for the Swarm terminal, and write them for other shells (TALK-23). */
+/** Registers the commands that edit the Swarm terminal's aliases and export them to other shells (TALK-23). */
 export function registerAliases(context: vscode.ExtensionContext): void {
   context.subscriptions.push(
     vscode.commands.registerCommand('swarmscope.editAliases', editAliases),
@@ -86,7 +86,7 @@ export function registerAliases(context: vscode.ExtensionContext): void {
       if (editor) {
         await editor.edit((edit) => edit.insert(editor.selection.active, made.text));
       } else {
-        // Nothing is open to insert into: a new file holds the text, and nothing is lost.
+        // No editor is open, so put the text into a new file.
         const language = made.shell === 'powershell' ? 'powershell' : 'shellscript';
         await vscode.window.showTextDocument(await vscode.workspace.openTextDocument({ language, content: made.text }));
       }

@@ -7,7 +7,7 @@ import { aliasText, shellOf, shells, talkAliases } from './model';
 
 const names = talkAliases.map((alias) => alias.name);
 
-/** Runs a line in bash with a `docker` that prints what it was called with, and a table or IDs for `images`. */
+/** Runs a line in Bash with a fake `docker` that prints its arguments, or a table or IDs for `images`. */
 function inBash(aliases: string, line: string): string {
   const folder = mkdtempSync(path.join(tmpdir(), 'aliases-'));
   try {

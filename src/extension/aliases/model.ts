@@ -3,16 +3,16 @@ import type { Shell } from '../../cli/aliases/shells';
 import { aliasLine, functionLine } from '../../cli/aliases/shells';
 import { dailyAliases } from './daily';
 
-/** The aliases of the talk (TALK-23) and those for daily work, as data and as text for four shells. */
+/** The aliases from the talk (TALK-23) and the everyday aliases, as data and as text for four shells. */
 
 export type { Shell } from '../../cli/aliases/shells';
 export { shells } from '../../cli/aliases/shells';
 
 export interface TalkAlias {
   readonly name: string;
-  /** As it stood in the talk, for a POSIX shell. */
+  /** The definition as the talk showed it, for a POSIX shell. */
   readonly talk: string;
-  /** What it should stand for. */
+  /** The corrected command. */
   readonly text: string;
 }
 
@@ -34,21 +34,18 @@ export const talkAliases: readonly TalkAlias[] = [
   },
 ];
 
-/** The aliases that every Swarm terminal has. */
+/** Returns the built-in aliases of the Swarm terminal. */
 export const suggestedAliases = (): Readonly<Record<string, string>> =>
   Object.fromEntries([...dailyAliases(), ...talkAliases].map(({ name, text }) => [name, text]));
 
-/** What is wrong with a talk's alias, for a comment above the right one. */
+/** Returns a shell comment that explains the mistake in an alias from the talk, if it has one. */
 function commentOf({ talk }: TalkAlias): string {
   const mistake = mistakeIn(talk);
   if (!mistake) return '';
   return `# Keep the -q: ${mistake.list} alone prints a table, and ${mistake.command} gets words like REPOSITORY and latest.\n`;
 }
 
-/**
- * The lines to put into a shell's start file. The user's own aliases go before those of the talk; a mistake of the talk is
- * told in a comment above its alias.
- */
+/** Returns the lines for a shell's startup file. The user's aliases take precedence over the talk's. */
 export function aliasText(names: readonly string[], shell: Shell, own: Readonly<Record<string, string>> = {}): string {
   const mine = Object.entries(own).filter(([name]) => names.includes(name));
   const talks = talkAliases.filter(({ name }) => names.includes(name) && !Object.hasOwn(own, name));
@@ -66,7 +63,7 @@ export function aliasText(names: readonly string[], shell: Shell, own: Readonly<
   ].join('');
 }
 
-/** Where each shell reads its aliases from at start. */
+/** Each shell's startup file. */
 export const startFiles: Readonly<Record<Shell, string>> = {
   bash: '~/.bashrc',
   zsh: '~/.zshrc',
@@ -74,7 +71,7 @@ export const startFiles: Readonly<Record<Shell, string>> = {
   powershell: '$PROFILE',
 };
 
-/** The shell that a file, by its VS Code language and name, is most likely for. */
+/** Guesses a file's shell from its VS Code language and its name. */
 export function shellOf(languageId: string, fileName: string): Shell | undefined {
   if (languageId === 'powershell' || fileName.endsWith('.ps1')) return 'powershell';
   if (languageId === 'fish' || fileName.endsWith('.fish')) return 'fish';

@@ -43,7 +43,7 @@ afterEach(async () => {
   await simulation.close();
 });
 
-/** An engine elsewhere: no `/lab`, and every request and answer takes its way. */
+/** Imitates a remote engine: it has no `/lab`, and requests and responses are delayed. */
 function far(transport: Transport, random: Random): Transport {
   const way = () => new Promise((done) => setTimeout(done, random.integer(3, 28)));
   const engine = withoutLab(transport);
@@ -62,11 +62,11 @@ function far(transport: Transport, random: Random): Transport {
   };
 }
 
-/** What views are made of, in one form whether it was listed just now or is held by a model. */
+/** Serializes the views' objects, so that fresh lists can be compared with a model's. */
 function picture(tables: readonly (readonly object[])[], real: boolean): string[] {
   const show = (object: object): string =>
     JSON.stringify(object, (key, value) => {
-      // A container's status in words has its age in it. Who of real managers is reachable has no event.
+      // A container's status text includes its age. A real manager's reachability changes without an event.
       if (key === 'Status' && typeof value === 'string') return undefined;
       return real && key === 'ManagerStatus' ? undefined : value;
     });
@@ -93,7 +93,7 @@ function held({ objects }: ClusterModel, real: boolean): string[] {
   );
 }
 
-/** The trees and the topology as they are kept up to date, next to new ones. */
+/** Incrementally updated trees and topology, to compare with freshly built ones. */
 class Views {
   readonly #model: ClusterModel;
   readonly #trees: readonly RowTree[];
@@ -112,7 +112,7 @@ class Views {
       this.#feed.changed(change);
       for (const tree of this.#trees) {
         const changed = tree.refresh();
-        // VS Code asks again for what is below a row that was named.
+        // VS Code requests the children of each changed row again.
         for (const element of changed === 'all' ? [undefined] : changed) texts(tree, element);
       }
     });
@@ -149,7 +149,7 @@ function deliver(feed: Feed, cast: Cast): void {
   }
 }
 
-/** Something that people or machines do. A refusal is as good as a deed. */
+/** Makes a random change, as a user or a machine would. The engine may refuse it. */
 async function change(client: EngineClient, random: Random): Promise<void> {
   const services = await client.services.list();
   const nodes = await client.nodes.list();
@@ -195,7 +195,7 @@ async function change(client: EngineClient, random: Random): Promise<void> {
 }
 
 describe('after any history, all views are within a second as new ones', () => {
-  /** Requests that the model may make in the whole history: it does not ask all the time. */
+  /** The last number limits the model's requests over the whole history, to catch constant polling. */
   const cases = [
     ['a simulation', 3, 110],
     ['a simulation', 5, 110],

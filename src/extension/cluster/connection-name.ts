@@ -2,14 +2,14 @@ import { parseHost } from '../../client/node/endpoint';
 import type { Transport } from '../../client/transport';
 import type { RealPlace } from './real';
 
-/** Gives connections short names. Terminals recognize their swarm by its name, so two addresses never get the same one. */
+/** Gives connections short names. Terminals recognize their swarm by its name, so two addresses never share a name. */
 export class ConnectionNames {
-  /** The label that each name stands for. */
+  /** Maps each short name to its connection's label. */
   readonly #labels = new Map<string, string>();
 
   async of(place: RealPlace, transport: Transport): Promise<string> {
     const { label } = place;
-    // The name of a context has neither character.
+    // A context's name contains neither `:` nor `/`.
     const wanted = (/[:/]/.test(label) && (await hostOf(place, transport))) || label;
     let name = wanted;
     for (let number = 2; (this.#labels.get(name) ?? label) !== label; number++) name = `${wanted} (${number})`;
@@ -18,7 +18,9 @@ export class ConnectionNames {
   }
 }
 
-/** A socket or a loopback address may be a tunnel to any machine, so the engine is asked for its host name. */
+/**
+ * Returns the engine's host name. A socket or loopback address may be a tunnel, so the name then comes from `/info`.
+ */
 async function hostOf({ endpoint }: RealPlace, transport: Transport): Promise<string | undefined> {
   const address = parseHost(endpoint);
   if (address.kind !== 'socket' && !/^(localhost$|127\.|\[::1\])/.test(address.host)) return address.host;

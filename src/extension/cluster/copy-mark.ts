@@ -3,7 +3,8 @@ import type { App } from '../app';
 const key = 'swarmscope.copyOf';
 
 /**
- * Which real swarm the simulation on show is a copy of. The first node tells: another swarm, or one from before, has other nodes.
+ * Records which real swarm the simulation was copied from. The record holds only while the simulation has the copy's
+ * first node.
  */
 export const copiedFrom = {
   remember: (app: App, name: string, node: string) => app.context.workspaceState.update(key, { name, node }),

@@ -33,13 +33,13 @@ describe('a second window', () => {
     await expect.poll(names, { timeout: 5_000 }).toEqual(['one', 'two']);
     expect(changes).toEqual([false]);
 
-    // Time passes there, too, when it is written down.
+    // The follower's clock advances too, once the journal records the time.
     await first.live.pacer.advanceTo(first.cluster.sim.now + 30 * second);
     await first.live.checkpoint();
     await expect.poll(() => copy.cluster.sim.now, { timeout: 5_000 }).toBe(first.cluster.sim.now);
     expect(await reader.tasks.list()).toEqual(await owner.tasks.list());
 
-    // A stored state takes the place of the journal: what is shown goes on.
+    // A snapshot replaces the journal, and the follower continues without reloading.
     await first.live.store();
     await create('three');
     await expect.poll(names, { timeout: 5_000 }).toEqual(['one', 'two', 'three']);
@@ -48,7 +48,7 @@ describe('a second window', () => {
     await expect(reader.services.remove('one')).rejects.toThrow('look only');
     await expect(reader.lab.setClock({ paused: false })).rejects.toThrow('look only');
 
-    // The first one begins anew: another file.
+    // The owner resets its swarm, which replaces the file.
     await owner.lab.reset('swarm3');
     await expect.poll(names, { timeout: 5_000 }).toEqual([]);
     expect(changes.at(-1)).toBe(true);

@@ -3,15 +3,15 @@ import * as fs from 'node:fs/promises';
 import type { Held } from '../../engine/listeners/lock';
 import { lock } from '../../engine/listeners/lock';
 
-/** How often an owner looks whether others want its journal, and those whether it has answered; wall milliseconds. */
+/** Poll intervals in wall-clock milliseconds: the owner's for handover requests, and the requester's for the reply. */
 const HEED = 1_000;
 const LOOK = 100;
-/** How long an owner may take to answer. Who has none to give is closing, or hangs. */
+/** The time that an owner has to reply. An owner that stays silent is closing or hung. */
 const PATIENCE = 7_000;
 
 interface Wish {
   readonly token: string;
-  /** The user wants it, whether the owner is in use or not. */
+  /** True if the user demands the journal even while its owner is in use. */
   readonly force: boolean;
 }
 
@@ -22,8 +22,8 @@ const files = (journal: string) => ({
 });
 
 /**
- * Takes a journal for this window. An owner that nobody uses gives it up when asked; with `force`, any owner does, and one that
- * does not answer loses it: nothing that it writes counts from then on. Undefined when the owner is in use.
+ * Locks a journal for this window, or returns undefined if its owner is in use. An unused owner hands it over on
+ * request. With `force` any owner does, and a silent owner loses the lock, so that its later writes don't count.
  */
 export async function take(journal: string, force: boolean, lost: () => void): Promise<Held | undefined> {
   const { lock: place, wanted, used } = files(journal);
@@ -47,13 +47,13 @@ export async function take(journal: string, force: boolean, lost: () => void): P
 }
 
 export interface Owner {
-  /** Whether anybody uses this window. */
+  /** Returns true if this window is in use. */
   inUse(): Promise<boolean>;
-  /** Another window gets the journal: writes all that is to be written, and gives the lock back. */
+  /** Flushes the journal and releases its lock for another window. */
   giveUp(): Promise<void>;
 }
 
-/** Hears who else wants a journal that this window has; the result ends it. */
+/** Answers other windows' requests for this window's journal. Returns a function that stops it. */
 export function heed(journal: string, owner: Owner): () => void {
   const { wanted, used } = files(journal);
   let ended = false;

@@ -16,7 +16,7 @@ beforeEach(async () => {
 });
 afterEach(() => fs.rm(path.dirname(file), { recursive: true }));
 
-/** Does something in the cluster of the file; gives the names of its configs then, and its time. */
+/** Opens the file's cluster and runs `act`. Returns the cluster's config names and time afterwards. */
 async function visit(act: (client: EngineClient) => Promise<unknown> = async () => {}) {
   const journal = await readJournalFile(file);
   const simulation = await openSimulation({

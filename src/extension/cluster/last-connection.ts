@@ -1,4 +1,4 @@
-// Remembers a workspace's real swarm, so that a reloaded window doesn't show the simulation in its place.
+// The key that stores a workspace's real swarm, so that a reloaded window doesn't show the simulation instead.
 import type * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
 import { listDockerContexts } from '../../client/node/docker-contexts';
@@ -10,7 +10,7 @@ import type { RealPlace } from './real';
 
 const key = 'swarmscope.lastConnection';
 
-/** Stores only the context's name or the address, without a password or a key. Undefined forgets it. */
+/** Stores only the context's name or the address, without a password or a key. Undefined clears the entry. */
 export function rememberConnection(state: vscode.Memento, place: RealPlace | undefined): Thenable<void> {
   return state.update(key, place && { label: place.label, isAddress: place.label === place.endpoint.host });
 }
@@ -22,7 +22,7 @@ async function placeOf(label: string, isAddress: boolean): Promise<RealPlace> {
   return { label, endpoint: context.endpoint };
 }
 
-/** Reconnects to the remembered swarm, read only, and says so. */
+/** Reconnects to the remembered swarm, read only, and notifies the user. */
 export async function resumeConnection(state: vscode.Memento, shown: OnShow): Promise<void> {
   const { label, isAddress } = state.get<{ label?: unknown; isAddress?: unknown }>(key) ?? {};
   if (typeof label !== 'string' || !hasMachine) return;

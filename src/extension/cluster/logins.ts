@@ -12,15 +12,17 @@ const CHOICES = 'swarmscope.loginChoices';
 
 const hasRegistry = (image: string): boolean => isImageReference(image) && !/^(sha256:)?[a-f\d]{64}$/.test(image);
 
-/** A program is never asked. It sends the logins that the user has allowed, unless it says otherwise. */
+/**
+ * The caller that sends logins. A program is never prompted: by default it sends the logins that the user has allowed.
+ */
 export interface Sender {
   readonly isProgram: boolean;
   readonly withRegistryAuth?: boolean | undefined;
 }
 
 /**
- * The user's logins for some images, as `--with-registry-auth` sends them. The user decides once for each real swarm and registry; a
- * simulation gets none. Undefined when the user cancels.
+ * Returns the user's logins for the images, as `--with-registry-auth` sends them, or undefined if the user cancels. The
+ * user decides once for each real swarm and registry; a simulation gets no logins.
  */
 export async function loginsFor(
   { real, realLabel = real, context }: App,
@@ -30,7 +32,7 @@ export async function loginsFor(
 ): Promise<((image: string) => string | undefined) | undefined> {
   if (real === undefined) return () => undefined;
   const choices = () => context.globalState.get<Record<string, boolean>>(CHOICES, {});
-  // A context or an address may lead to another swarm later.
+  // Key the choice by the swarm's ID, as a context or an address may later lead to another swarm.
   const swarm = (await client.system.info()).Swarm.Cluster?.ID;
   const read = userLogins();
   const headers = new Map<string, string>();

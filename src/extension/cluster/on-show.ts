@@ -16,18 +16,18 @@ interface Faces {
   readonly model: ClusterModel;
   readonly travel: Travel;
   readonly log: vscode.LogOutputChannel;
-  /** Is called just before a real cluster is shown or left. */
+  /** Called just before the editor connects to a real cluster or leaves one. */
   willSwitch(): void;
-  /** Stores the real swarm on show for the next window; undefined when there is none. */
+  /** Stores the active real swarm for the next window. Undefined clears it. */
   remember(place: RealPlace | undefined): unknown;
 }
 
-/** Which cluster all faces show: the simulation, one from a file, or a real one. */
+/** Selects the cluster that all views show: the simulation, a file's cluster, or a real one. */
 export class OnShow {
   readonly #faces: Faces;
   readonly #names = new ConnectionNames();
   #started: Promise<void> | undefined;
-  /** Set while the last window's connection is restored. Nothing opens the simulation meanwhile. */
+  /** Set while the last window's connection is being restored. The simulation isn't opened meanwhile. */
   #resuming: Promise<void> | undefined;
   #real: string | undefined;
   #place: RealPlace | undefined;
@@ -38,39 +38,37 @@ export class OnShow {
     this.#faces = faces;
   }
 
-  /** Name of the real cluster on show, if it is one. */
+  /** The active real cluster's name, if any. */
   get real(): string | undefined {
     return this.#real;
   }
 
-  /** The context or the whole address that `real` stands for. */
+  /** The real swarm's context name or full address. */
   get realLabel(): string | undefined {
     return this.#real && this.#place?.label;
   }
 
-  /** Name of the file whose cluster is on show, if one is. */
+  /** The name of the file that the active cluster was opened from, if any. */
   get file(): string | undefined {
     return this.#file;
   }
 
-  /** Whether the current cluster refuses changes. */
   get readOnly(): boolean {
     return this.#real === undefined ? this.#faces.session.guest || this.#file !== undefined : this.#access.readOnly;
   }
 
-  /** Switches the connection to the real cluster. */
   setReadOnly(readOnly: boolean): void {
     if (this.#real === undefined) throw new Error(t('Connect to a real swarm first.'));
     this.#access.readOnly = readOnly;
     this.#faces.model.redraw();
   }
 
-  /** Whether a cluster was opened, or is being opened. */
+  /** True if a cluster is open or opening. */
   get isOpen(): boolean {
     return this.#started !== undefined;
   }
 
-  /** Opens the cluster and follows it; the same promise each time. `again`: a failed start is repeated. */
+  /** Opens the cluster and subscribes to it. Returns the same promise each time; `again` retries a failed start. */
   start(again = false): Promise<void> {
     const { session, model, log } = this.#faces;
     if (this.#resuming) return this.#resuming.then(() => this.start(again));
@@ -85,7 +83,7 @@ export class OnShow {
     return this.#started;
   }
 
-  /** Opens a factory-new simulation. Throws while a real cluster is on show. */
+  /** Opens a new, empty simulation. Throws while a real cluster is active. */
   async startOver(): Promise<void> {
     const { session, model, travel } = this.#faces;
     await this.#resuming;
@@ -99,14 +97,14 @@ export class OnShow {
     await this.#started;
   }
 
-  /** The simulation ended by itself: where it is on show, nothing is. */
+  /** Reports that the simulation crashed, and fails the model if the simulation is active. */
   lost(error: SimulationEnded): void {
     const { model, log } = this.#faces;
     if (this.#real === undefined && this.#file === undefined) model.fail(error);
     void tellEnded(log, error);
   }
 
-  /** Opens a simulation that ended; `undo`: as it was before its last change. */
+  /** Reopens a simulation that crashed. With `undo`, its last change is dropped. */
   async openAgain(undo: boolean): Promise<void> {
     const { session, model, travel } = this.#faces;
     if (this.#real !== undefined || this.#file !== undefined) return session.reopen(undo);
@@ -117,12 +115,12 @@ export class OnShow {
     await this.#started;
   }
 
-  /** Shows the cluster of a file, which whoever opened it closes; undefined shows the simulation again. */
+  /** Shows a file's cluster, which the caller must close. Undefined returns to the simulation. */
   showFile(shown: { readonly name: string; readonly cluster: OpenCluster } | undefined): Promise<void> {
     return this.#put(shown && { ...shown.cluster, close: async () => {} }, shown ? { file: shown.name } : {});
   }
 
-  /** Shows a real cluster. What cannot even be spoken to is refused before anything changes. */
+  /** Switches to a real cluster. If the engine is unreachable, throws before anything changes. */
   async connect(place: RealPlace, readOnly = false): Promise<void> {
     await this.#resuming;
     const access = { readOnly };
@@ -139,7 +137,7 @@ export class OnShow {
     await this.#put(cluster, { real: name });
   }
 
-  /** Puts the last window's real swarm on show, read only, even if it doesn't answer. `start` follows it. */
+  /** Activates the last window's real swarm, read only, even if it doesn't respond. `start` then subscribes to it. */
   resume(finding: Promise<RealPlace>): Promise<void> {
     const resumed = finding.then(async (place) => {
       const access = { readOnly: true };
@@ -156,7 +154,7 @@ export class OnShow {
     return resumed;
   }
 
-  /** Lends a second connection to the real cluster, with the access that the first one has now. */
+  /** Runs `act` on a second connection to the real cluster, with the current access mode. */
   async withOwnConnection<T>(act: (client: EngineClient) => Promise<T>): Promise<T> {
     if (this.#real === undefined || !this.#place) throw new Error(t('Connect to a real swarm first.'));
     const cluster = await openReal(this.#place, { ...this.#access });
@@ -167,12 +165,10 @@ export class OnShow {
     }
   }
 
-  /** Shows the simulation again. */
   disconnect(): Promise<void> {
     return this.#put(undefined, {});
   }
 
-  /** Follows the cluster on show anew. */
   async reconnect(): Promise<void> {
     this.#faces.model.stop();
     this.#started = undefined;

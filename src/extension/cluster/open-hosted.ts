@@ -2,7 +2,7 @@ import type { HostedSimulation } from '../../client/hosted-simulation';
 import { InProcessTransport } from '../../client/in-process';
 import type { OpenCluster } from '../../views/session';
 
-/** A simulation as the cluster of this window; `release` gives its place back. */
+/** Wraps a simulation as this window's cluster. Closing it calls `release` to free the journal. */
 export function openHosted(simulation: HostedSimulation, release: () => Promise<void>): OpenCluster {
   const first = (): string => simulation.nodeNames[0] ?? '';
   return {

@@ -1,2 +1,2 @@
-/** Whether this editor has a machine, with sockets and files. `reach.web.ts` says no for a page in a browser. */
+/** True if the editor has sockets and files. In a browser, `reach.web.ts` sets it to false. */
 export const hasMachine: boolean = true;

@@ -4,7 +4,7 @@ import type { EngineRequest, EngineResponse } from '../../engine/http';
 import { isQuestion } from '../../engine/past/questions';
 import type { OpenCluster } from '../../views/session';
 
-/** A simulation that is only looked at; `why` says so to whoever wants to change something. */
+/** Wraps a simulation so that it refuses every change with the message `why`. */
 export function readOnly(simulation: HostedSimulation, why: string): OpenCluster {
   const ask = async (
     node: string,

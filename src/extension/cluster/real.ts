@@ -9,12 +9,12 @@ import type { OpenCluster } from '../../views/session';
 
 /** A real engine to connect to. */
 export interface RealPlace {
-  /** For people: the context's name, or the address. */
+  /** The display name: the context's name, or the address. */
   readonly label: string;
   readonly endpoint: EngineEndpoint;
 }
 
-/** The user's choice for a connection, which may change while it is open. */
+/** A connection's access mode, which the user may change while it is open. */
 export interface Access {
   readonly readOnly: boolean;
 }
@@ -22,14 +22,17 @@ export interface Access {
 const readOnlyText = (label: string): string =>
   t('The connection to {0} is read only. To allow changes, click READ ONLY in the status bar.', label);
 
-/** Sends nothing but questions while the access is read only. */
+/** Wraps a transport so that it refuses changes while the access is read only. */
 export function withAccess(transport: Transport, access: Access): Transport {
   return new ReadOnlyTransport(transport, () => {
     if (access.readOnly) throw new EngineApiError(403, readOnlyText(transport.label));
   });
 }
 
-/** Limits `curl` and `wget` in the same way, because any address may lead to an engine of the swarm. */
+/**
+ * Limits `curl` and `wget` to GET and HEAD while the access is read only, because any address may lead to an engine of
+ * the swarm.
+ */
 export const networkWithAccess =
   (label: string, access: Access): RealNetwork =>
   async () => {
@@ -45,7 +48,7 @@ export const networkWithAccess =
     };
   };
 
-/** The way to a real engine. What it takes to get there is loaded now. */
+/** Connects to a real engine, loading the transport's code on demand. */
 export async function openReal(
   { label, endpoint }: RealPlace,
   access: Access = { readOnly: true },
@@ -59,8 +62,8 @@ export async function openReal(
 }
 
 /**
- * A cluster that one connects to is an engine and no more, even where a simulation answers: its time and its machines are
- * not ours, and when it goes away it is lost like any other.
+ * Hides `/lab`. A connected cluster counts as a plain engine even if it is a simulation: the editor doesn't control its
+ * time or machines, and can lose it like any other.
  */
 export function withoutLab(transport: Transport): Transport {
   const isLab = (path: string) => /^\/lab(\/|\?|$)/.test(path);

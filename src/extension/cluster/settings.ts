@@ -14,11 +14,11 @@ type Value<N extends SettingName> = (typeof settings)[N] extends { readonly choi
   ? C
   : Widened<(typeof settings)[N]['default']>;
 
-/** A setting's value; its default where the user's value is one that the settings editor marks as wrong. */
+/** Returns a setting's value, or its default if the user's value is invalid. */
 export function setting<N extends SettingName>(name: N, scope?: vscode.ConfigurationScope): Value<N> {
   const configuration = vscode.workspace.getConfiguration('swarmscope', scope);
   const known: Setting = settings[name];
-  // The manifest restricts the same settings, but not every editor obeys it.
+  // The manifest also restricts these settings in untrusted workspaces, but not every editor obeys it.
   const isRestricted = vscode.workspace.isTrusted === false && needsTrust(known);
   const value = isRestricted ? configuration.inspect(name)?.globalValue : configuration.get<unknown>(name);
   if (!fits(value, known)) return known.default as Value<N>;
@@ -47,11 +47,11 @@ const ofCluster = names.flatMap((name) => {
   return cluster ? [{ name, field: cluster }] : [];
 });
 
-/** A new cluster's configuration, as the settings say. */
+/** Returns a new cluster's configuration from the settings. */
 export function configured(): Partial<ClusterConfig> {
   const config: Partial<ClusterConfig> = Object.fromEntries(ofCluster.map(({ name, field }) => [field, setting(name)]));
   return { ...config, managers: Math.min(setting('managers'), setting('nodes')) };
 }
 
-/** Settings that take effect with the next cluster only. */
+/** The settings that only take effect in a new cluster. */
 export const needNewCluster = ofCluster.map(({ name }) => `swarmscope.${name}`);

@@ -31,7 +31,7 @@ beforeEach(async () => {
 });
 afterEach(() => fs.rm(folder, { recursive: true, force: true }));
 
-/** A session on a simulation as fast as it can, kept in a file, and a model on it. */
+/** Opens a session and a model on a simulation that runs at full speed and is saved to a file. */
 function open() {
   const file = path.join(folder, 'cluster.jsonl');
   const session = new Session(async () => {
@@ -85,7 +85,7 @@ describe('the model on a simulated cluster', () => {
     const service = await client.services.inspect(ID);
     await client.services.update(ID, service.Version.Index, scaled(service.Spec, 5));
     await until(() => texts(new ServiceRows(model)).some((text) => text.startsWith('web: 5/5')));
-    // Scaling replaces no task and is no update.
+    // Scaling replaces no task and doesn't count as an update.
     expect((await client.services.inspect(ID)).UpdateStatus).toBeUndefined();
     expect(model.objects.tasksOfService(ID)).toHaveLength(5);
     expect(await client.tasks.list({ service: [ID], '_up-to-date': ['true'] })).toHaveLength(5);
@@ -105,7 +105,7 @@ describe('the model on a simulated cluster', () => {
     const form = { image: 'nginx:1', replicas: 9, constraints: 'node.hostname==swarm-2' };
     const spec = applyForm(emptyService('web'), form);
     const networks = { TaskTemplate: { ...spec.TaskTemplate, Networks: [{ Target: 'small' }] } };
-    // The node needs an address of its own there, before tasks have them all.
+    // The node needs its own address in the network before tasks use up all addresses.
     await client.services.create({ ...spec, ...networks, Name: 'first', Mode: { Replicated: { Replicas: 1 } } });
     await until(() => texts(new ServiceRows(model)).some((text) => text.startsWith('first: 1/1')));
     await client.services.create({ ...spec, ...networks });

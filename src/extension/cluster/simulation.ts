@@ -24,35 +24,32 @@ import { configured, setting } from './settings';
 import { sharedStorage } from './storage';
 import { reason, tellDamage, tellTrouble, tellUnrepeated } from './trouble';
 
-/** How time goes: virtual seconds a wall second, and whether it stands. */
+/** The clock's speed, in virtual seconds per wall-clock second, and whether it is paused. */
 export interface Pace {
   readonly speed: number;
   readonly paused: boolean;
 }
 
 const PACE = 'swarmscope.pace';
-/** How long a cluster may take to come back before it is shown how far it is; wall milliseconds. */
+/** The time after which restoring a cluster shows its progress, in wall-clock milliseconds. */
 const LONG = 1_500;
 
-/** The extension host as the simulation's host: its clock, its timers, its turns. */
 export const timers: HostTimers = nodeTimers;
 
-/** What the opener needs besides. */
 export interface OpenerHost {
   readonly context: vscode.ExtensionContext;
   readonly log: vscode.LogOutputChannel;
-  /** Opens the cluster of this place again: who may write it has changed. */
+  /** Reopens this workspace's cluster after the journal's owner changed. */
   reopen(): void;
-  /** The simulation ended by itself. */
+  /** Called when the simulation crashes. */
   lost(error: SimulationEnded): void;
 }
 
-/** Opens the simulated cluster of this workspace: the saved one, or a new one by the settings. */
+/** Opens this workspace's simulated cluster: the saved one, or a new one from the settings. */
 export function simulationOpener(host: OpenerHost): Opener {
   const { context, log } = host;
-  /** Changes that the simulation before did not answer. */
+  /** The write requests that the previous simulation left unanswered. */
   let unanswered: readonly string[] = [];
-  /** The lock of a swarm that this window has just taken over, for the next opening. */
   const taken: Taken = { lost: () => {} };
   return async ({ fresh, undo }) => {
     const began = performance.now();
@@ -60,12 +57,12 @@ export function simulationOpener(host: OpenerHost): Opener {
     let simulation: HostedSimulation | undefined;
     const lost = async (): Promise<void> => {
       log.warn('another window took the place of this one');
-      // The journal is that window's now: nothing more is written to it from here.
+      // The other window owns the journal now, so stop writing to it.
       await simulation?.release();
       host.reopen();
     };
     taken.lost = () => void lost();
-    /** Another window has this swarm from now on; this one shows it, once anybody looks. */
+    /** Hands the swarm to another window, and follows it once this window is in use again. */
     const giveUp = async (release: Held): Promise<void> => {
       log.info('another window takes this swarm over');
       await simulation?.checkpoint();
@@ -114,13 +111,14 @@ export function simulationOpener(host: OpenerHost): Opener {
 
 let remembered = '';
 
-/** Keeps how time goes beside the journal, for the next window, whichever that is. */
+/** Saves the clock's speed and pause state beside the journal, for the next window that opens it. */
 export function rememberPace(context: vscode.ExtensionContext, { speed, paused }: Pace): void {
   const text = JSON.stringify({ speed, paused });
   if (text === remembered) return;
   remembered = text;
   void context.workspaceState.update(PACE, { speed, paused });
-  fs.writeFile(paceFile(placeOf(context)), text).catch(() => {}); // Where nothing can be written, this window still knows it.
+  // If the write fails, the workspace state still has the pace.
+  fs.writeFile(paceFile(placeOf(context)), text).catch(() => {});
 }
 
 async function readPace(context: vscode.ExtensionContext, journal: string): Promise<Pace | undefined> {
@@ -128,21 +126,24 @@ async function readPace(context: vscode.ExtensionContext, journal: string): Prom
     const { speed, paused } = JSON.parse(await fs.readFile(paceFile(journal), 'utf8'));
     if (typeof speed === 'number' && speed >= 0 && typeof paused === 'boolean') return { speed, paused };
   } catch {
-    // There is none, or it was cut off: this window knows how it was when it had the swarm.
+    // The file is missing or truncated: fall back to the pace that this window last saved.
   }
   return context.workspaceState.get<Pace>(PACE);
 }
 
 const paceFile = (journal: string): string => `${journal}.pace`;
 
-/** Where the journal of this workspace is; without one, the user's. */
+/** Returns the journal's path in the workspace's storage, or in the user's if there is no workspace. */
 function placeOf({ storageUri, globalStorageUri }: vscode.ExtensionContext): string {
   return linkTarget(
     path.join(storageUri ? sharedStorage(storageUri.fsPath) : globalStorageUri.fsPath, 'cluster.jsonl'),
   );
 }
 
-/** Plays a saved journal again. A long one shows how far it is, and can be put aside for a new cluster. */
+/**
+ * Replays a saved journal. A long replay shows its progress, and cancelling it sets the journal aside for a new
+ * cluster.
+ */
 async function comeBack(
   options: BackgroundOptions,
   listeners: BackgroundListeners,
@@ -211,7 +212,7 @@ async function comeBack(
   }
 }
 
-/** The cluster that another window keeps, as that one changes it. */
+/** Opens a read-only mirror of the cluster that another window owns. */
 async function openFollower(file: string, { log, reopen }: OpenerHost, taken: Taken): Promise<OpenCluster> {
   const { lines, read } = await readOn(file);
   const simulation = await openInBackground({ paused: true, journal: lines, beside: file });
@@ -226,7 +227,7 @@ async function openFollower(file: string, { log, reopen }: OpenerHost, taken: Ta
     return true;
   };
   const shown = follow(readOnly(simulation, why), simulation, file, read, async () => {
-    // A window that nobody looks at takes nothing from others.
+    // A window that was closed must not take over a swarm.
     if (!(await isWindowThere()) || !(await takeOver(false).catch(() => false))) return false;
     void notify('information', t('The other window was closed: this one has the swarm now.'));
     return true;
@@ -234,33 +235,30 @@ async function openFollower(file: string, { log, reopen }: OpenerHost, taken: Ta
   return { ...shown, takeOver: async () => void (await takeOver(true)) };
 }
 
-/** Whether the window of this extension host is there: hosts live on for minutes after their window was killed. */
+/** Returns true if this extension host's window responds. A host outlives its killed window by minutes. */
 async function isWindowThere(): Promise<boolean> {
   const answer = Promise.resolve(vscode.commands.executeCommand('setContext', 'swarmscope.there', true));
-  // A window that is there may take seconds on a busy machine, and must not lose its swarm for that.
+  // A live window may take seconds to respond on a busy machine, and must not lose its swarm for that.
   const late = new Promise<false>((done) => setTimeout(done, 5_000, false));
   return Promise.race([answer.then(() => true), late]);
 }
 
-/** A swarm that is taken over is opened anew: its lock is handed on here. */
+/** Passes the lock of a swarm that was just taken over to the next call of the opener. */
 interface Taken {
   held?: Held | undefined;
-  /** Hears that another window has the lock now. */
+  /** Called when another window takes the lock. */
   lost(): void;
 }
 
 interface Place {
   readonly file: string;
-  /** Another window keeps it. */
+  /** True if another window owns the journal. */
   readonly held?: boolean;
-  /** Gives the place back; without it nothing can be written there. */
+  /** Releases the journal's lock. Undefined if this window can't write the journal. */
   readonly release?: Held;
 }
 
-/**
- * The journal's place: the workspace's storage, or the user's without a workspace. One window at a time may write it; where
- * another one does, a new cluster is in memory only.
- */
+/** Locks the journal for this window. Only one window may write it; if another does, a new cluster stays in memory. */
 async function claim({ context, log }: OpenerHost, fresh: boolean, taken: Taken): Promise<Place | undefined> {
   const file = placeOf(context);
   try {

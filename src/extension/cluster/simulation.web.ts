@@ -27,12 +27,12 @@ import { reason, tellDamage } from './trouble';
 
 export const timers = nodeTimers;
 
-/** How long after a change the swarm is written, in wall milliseconds. */
+/** The delay between a change and saving the swarm, in wall-clock milliseconds. */
 const DELAY = 1_000;
 
 /**
- * Opens the simulated cluster of this workspace in a browser. It lives in the extension host, which is a worker there, and its
- * journal is a file in the editor's storage.
+ * Opens this workspace's simulated cluster in a browser. It runs in the extension host, a web worker, and its journal
+ * is a file in the editor's storage.
  */
 export const simulationOpener: typeof machine.simulationOpener = ({ context, log }): Opener => {
   const folder = context.storageUri ?? context.globalStorageUri;
@@ -122,7 +122,7 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
         void notify('warning', t('Can’t save the swarm: {0}. It lasts until you close this window.', why));
       }
     };
-    /** Writes one after the other: the last one has all. */
+    /** Queues the writes; each one saves the whole journal. */
     const keep = () => {
       writing = writing.then(write);
       return writing;
@@ -159,10 +159,10 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
   };
 };
 
-/** Makes this tab the only one that writes a file, until it closes. False where another tab is that already. */
+/** Locks a file for this tab until the tab closes. Returns false if another tab holds the lock. */
 function own(file: string): Promise<boolean> {
   const { locks } = (globalThis as { readonly navigator?: { readonly locks?: Locks } }).navigator ?? {};
-  if (!locks) return Promise.resolve(true); // pages without https have none
+  if (!locks) return Promise.resolve(true); // Web Locks need HTTPS.
   return new Promise((resolve) => {
     void locks.request(`swarmscope ${file}`, { ifAvailable: true }, (lock) => {
       resolve(lock !== null);
@@ -171,15 +171,15 @@ function own(file: string): Promise<boolean> {
   });
 }
 
-/** The browser's locks, which all its tabs share. */
+/** The Web Locks API, whose locks all tabs share. */
 interface Locks {
   request(name: string, options: { ifAvailable: true }, hold: (lock: object | null) => unknown): Promise<unknown>;
 }
 
-/** The journal has how time goes. */
+/** Does nothing: in a browser, the journal records the clock's speed. */
 export const rememberPace: typeof machine.rememberPace = () => {};
 
-/** Loads what reads scripts, for containers and terminals. Extensions in a browser have no `require` for files of their own. */
+/** Loads the shell interpreter for containers and terminals. A web extension can't `require` its own files. */
 async function loadLibrary(extension: vscode.Uri): Promise<void> {
   const [shell, others] = await Promise.all(
     ['just-bash.js.gz', 'interpreters.js.gz'].map((name) =>
@@ -193,13 +193,13 @@ async function loadLibrary(extension: vscode.Uri): Promise<void> {
 
 const unpacked = (bytes: Uint8Array): string => new TextDecoder().decode(gunzipSync(bytes));
 
-/** Loads the simulation that opens files of early releases. */
+/** Loads the frozen simulation that opens files of early releases. */
 async function loadFormer(extension: vscode.Uri): Promise<FrozenModule> {
   const bytes = await vscode.workspace.fs.readFile(vscode.Uri.joinPath(extension, 'dist', 'format-1.cjs.gz'));
   return new Function('module', 'exports', 'require', unpacked(bytes)) as FrozenModule;
 }
 
-/** A journal as a file, which also has the large contents that its lines name. */
+/** Serializes a journal, including the blobs that its lines refer to. */
 async function bytesOf(lines: Lines, simulation: OpenSimulation | undefined): Promise<Uint8Array> {
   const all: string[] = [];
   for await (const line of simulation ? withBlobs(lines, simulation.live.blobs) : lines) all.push(line);

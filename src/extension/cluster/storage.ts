@@ -1,8 +1,8 @@
 import * as path from 'node:path';
 
 /**
- * The storage folder that all windows on a workspace share. VS Code gives a second window on the same one a folder of its
- * own, `<workspace>-1/<extension>`; there a cluster would be kept that nobody sees again.
+ * Returns the storage folder that all windows of a workspace share. VS Code gives a second window its own folder,
+ * `<workspace>-1/<extension>`, where a saved cluster would never be found again.
  */
 export function sharedStorage(folder: string): string {
   const workspace = path.dirname(folder);

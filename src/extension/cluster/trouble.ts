@@ -3,12 +3,15 @@ import type { HostedSimulation } from '../../client/hosted-simulation';
 import { t } from '../../views/model/l10n';
 import { notify } from '../ui/notify';
 
-/** Why something cannot be written, for people: Node's words have a code in front and a call behind. */
+/** Returns a file error's message without Node's leading code and trailing system call. */
 export function reason(error: Error): string {
   return error.message.replace(/^E[A-Z]+: /, '').replace(/, \w+( '.*')?$/, '');
 }
 
-/** Tells that the journal cannot be written, and what can be done about it; and that it can be written again. */
+/**
+ * Returns a listener that reports a journal write error and offers remedies. It gets undefined once writing works
+ * again.
+ */
 export function tellTrouble(log: vscode.LogOutputChannel, simulation: () => HostedSimulation | undefined) {
   let current: Error | undefined;
   return async (trouble: Error | undefined): Promise<void> => {
@@ -35,7 +38,7 @@ export function tellTrouble(log: vscode.LogOutputChannel, simulation: () => Host
   };
 }
 
-/** Tells that the saved swarm was damaged, and where the file is now. */
+/** Warns that the saved swarm was damaged, and names the file's new location. */
 export function tellDamage(aside: string, whole: boolean): void {
   void notify(
     'warning',

@@ -8,15 +8,15 @@ import type { App } from '../app';
 import { hasMachine } from './reach';
 import { timers } from './simulation';
 
-/** The machine of the simulation that has the user's files. */
+/** The simulated machine that holds the user's files. */
 export const machineOfFiles = 'swarm-1';
 
-/** How long files may be read before others have their turn, in microseconds. */
+/** The time for which files are read before yielding to the event loop, in microseconds. */
 const slice = 8_000;
 
 /**
- * Gives a client the user's files: what a container or service mounts from these folders is on `machine`. A
- * swarm that starts again has none of them yet. `writeBackOf` gives a swarm's way back to the real files.
+ * Copies the user's files in these folders to `machine` when a container or service mounts them. A restarted swarm has
+ * no copies yet. `writeBackOf` returns a swarm's writer to the real files.
  */
 export function userFilesFor(
   { session }: App,
@@ -39,7 +39,7 @@ export function userFilesFor(
     session.client(machine, { present: true, simulated: true }).transport.request({ method, path, body });
   const current = async (): Promise<UserFiles> => {
     const swarm = await session.simulation();
-    // In a browser the shell's files end with the window. Their copies on the machine must not go with them.
+    // In a browser the shell's files vanish with the window, and their copies on the machine must outlive them.
     const files =
       copied.get(swarm) ??
       userFiles(folders, ask, { machine, rest, isShared: hasMachine, writeBack: writeBackOf?.(swarm) });

@@ -17,7 +17,7 @@ import { removalEffects, updateEffects } from './effects';
 import { replacesTasks, sendService } from './send-service';
 import { settingQuestion, settingsMenu, withFields } from './service-questions';
 
-/** Sends a changed spec, and follows it: in the view, or when a program waits. */
+/** Sends a changed spec and tracks the update: with a progress notification, or by waiting if a program asked to. */
 async function send(
   app: App,
   input: Input,
@@ -39,7 +39,7 @@ async function send(
 const servicesOf = ({ model }: App, objects: readonly { readonly id: string }[]): Service[] =>
   objects.flatMap(({ id }) => model.objects.services.get(id) ?? []);
 
-/** Follows changed services: in the view, or when a program waits. */
+/** Tracks changed services: with a progress notification, or by waiting if a program asked to. */
 export async function follow(
   app: App,
   input: Input,
@@ -51,12 +51,12 @@ export async function follow(
   else if (input.flag('wait')) await converge(app, ids);
 }
 
-/** `docker service scale`: asks how many, or `{ service, replicas, wait? }`; can be undone. */
+/** Runs `docker service scale`, with undo. Prompts for the count, or takes `{ service, replicas, wait? }`. */
 export async function scaleService(app: App, input: Input): Promise<{ service: string; replicas: number } | undefined> {
   const object = await target(app, 'service', input);
   if (!object) return undefined;
   const service = await app.client.services.inspect(object.id);
-  // Undo stays with this swarm.
+  // Undo applies to this swarm, even after a switch.
   const { services } = app.session.clientForCommand();
   const before = replicas(service.Spec);
   const scale = async (count: number): Promise<number> => {
@@ -66,7 +66,7 @@ export async function scaleService(app: App, input: Input): Promise<{ service: s
     });
     return count;
   };
-  /** Told once the scaling is through, in place of its progress: one notification at a time. */
+  /** The undo offer replaces the progress when scaling ends, so that one notification shows at a time. */
   const undoOf = (count: number): Undo => ({
     text: `${object.name} scaled to ${count}`,
     async run() {
@@ -75,7 +75,7 @@ export async function scaleService(app: App, input: Input): Promise<{ service: s
       await send(app, input, now, scaled(now.Spec, before), t('Scaling {0} to {1}', object.name, before));
     },
   });
-  if (isGlobal(service.Spec)) scaled(service.Spec, 0); // throws the command line's refusal
+  if (isGlobal(service.Spec)) scaled(service.Spec, 0); // Throws the CLI's error.
   let count: number | undefined;
   if (input.form) {
     const wanted = input.text('replicas') ?? '';
@@ -104,7 +104,9 @@ export async function scaleService(app: App, input: Input): Promise<{ service: s
   return { service: object.id, replicas: count };
 }
 
-/** `docker service update --image`: asks for the image, or `{ service, image, updateDelay?, ..., wait? }`. */
+/**
+ * Runs `docker service update --image`. Prompts for the image, or takes `{ service, image, updateDelay?, ..., wait? }`.
+ */
 export async function updateImage(app: App, input: Input): Promise<{ service: string } | undefined> {
   if (input.form) {
     const error = checkImage(input.text('image') ?? '');
@@ -129,7 +131,10 @@ export async function updateImage(app: App, input: Input): Promise<{ service: st
 
 const FORCE = 'force';
 
-/** `docker service update`: a list of settings, or `{ service, image?, env?, networks?, spec?, force?, wait? }`. */
+/**
+ * Runs `docker service update`. Shows a list of settings, or takes `{ service, image?, env?, networks?, spec?, force?,
+ * wait? }`.
+ */
 export async function updateService(app: App, input: Input): Promise<{ service: string } | undefined> {
   const object = await target(app, 'service', input);
   if (!object) return undefined;
@@ -191,7 +196,7 @@ function forceQuestion() {
   };
 }
 
-/** `docker service update --force`: replaces each task, even if its settings stay the same. */
+/** Runs `docker service update --force`, which replaces each task even if its settings stay the same. */
 export async function restartService(app: App, input: Input): Promise<{ service: string } | undefined> {
   const client = app.session.clientForCommand();
   const objects = await targets(app, 'service', input);
@@ -214,7 +219,7 @@ export async function restartService(app: App, input: Input): Promise<{ service:
   return { service: objects[0].id };
 }
 
-/** `docker service rollback`: back to the spec before the last update. */
+/** Runs `docker service rollback`, which restores the spec from before the last update. */
 export async function rollbackService(app: App, input: Input): Promise<{ service: string } | undefined> {
   const object = await target(app, 'service', input);
   if (!object) return undefined;
@@ -230,7 +235,7 @@ export async function rollbackService(app: App, input: Input): Promise<{ service
   return { service: object.id };
 }
 
-/** `docker service rm`, after a question unless a program called. */
+/** Runs `docker service rm`, after a confirmation unless a program is the caller. */
 export async function removeService(app: App, input: Input): Promise<{ service: string } | undefined> {
   const objects = await targets(app, 'service', input);
   if (!objects) return undefined;

@@ -6,7 +6,7 @@ import { confirm } from '../ui/undo';
 import type { Input } from './command';
 import { forEach, namesOf, sure, sureToRemove, targets } from './command';
 
-/** Begins with a factory-new cluster by the present settings; asks first. */
+/** After a confirmation, replaces the simulation with a new one from the current settings. */
 export async function startOver(app: App, input: Input): Promise<boolean> {
   const detail =
     setting('saveCluster') && !app.session.guest
@@ -17,19 +17,19 @@ export async function startOver(app: App, input: Input): Promise<boolean> {
   return true;
 }
 
-/** Opens the simulation again after it ended by itself; `{ undo }`: as it was before its last change. */
+/** Reopens the simulation after a crash. With `{ undo }`, its last change is dropped. */
 export async function openAgain(app: App, input: Input): Promise<void> {
   await app.openAgain(input.form?.undo === true);
 }
 
-/** Takes the swarm of this folder over from the window that has it. */
+/** Takes over this folder's swarm from the window that owns it. */
 export async function takeOver(app: App): Promise<void> {
   if (!app.session.guest) return;
   const title = t('Taking the swarm over from the other window');
   await notifyProgress({ title }, () => app.session.takeOver());
 }
 
-/** `docker swarm init` on the node at the other end. */
+/** Runs `docker swarm init` on the connected engine. */
 export async function initSwarm(app: App, input: Input): Promise<string | undefined> {
   const effects = () => [{ changes: [t('The engine becomes the manager of a new swarm.')] }];
   if (!(await sure(app, input, t('Create a swarm on {0}?', app.real ?? ''), effects))) return undefined;
@@ -38,7 +38,7 @@ export async function initSwarm(app: App, input: Input): Promise<string | undefi
   return id;
 }
 
-/** `docker network rm`, after a question unless a program called. */
+/** Runs `docker network rm`, after a confirmation unless a program is the caller. */
 export async function removeNetwork(app: App, input: Input): Promise<{ network: string } | undefined> {
   const objects = await targets(app, 'network', input);
   if (!objects) return undefined;

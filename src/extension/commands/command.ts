@@ -20,17 +20,17 @@ import { confirm } from '../ui/undo';
 import type { Effects } from './effects';
 import { effectsText } from './effects';
 
-/** What a command was called with: a row of a tree, the fields of a call by a program, or nothing (palette). */
+/** A command's argument: a tree row, the fields of a program's call, or nothing (from the palette). */
 export class Input {
   readonly row: RowObject | undefined;
-  /** Set when a program called: then nothing is asked, and errors are thrown instead of shown. */
+  /** The fields of a program's call. If set, the command shows no prompts and throws its errors. */
   readonly form: Readonly<Record<string, unknown>> | undefined;
 
-  /** The selected rows, if the command's row is one of them. */
+  /** The selected rows, if the command's row is among them. */
   readonly selected: readonly RowObject[];
 
   constructor(argument: unknown, selection?: unknown) {
-    // The row of a history carries its owner's object, and doesn't stand for it.
+    // A history row carries its owner's object, but doesn't select it.
     this.selected = selectedRows(argument, selection).flatMap(({ kind, object }) =>
       object?.type === kind ? object : [],
     );
@@ -41,7 +41,7 @@ export class Input {
     else if (typeof argument === 'object' && argument !== null) this.form = argument as Record<string, unknown>;
   }
 
-  /** A text of the form, if it has one of these names. */
+  /** Returns the first of these fields that the program passed, as text. */
   text(...names: string[]): string | undefined {
     for (const name of names) {
       const value = this.form?.[name];
@@ -62,14 +62,14 @@ export class Input {
 }
 
 export interface Command {
-  /** Without the `swarmscope.` in front. */
+  /** The command's ID, without the prefix `swarmscope.`. */
   readonly id: string;
   readonly run: (app: App, input: Input) => Promise<unknown>;
-  /** Whether the cluster is opened first; so unless it is said. */
+  /** True if the cluster is opened before the command runs, which is the default. */
   readonly opens?: boolean;
 }
 
-/** Registers commands: opens the cluster first, and shows what goes wrong unless a program called. */
+/** Registers commands. Each opens the cluster first, and shows its errors unless a program is the caller. */
 export function registerAll(app: App, commands: readonly Command[]): void {
   for (const { id, run, opens = true } of commands) {
     app.context.subscriptions.push(
@@ -88,7 +88,7 @@ export function registerAll(app: App, commands: readonly Command[]): void {
   }
 }
 
-/** Asks before a change that may stop tasks on a real swarm, and shows its effects; a program is not asked. */
+/** Confirms a change that may stop tasks on a real swarm, and shows its effects. A program isn't prompted. */
 export async function sure(
   app: App,
   input: Input,
@@ -98,7 +98,7 @@ export async function sure(
   return !app.real || input.form !== undefined || confirm(question, t('Continue'), effectsText(app.real, effects()));
 }
 
-/** Asks before a removal. On a real swarm, it names the swarm and shows the effects. A program is not asked. */
+/** Confirms a removal. On a real swarm, the dialog names the swarm and shows the effects. A program isn't prompted. */
 export async function sureToRemove(
   app: App,
   input: Input,
@@ -110,14 +110,14 @@ export async function sureToRemove(
   return confirm(question, t('Remove'), app.real ? effectsText(app.real, effects(), [detail]) : detail);
 }
 
-/** The title of a form, with a mark if it changes a real swarm. */
+/** Returns a form's title, marked if the form changes a real swarm. */
 export const formTitle = ({ real }: App, title: string): string =>
   real === undefined ? title : `${t('REAL')} · ${title}`;
 
 export const namesOf = (objects: readonly { readonly name: string }[]): string =>
   objects.map(({ name }) => name).join(', ');
 
-/** Acts on each object, also after a refusal, as the docker command does. Then it rejects with all refusals. */
+/** Acts on each object and continues after errors, as the `docker` command does. Then rejects with all errors. */
 export async function forEach<T extends { readonly name: string }>(
   objects: readonly T[],
   act: (object: T) => Promise<unknown>,
@@ -133,7 +133,7 @@ export async function forEach<T extends { readonly name: string }>(
     throw new Error(t('{0} of {1} failed. {2}', refusals.length, objects.length, refusals.join('; ')));
 }
 
-/** The command's object, and the others of its type that are selected with it. */
+/** Returns the command's object, followed by the other selected objects of its type. */
 export async function targets(
   app: App,
   type: ObjectType,
@@ -145,8 +145,8 @@ export async function targets(
 }
 
 /**
- * The object that a command is for: the row, the one that a program names, or the one that is picked from a list.
- * Undefined when nothing was picked. Throws the engine's "not found" for names of nothing.
+ * Returns the command's object: the row's, the one that a program names, or the user's pick. Returns undefined if the
+ * user cancels, and throws the engine's "not found" for an unknown name.
  */
 export async function target(app: App, type: ObjectType, input: Input): Promise<RowObject | undefined> {
   if (input.row?.type === type) return input.row;
@@ -203,7 +203,7 @@ async function find(app: App, type: ObjectType, wanted: string): Promise<RowObje
 
 type Candidate = vscode.QuickPickItem & { readonly object: RowObject };
 
-/** The entries of a picker. Sick services and their tasks come first. */
+/** Returns a picker's entries. Sick services and their tasks come first. */
 export function candidates({ model }: App, type: ObjectType): Candidate[] {
   const { nodes, services, networks } = model.objects;
   const make = (object: RowObject, description: string, detail?: string): Candidate => ({

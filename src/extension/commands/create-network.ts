@@ -16,7 +16,10 @@ import { formTitle } from './command';
 
 type Created = { readonly Id: string; readonly Warning: string };
 
-/** `docker network create`: by a wizard, or with `{ name, driver, subnet, gateway, encrypted, attachable, internal }`. */
+/**
+ * Runs `docker network create`. Shows a wizard, or takes `{ name, driver, subnet, gateway, encrypted, attachable,
+ * internal }`.
+ */
 export async function createNetwork(app: App, input: Input): Promise<Created | undefined> {
   if (input.form) {
     const form = { ...input.form, name: input.text('name') ?? '' } as NetworkForm;
@@ -82,7 +85,7 @@ function questions(app: App): WizardQuestion<NetworkForm>[] {
       check: (text, form) => {
         const error = checkSubnet(text);
         const other = !error && text && form.driver === 'overlay' ? clash(text) : undefined;
-        // The engine accepts such a network, and then never makes it work (ALLOC-15).
+        // The engine accepts an overlapping subnet, but the network never works (ALLOC-15).
         return other
           ? t(
               'This subnet overlaps the network {0}. The engine accepts that, but services on the network never start.',

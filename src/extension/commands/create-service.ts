@@ -12,9 +12,9 @@ import { sendService } from './send-service';
 import { createQuestions, withFields } from './service-questions';
 
 /**
- * `docker service create`: by a wizard; with `{ spec }` or a spec itself; or with fields as on the command line
- * (`name, image, mode, replicas, networks, endpointMode, publish, env, args, constraints, updateDelay ...`).
- * With `wait: true` it resolves when the service has converged.
+ * Runs `docker service create`. Shows a wizard, or takes a spec, `{ spec }`, or the command line's fields (`name,
+ * image, mode, replicas, networks, endpointMode, publish, env, args, constraints, updateDelay ...`). With `wait: true`
+ * it resolves when the service has converged.
  */
 export async function createService(app: App, input: Input): Promise<Sent | undefined> {
   const client = app.session.clientForCommand();
@@ -36,7 +36,7 @@ export async function createService(app: App, input: Input): Promise<Sent | unde
   });
 }
 
-/** The spec that a program's fields make. */
+/** Builds a service spec from the fields of a program's call. */
 async function specOf(app: App, form: Readonly<Record<string, unknown>>): Promise<ServiceSpec> {
   if (typeof form.spec === 'object') return form.spec as ServiceSpec;
   if (typeof form.TaskTemplate === 'object') return form as unknown as ServiceSpec;

@@ -30,14 +30,16 @@ async function takenNames({ model }: App, type: DataType): Promise<string[]> {
   return model.data.named(type).map(({ name }) => name);
 }
 
-/** Runs a form, and then opens the view that has the new object. */
+/** Waits for a form, then opens the view that lists the new object. */
 async function shown<T>(form: Promise<T | undefined>): Promise<T | undefined> {
   const made = await form;
   if (made) await vscode.commands.executeCommand('swarmscope.data.focus');
   return made;
 }
 
-/** `docker secret create` and `docker config create`: a form, or `{ name, data }` or `{ name, file }`. */
+/**
+ * Runs `docker secret create` or `docker config create`. Shows a form, or takes `{ name, data }` or `{ name, file }`.
+ */
 const create = (kind: Kept) => async (app: App, input: Input) => {
   const client = app.session.clientForCommand();
   const finish = async (form: ContentForm) =>
@@ -57,7 +59,7 @@ const create = (kind: Kept) => async (app: App, input: Input) => {
   );
 };
 
-/** `docker volume create` on the connected node: a form, or `{ name }`. */
+/** Runs `docker volume create` on the connected node. Shows a form, or takes `{ name }`. */
 async function createVolume(app: App, input: Input) {
   const { volumes } = app.session.clientForCommand();
   if (input.form) return volumes.create(input.text('name') ?? '');
@@ -85,14 +87,14 @@ const remove = (type: DataType) => async (app: App, input: Input) => {
   return { [type]: objects[0].id };
 };
 
-/** `key` is followed by `key_v2`, and `key.v2` by `key.v3`. */
+/** Returns the next version's name: `key_v2` after `key`, and `key.v3` after `key.v2`. */
 function nextName(name: string, taken: readonly string[]): string {
   const [, start = `${name}_v`, number = '1'] = /^(.*[-_.]v)(\d{1,9})$/.exec(name) ?? [];
   const next = `${start}${Number(number) + 1}`;
   return taken.includes(next) ? nextName(next, taken) : next;
 }
 
-/** A spec with another version in the same files. */
+/** Returns the spec with another version of a secret or config, mounted at the same paths. */
 function withVersion(spec: ServiceSpec, old: string, { id, name }: Version): ServiceSpec {
   const { Secrets, Configs, Privileges } = container(spec);
   return inContainer(spec, {
@@ -111,7 +113,7 @@ function withVersion(spec: ServiceSpec, old: string, { id, name }: Version): Ser
 const usersOf = async (client: EngineClient, kind: Kept, { name }: Version) =>
   usersByName(await client.services.list(), kind).get(name);
 
-/** Gives another version to all users of one, and returns their IDs. */
+/** Switches all services from one version of a secret or config to another, and returns their IDs. */
 async function moveUsers(client: EngineClient, kind: Kept, from: Version, to: Version): Promise<string[]> {
   const users = [...((await usersOf(client, kind, from))?.keys() ?? [])].map(({ ID, Spec }) => ({
     id: ID,
@@ -126,7 +128,10 @@ async function moveUsers(client: EngineClient, kind: Kept, from: Version, to: Ve
   return users.map(({ id }) => id);
 }
 
-/** Makes a new version and updates the users of the old one, which stays for a rollback; `{ secret, data or file, newName?, wait? }`. */
+/**
+ * Creates a new version of a secret or config and updates its services. The old version stays for a rollback. Takes `{
+ * secret, data or file, newName?, wait? }`.
+ */
 const rotate = (kind: Kept) => async (app: App, input: Input) => {
   const client = app.session.clientForCommand();
   const store = client[`${kind}s`];

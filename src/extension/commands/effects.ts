@@ -15,22 +15,22 @@ import { t } from '../../views/model/l10n';
 import { hostname } from '../../views/model/node-rows';
 import { isGlobal, replicas } from '../../views/model/spec';
 
-/** Lines of a confirmation. */
+/** The lines of a confirmation dialog, by section. */
 export interface Effects {
   readonly changes?: readonly string[];
-  /** Services that have no running task at some time. */
+  /** Lines about services that have no running task for some time. */
   readonly down?: readonly string[];
-  /** Services that lose some tasks, and keep others. */
+  /** Lines about services that lose only some of their tasks. */
   readonly stopped?: readonly string[];
   readonly data?: readonly string[];
 }
 
-/** The most lines of each part. A dialog can't scroll in every editor. */
+/** The line limit of each section. Not every editor can scroll a dialog. */
 const mostLines = 4;
-/** The longest value that is shown whole. */
+/** Values longer than this are shortened. */
 const mostCharacters = 60;
 
-/** The detail of a confirmation. `notes` come before the changes. */
+/** Returns a confirmation dialog's detail text. `notes` come before the changes. */
 export function effectsText(swarm: string | undefined, all: readonly Effects[], notes: readonly string[] = []): string {
   const linesOf = (part: keyof Effects) => all.flatMap((effects) => effects[part] ?? []);
   const some = (lines: readonly string[]) =>
@@ -61,7 +61,7 @@ const fits = (spec: ServiceSpec, node: Node): boolean =>
 
 const takesTasks = ({ Spec, Status }: Node): boolean => Spec.Availability === 'active' && Status.State === 'ready';
 
-/** The volumes and folders that some tasks write to, with their nodes. */
+/** Lists the volumes and folders that the tasks write to, with their nodes. */
 function dataOf(state: ClusterState, { Spec }: Service, tasks: readonly Task[]): string[] {
   const nodes = new Set(tasks.flatMap(({ NodeID = '' }) => state.nodes.get(NodeID) ?? []).map(hostname));
   const where = [...nodes].sort().slice(0, 3).join(', ') + (nodes.size > 3 ? ', …' : '');
@@ -86,18 +86,20 @@ function fieldLine(service: string, { path, old, new: now }: FieldChange): strin
   return old === undefined && now === undefined ? name : `${name}: ${before} → ${after}`;
 }
 
-/** Settings that the swarm applies without new tasks. Constraints replace only the tasks that no longer fit. */
+/**
+ * Matches the settings that the swarm applies without new tasks. Constraints replace only the tasks that no longer fit.
+ */
 const keepsTasks = /^deploy\.(replicas|labels|update_config|rollback_config|placement)\b/;
 
 interface Update {
-  /** Replaces the tasks even if no field asks for it. */
+  /** True if the tasks are replaced even when no field requires it. */
   readonly restarts?: boolean;
   readonly isRollback?: boolean;
-  /** The changed fields, where a stack file names them. */
+  /** The changed fields, if they come from a stack file. */
   readonly fields?: readonly FieldChange[];
 }
 
-/** The effects of another spec. Credentials are hidden. */
+/** Returns the effects of updating a service to `spec`. Credentials are hidden. */
 export function updateEffects(state: ClusterState, service: Service, spec: ServiceSpec, update: Update = {}): Effects {
   const { Name: name, TaskTemplate } = service.Spec;
   const ids = namesByID({ networks: state.networks.values() });
@@ -139,11 +141,11 @@ export function removalEffects(state: ClusterState, service: Service): Effects {
     tasks.length === 1
       ? t('{0} goes down: its task stops.', name)
       : t('{0} goes down: its {1} tasks stop.', name, tasks.length);
-  // A service that doesn't run has left its data where its tasks ran.
+  // Include stopped tasks: they left their data on their nodes too.
   return { down: tasks.length > 0 ? [down] : [], data: dataOf(state, service, state.tasksOfService(service.ID)) };
 }
 
-/** The effects of `docker stack deploy`. `cluster` has the stack's services. */
+/** Returns the effects of `docker stack deploy`. `cluster` holds the stack's services. */
 export function deploymentEffects(
   state: ClusterState,
   cluster: ClusterView,
@@ -162,7 +164,7 @@ export function deploymentEffects(
   return [...(effects.length > 0 ? effects : [{ changes: [t('No setting changes.')] }]), { stopped }];
 }
 
-/** The effects of a change to some nodes on the tasks that run there. */
+/** Returns the effects of changing the nodes' spec on the tasks that run there. */
 export function nodeEffects(state: ClusterState, ids: readonly string[], change: Partial<Node['Spec']>): Effects[] {
   const nodes = state.nodes
     .values()

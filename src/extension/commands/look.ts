@@ -12,7 +12,10 @@ import { candidates, target } from './command';
 
 const types: readonly ObjectType[] = ['service', 'node', 'network', 'task', 'container', 'secret', 'config', 'volume'];
 
-/** The object that a command for several kinds is for; a program says `{ type, id }`, or `{ service }`, `{ node }` ... */
+/**
+ * Returns the object of a command that accepts several types. A program passes `{ type, id }`, or `{ service }`, `{
+ * node }` and so on.
+ */
 export async function anyTarget(app: App, input: Input, kinds: readonly ObjectType[]): Promise<RowObject | undefined> {
   if (input.row && kinds.includes(input.row.type)) return input.row;
   const named = kinds.find((kind) => input.text('type') === kind || input.text(kind) !== undefined);
@@ -36,10 +39,10 @@ export async function anyTarget(app: App, input: Input, kinds: readonly ObjectTy
   return picked && target(app, picked.type, input);
 }
 
-/** A swarm with more tasks offers only its services in the list of logs. The rows of tasks still have their logs. */
+/** Above this many tasks, the log picker lists only services. A task's row still opens its log. */
 const mostListedTasks = 5_000;
 
-/** Asks for a service or a task, in one list. */
+/** Prompts for a service or a task, in one list. */
 async function pickLog(app: App): Promise<RowObject | undefined> {
   const services = candidates(app, 'service');
   if (services.length === 0) {
@@ -55,7 +58,7 @@ async function pickLog(app: App): Promise<RowObject | undefined> {
   return picked?.object;
 }
 
-/** Commands that show something and change nothing. */
+/** Returns the commands that only display something. */
 export function lookCommands(inspect: InspectDocuments, why: ExplanationDocuments, logs: LogChannels): Command[] {
   return [
     {

@@ -19,7 +19,7 @@ type Added = { readonly ID: string; readonly Hostname: string };
 
 const idsOf = (objects: readonly { readonly id: string }[]): string[] => objects.map(({ id }) => id);
 
-/** `docker node update --availability`, which can be undone. */
+/** Runs `docker node update --availability`, with undo. */
 export function setAvailability(availability: NodeAvailability) {
   return async (app: App, input: Input): Promise<Done | undefined> => {
     const { nodes } = app.session.clientForCommand();
@@ -59,13 +59,16 @@ export function setAvailability(availability: NodeAvailability) {
   };
 }
 
-/** `docker node update --label-add` and `--label-rm`: a list, or `{ node, labels: ['disk=ssd'] }` with all of its labels. */
+/**
+ * Runs `docker node update --label-add` and `--label-rm`. Shows a list, or takes all of the node's labels as `{ node,
+ * labels: ['disk=ssd'] }`.
+ */
 export async function editNodeLabels(app: App, input: Input): Promise<Done | undefined> {
   const { nodes } = app.session.clientForCommand();
   const object = await target(app, 'node', input);
   if (!object) return undefined;
   const before = pairsOf((await nodes.inspect(object.id)).Spec.Labels);
-  /** Labels that others changed meanwhile stay. */
+  /** Keeps the labels that other clients changed in the meantime. */
   const change = async (from: readonly string[], to: readonly string[]): Promise<Done> => {
     const { Version, Spec } = await nodes.inspect(object.id);
     const kept = pairsOf(Spec.Labels).filter((label) => to.includes(label) || !from.includes(label));
@@ -121,7 +124,7 @@ function availabilityText(availability: NodeAvailability, name: string): string 
   }
 }
 
-/** `docker node promote` and `demote`, with the command line's words. */
+/** Runs `docker node promote` or `demote`, with the CLI's messages. */
 export function setRole(role: NodeRole) {
   return async (app: App, input: Input): Promise<Done | undefined> => {
     const object = await target(app, 'node', input);
@@ -150,7 +153,7 @@ export function setRole(role: NodeRole) {
   };
 }
 
-/** A further simulated machine that joins the swarm: asks for role and name, or `{ role?, name? }`. */
+/** Adds a simulated machine to the swarm. Prompts for its role and name, or takes `{ role?, name? }`. */
 export async function addNode(app: App, input: Input): Promise<Added | undefined> {
   const add = async (options: { name?: string; role?: NodeRole }) => {
     const added = await app.client.lab.addNode(options);
@@ -201,7 +204,7 @@ export async function addNode(app: App, input: Input): Promise<Added | undefined
   return added;
 }
 
-/** `docker node rm`; a simulated machine is taken out of the world with it. */
+/** Runs `docker node rm`. In a simulation, it also deletes the machine. */
 export async function removeNode(app: App, input: Input): Promise<Done | undefined> {
   const objects = await targets(app, 'node', input);
   if (!objects) return undefined;
@@ -221,7 +224,7 @@ export async function removeNode(app: App, input: Input): Promise<Done | undefin
   return { node: objects[0].id };
 }
 
-/** Switches a simulated machine off as by its plug, or on again. */
+/** Cuts or restores a simulated machine's power. */
 export function power(to: 'off' | 'on') {
   return async (app: App, input: Input): Promise<Done | undefined> => {
     const object = await target(app, 'node', input);
@@ -239,7 +242,7 @@ export function power(to: 'off' | 'on') {
   };
 }
 
-/** Switches all simulated machines on that are off. */
+/** Powers on all simulated machines that are off. */
 export async function startNodes(app: App): Promise<readonly string[]> {
   const off = (await app.client.lab.nodes()).filter((machine) => machine.power === 'off');
   for (const { Hostname } of off) await app.client.lab.power(Hostname, 'on');

@@ -18,7 +18,10 @@ import type { Command, Input } from './command';
 const ADDRESSES = 'swarmscope.addresses';
 const mostAddresses = 8;
 
-/** Shows a real swarm: asks for a Docker context or an address, or `{ context }`, `{ host }`, each with `readOnly?`. */
+/**
+ * Connects to a real swarm. Prompts for a Docker context or an address, or takes `{ context }` or `{ host }`, each with
+ * `readOnly?`.
+ */
 async function connect(app: App, input: Input): Promise<{ label: string } | undefined> {
   if (!hasMachine) {
     throw new Error(
@@ -48,7 +51,7 @@ async function placeOf(input: Input): Promise<RealPlace> {
 }
 
 interface Answers {
-  /** Undefined when the user types an address. */
+  /** The chosen target; undefined if the user types an address. */
   readonly place: RealPlace | undefined;
   readonly host: string;
   readonly readOnly: boolean;
@@ -132,7 +135,7 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
     async finish({ host, place = placeAt(host), readOnly }) {
       await app.connect(place, readOnly);
       const { label } = place;
-      // An address with a password has another label.
+      // Don't remember an address with a password, which differs from its label.
       if (label === place.endpoint.host)
         await globalState.update(ADDRESSES, [...new Set([label, ...recent])].slice(0, mostAddresses));
       return { label };
@@ -143,7 +146,7 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
 function checkHost(host: string): string | undefined {
   try {
     const to = parseHost({ host });
-    // A look at a named pipe would open it.
+    // Skip named pipes: checking that one exists would open it.
     const isMissing = to.kind === 'socket' && to.path.startsWith('/') && !disk.exists(to.path);
     return isMissing ? t('The socket {0} doesn’t exist. Start Docker, or choose another address.', to.path) : undefined;
   } catch (error) {
@@ -160,7 +163,7 @@ async function allowChanges(app: App, input: Input): Promise<void> {
   if (app.real === real) app.setReadOnly(false);
 }
 
-/** The list behind the status bar item while a real cluster is on show. */
+/** Shows the status bar item's menu for a real cluster. */
 async function realActions(app: App): Promise<void> {
   const act = (icon: string, label: string, command: string) => ({
     label: `$(${icon}) ${label}`,
@@ -181,7 +184,7 @@ async function realActions(app: App): Promise<void> {
   await picked?.run();
 }
 
-/** Real clusters: connect, connect again, and back to the simulation. They begin nothing by themselves. */
+/** The commands for real connections. None of them opens the cluster first. */
 export const realCommands: readonly Command[] = [
   { id: 'connectReal', run: connect, opens: false },
   { id: 'disconnectReal', run: (app) => app.disconnect(), opens: false },

@@ -8,16 +8,19 @@ import type { App } from '../app';
 import { changesSwarm } from '../manifest/commands';
 import type { Command } from './command';
 
-/** The command behind the buttons of hovers and findings. */
+/** The command that the buttons of hovers and findings run. */
 export const remedyCommand = 'swarmscope.applyRemedy';
 
-/** A button of a finding, with the argument for `remedyCommand`. */
+/** A finding's button, with its argument for `remedyCommand`. */
 export interface RemedyButton {
   readonly label: string;
   readonly argument: { readonly remedy: string; readonly service?: string | undefined } | { readonly copy: string };
 }
 
-/** The buttons of a finding. Changes are left out where the user can't allow them: in the past, a file or another window's swarm. */
+/**
+ * Returns a finding's buttons. Omits changes where the user can't allow them: in the past, in a file or in another
+ * window's swarm.
+ */
 export function remedyButtons(app: App, finding: Finding, service: Service | undefined): RemedyButton[] {
   const isFixed = app.real === undefined && (app.readOnly || Boolean(app.model.clock?.present));
   return [
@@ -28,7 +31,7 @@ export function remedyButtons(app: App, finding: Finding, service: Service | und
   ];
 }
 
-/** Runs a remedy as a service's menu would. A read-only connection first offers to allow changes. */
+/** Runs a remedy like an entry of the service's menu. On a read-only connection, it first offers to allow changes. */
 export const applyRemedy: Command = {
   id: 'applyRemedy',
   opens: false,

@@ -25,7 +25,7 @@ const globalState = {
   },
 };
 
-/** Gives the image that the service has then, the number of questions, and the number of requests with the login. */
+/** Returns the service's resulting image, the number of prompts, and the number of requests that carried the login. */
 async function send(real: string | undefined, answer: string | undefined, { isProgram = false, updates = false } = {}) {
   const app = { real, context: { globalState }, model: { touch() {} }, log: { warn() {} } } as unknown as App;
   const [service] = updates ? await client.services.list() : [];

@@ -12,7 +12,7 @@ export interface Sent {
 }
 
 interface Sending extends Sender {
-  /** The service to update; without it, one is created. */
+  /** The service to update. If absent, a service is created. */
   readonly service?: Service;
   readonly resolvesImage?: boolean;
 }
@@ -21,7 +21,10 @@ export const replacesTasks = (before: ServiceSpec, after: ServiceSpec): boolean 
   JSON.stringify([before.TaskTemplate, before.EndpointSpec]) !==
   JSON.stringify([after.TaskTemplate, after.EndpointSpec]);
 
-/** Creates or updates a service. On a real swarm it pins a new image and sends its login, as the docker command does. Undefined when the user cancels. */
+/**
+ * Creates or updates a service; returns undefined if the user cancels. On a real swarm it pins a new image and sends
+ * its login, as the `docker` command does.
+ */
 export async function sendService(
   app: App,
   client: EngineClient,
@@ -49,7 +52,10 @@ export async function sendService(
   return sent;
 }
 
-/** The version moves with every step of an update. The engine gets the old one, and refuses it, only when others changed the spec. */
+/**
+ * Returns the version to send with an update. Every rollout step raises the version, so the stale one, which the engine
+ * refuses, is returned only if another client changed the spec.
+ */
 async function versionOf(client: EngineClient, before: Service): Promise<number> {
   const now = await client.services.inspect(before.ID);
   return (JSON.stringify(now.Spec) === JSON.stringify(before.Spec) ? now : before).Version.Index;

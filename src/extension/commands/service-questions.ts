@@ -22,12 +22,12 @@ import type { MenuQuestion, PickItem, TypeQuestion, WizardQuestion } from '../wi
 
 type Question = WizardQuestion<ServiceSpec>;
 
-/** A row of the menu of settings, and the question behind it. */
+/** A row of the settings menu, with the question that edits it. */
 interface Row {
   readonly key: string;
   readonly group: SettingGroup;
   readonly question: Question;
-  /** The current value. */
+  /** Returns the setting's current value. */
   readonly read: (spec: ServiceSpec) => string;
 }
 
@@ -76,7 +76,7 @@ const modeRow = (): Row => {
   return { key: 'mode', group: 'service', question, read: mode };
 };
 
-/** The swarm's networks but the routing mesh, which services cannot name (ALLOC-35). */
+/** Returns the swarm's networks except ingress, which services can't name (ALLOC-35). */
 function serviceNetworks(app: App): NetworkResource[] {
   return app.model.objects.networks.values().filter((network) => network.Scope === 'swarm' && !network.Ingress);
 }
@@ -109,7 +109,7 @@ function networkNames(app: App, spec: ServiceSpec): string {
   return (spec.TaskTemplate.Networks ?? []).map(({ Target = '' }) => networkName(app.model, Target)).join(', ');
 }
 
-/** A setting as a question: a text to type, or a choice. */
+/** Turns a setting into a question: a text input or a choice. */
 export function settingQuestion(setting: Setting): Question {
   const common = {
     title: setting.title(),
@@ -128,13 +128,13 @@ export function settingQuestion(setting: Setting): Question {
       write: ([value], spec) => setting.write(value ?? '', spec),
     };
   }
-  // A digest that stayed behind a changed tag would keep the old image.
+  // Hide the image's digest: left behind a changed tag, it would keep the old image.
   const value = (spec: ServiceSpec) =>
     setting.key === 'image' ? setting.read(spec).replace(/(:[^/@]+)@.*/, '$1') : setting.read(spec);
   return { ...common, kind: 'input', value, check: setting.check, write: setting.write };
 }
 
-/** The settings in groups with their current values; above them the row that ends the menu. */
+/** Returns the menu of grouped settings with their current values. Its first row finishes the form. */
 export function settingsMenu(
   app: App,
   done: (spec: ServiceSpec) => PickItem,
@@ -191,7 +191,7 @@ export function settingsMenu(
   };
 }
 
-/** `nginx:latest · 3 replicas · network shop · 8080:80/tcp`, or that the service is alone. */
+/** Summarizes a spec, such as `nginx:latest · 3 replicas · network shop · 8080:80/tcp`. */
 function summary(app: App, spec: ServiceSpec): string {
   const count = replicas(spec);
   const networks = networkNames(app, spec);
@@ -205,7 +205,7 @@ function summary(app: App, spec: ServiceSpec): string {
     .join(' · ');
 }
 
-/** A spec with the fields of a program's call written into it. Rejects for a bad one. */
+/** Returns the spec with the fields of a program's call applied. Rejects if a field is invalid. */
 export async function withFields(
   app: App,
   spec: ServiceSpec,
@@ -217,7 +217,7 @@ export async function withFields(
   return keys.reduce((made, key) => lists[key].write([form[key]].flat().map(String), made), applyForm(spec, form));
 }
 
-/** A name and an image make a service; *More…* leads to everything else. */
+/** Returns the questions of *Create Service*. A name and an image suffice; *More…* opens all other settings. */
 export function createQuestions(app: App) {
   const { services } = app.model.objects;
   const network = commonNetwork(serviceNetworks(app), services.values());
@@ -230,10 +230,10 @@ export function createQuestions(app: App) {
   };
   /** The last accepted answer to the first question. */
   let accepted: (Choice & { readonly text: string }) | undefined;
-  /** The typed flags on which the menu of settings has built. */
+  /** The typed flags that the settings menu's edits are based on. */
   let flags: string | undefined;
   let missing: readonly string[] = [];
-  /** The typed networks that must be created before the service. */
+  /** Returns the typed networks that must be created before the service. */
   const newNetworks = ({ TaskTemplate }: ServiceSpec) =>
     missing.filter(
       (name) =>

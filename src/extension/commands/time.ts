@@ -15,7 +15,7 @@ import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { Command, Input } from './command';
 
-/** Steps, and says so when nothing happened. */
+/** Steps the clock, and notifies the user if the swarm is idle. */
 async function step(app: App, milliseconds: number | undefined): Promise<LabClock> {
   const before = app.model.clock;
   const clock = await stepTime(app, milliseconds);
@@ -56,7 +56,7 @@ async function askStep(app: App): Promise<LabClock | undefined> {
   });
 }
 
-/** The list behind the status bar item. */
+/** Shows the status bar item's menu for a simulation. */
 async function timeActions(app: App): Promise<void> {
   const { clock } = app.model;
   if (!clock) {
@@ -112,7 +112,7 @@ async function timeActions(app: App): Promise<void> {
   }
 }
 
-/** A number of a program's fields; undefined when it is not there. */
+/** Returns a numeric field of a program's call, or undefined if it is missing. */
 function number(input: Input, ...names: string[]): number | undefined {
   const text = input.text(...names);
   if (text === undefined) return undefined;

@@ -8,7 +8,7 @@ import { trials } from '../thread/trials';
 import { notify, notifyProgress } from '../ui/notify';
 import type { Command, Input } from './command';
 
-/** Puts a simulated copy of the real swarm on show in place of the simulation, which is kept among the histories. */
+/** Replaces the simulation with a simulated copy of the real swarm. The old simulation is kept as a history. */
 async function openTwin(app: App, input: Input): Promise<{ name: string; doubts: readonly string[] } | undefined> {
   const name = app.real;
   if (name === undefined) throw new Error(t('Connect to a real swarm first, to open a copy of it.'));
@@ -22,7 +22,7 @@ async function openTwin(app: App, input: Input): Promise<{ name: string; doubts:
   if (!copy) return undefined;
   await app.disconnect();
   const { branch } = await app.client.lab.loadJournal(copy.lines.join('\n'), { keep: true });
-  // The mark is there before the views are drawn again.
+  // Mark the simulation as a copy before the views redraw.
   const [first] = await app.client.nodes.list();
   if (first) await copiedFrom.remember(app, name, first.ID);
   await app.model.anew();

@@ -3,7 +3,7 @@ import { readQuestion } from '../../views/dns/protocol';
 import type { App } from '../app';
 import { DnsPanel } from './panel';
 
-/** What a tree item may hand over: the container of its task, or the name of its service. */
+/** A tree item's argument: its task's container, or its service's name. */
 interface AskTarget {
   readonly containerID?: string;
   readonly serviceName?: string;
@@ -20,7 +20,6 @@ function readTarget(value: unknown): AskTarget {
   };
 }
 
-/** Registers the DNS panel and its commands. */
 export function registerDns(context: vscode.ExtensionContext, app: App): void {
   const panel = new DnsPanel(app);
   context.subscriptions.push(
@@ -28,7 +27,7 @@ export function registerDns(context: vscode.ExtensionContext, app: App): void {
     vscode.window.registerWebviewViewProvider(DnsPanel.viewType, panel, {
       webviewOptions: { retainContextWhenHidden: true },
     }),
-    // With a question as argument it is asked at once and the answer returned. Else the panel opens, and answers for a row.
+    // Given a DNS question, returns its answer. Otherwise opens the panel for a tree row.
     vscode.commands.registerCommand('swarmscope.askDns', async (argument?: unknown) => {
       const question = readQuestion(argument);
       if (question) return panel.host.ask(question);

@@ -11,13 +11,12 @@ import { attachNetwork, attachNewNetwork } from '../topology/attach';
 import { showPage } from '../ui/webview-page';
 import { realSwarm } from './real';
 
-/** The DNS panel as a view of the editor. */
 export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
   static readonly viewType = 'swarmscope.dns';
   readonly host: DnsHost;
   readonly #app: App;
   readonly #disposables: vscode.Disposable[];
-  /** The view whose page listens. */
+  /** The view, once its page has sent a message. */
   #view: vscode.WebviewView | undefined;
 
   constructor(app: App) {
@@ -80,7 +79,7 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
     void showPage(view.webview, this.#app.context.extensionUri, 'dns', dnsHtml);
   }
 
-  /** Opens the panel, and answers for a row. */
+  /** Opens the panel and runs the query for a tree row. */
   async open(row: Parameters<DnsHost['open']>[0]): Promise<void> {
     await vscode.commands.executeCommand(`${DnsPanel.viewType}.focus`);
     await this.host.open(row);

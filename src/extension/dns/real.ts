@@ -10,7 +10,7 @@ import { trials } from '../thread/trials';
 import { showError } from '../ui/errors';
 import { confirm } from '../ui/undo';
 
-/** One connection to a real swarm, for the DNS panel. The user confirms its jobs once. */
+/** Returns the DNS panel's access to a real swarm. The user confirms its jobs once for each connection. */
 export function realSwarm(app: App, name: string): RealSwarm {
   let isConfirmed = false;
   return {
@@ -33,7 +33,7 @@ export function realSwarm(app: App, name: string): RealSwarm {
       try {
         return await app.withOwnConnection((client) => askForReal(client, question, { signal }));
       } catch (error) {
-        // The panel may be closed by now.
+        // Show a notification, because the panel may be closed by now.
         if (error instanceof LeftBehind) void showError(app.log, error);
         throw error;
       }

@@ -5,13 +5,13 @@ import { registerAll } from '../commands/command';
 import { oneTab } from '../ui/one-tab';
 import { DoctorTab } from './tab';
 
-/** *Diagnose This Swarm*. A program that calls it gets the report as `swarmscope doctor --format json` prints it. */
+/** Registers *Diagnose This Swarm*. The command returns the report that `swarmscope doctor --format json` prints. */
 export function registerDoctor(app: App): void {
   const tab = oneTab(app, 'swarmscope.doctor', t('Diagnosis'), (panel) => new DoctorTab(app, panel));
   registerAll(app, [
     {
       id: 'diagnose',
-      // A swarm that is too sick to be listed needs the diagnosis most.
+      // Don't wait for the lists: a swarm that is too sick to be listed needs the diagnosis most.
       opens: false,
       async run() {
         const report = await tab.show().diagnose();

@@ -11,7 +11,7 @@ import type { App } from '../app';
 import { remedyButtons, remedyCommand } from '../commands/remedies';
 import type { Button, PageReport } from './protocol';
 
-/** A link runs one of the editor's commands. */
+/** A link that runs an editor command. */
 export interface Link {
   readonly command: string;
   readonly argument: object;
@@ -19,7 +19,9 @@ export interface Link {
 
 export const words = (message: Message): string => oneLine(inWords(message, t));
 
-/** A report as the page shows it. The links stay on this side, so the page can only choose among them. */
+/**
+ * Converts a report for the webview. The links' commands stay in the extension, so the page can only choose among them.
+ */
 export function pageOf(
   app: App,
   report: Report,

@@ -1,6 +1,6 @@
 import type { Severity } from '../../diagnosis/finding';
 
-/** The page sends the ID of a button when it is pressed, and `ready` when it has loaded. */
+/** A button of the page, which posts the button's ID on a click. After loading, the page posts `ready`. */
 export interface Button {
   readonly id: string;
   readonly label: string;
@@ -26,11 +26,11 @@ export interface PageTable {
   readonly legend: string;
 }
 
-/** All that the page shows, in the user's language. */
+/** The page's whole content, in the user's language. */
 export interface Page {
   readonly title: string;
   readonly buttons: readonly Button[];
-  /** The step that is under way, or the error that ended it. */
+  /** The current step, or the error that ended it. */
   readonly status: string;
   readonly hasFailed: boolean;
   readonly report?: PageReport | undefined;

@@ -34,7 +34,7 @@ interface Results {
 const body =
   '<main><h1 id="title"></h1><div id="buttons" class="buttons"></div><p id="status" role="status"></p><div id="report"></div></main>';
 
-/** The tab with the diagnosis of the current swarm. It does one piece of work at a time. */
+/** The tab with the current swarm's diagnosis. It runs one operation at a time. */
 export class DoctorTab implements Tab {
   onDispose = () => {};
   #results: Results | undefined;
@@ -117,7 +117,7 @@ export class DoctorTab implements Tab {
     return trials.run('whatIf', { cluster, profile, state, host: timers, signal, progress: this.#progress });
   }
 
-  /** Undefined when the user declines. */
+  /** Probes a network that the user picks. Returns undefined if the user declines. */
   async #probe(signal: AbortSignal): Promise<ProbeResult | undefined> {
     const { client, real } = this.app;
     if (!this.#mayProbe) return undefined;
@@ -140,7 +140,7 @@ export class DoctorTab implements Tab {
     return agrees && !signal.aborted ? this.app.withOwnConnection((own) => probe(own, plan, options)) : undefined;
   }
 
-  /** A simulation is probed in a copy, so it may be read only. */
+  /** True if a probe is allowed. A simulation is probed in a copy, so it may be read only. */
   get #mayProbe(): boolean {
     return this.app.real === undefined || !this.app.readOnly;
   }
@@ -155,7 +155,7 @@ export class DoctorTab implements Tab {
       const results = await act(signal);
       if (!signal.aborted) this.#keep(results);
     } catch (error) {
-      // The tab may be closed by now.
+      // Show a notification, because the tab may be closed by now.
       if (error instanceof LeftBehind) void showError(this.app.log, error);
       if (!signal.aborted) failure = t("That didn't work: {0}", (error as Error).message);
     }

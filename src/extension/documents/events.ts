@@ -5,11 +5,11 @@ import { shownOption, shownText } from '../../formats/credentials';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 
-/** Each start of a task and each health check makes several events on its node, which would bury those of the swarm. */
+/** Filters out most node-local events: each task start and health check emits several, which would bury the swarm's. */
 const matters = ({ scope, Type, Action }: EventMessage): boolean =>
   scope === 'swarm' || /^(container (start|die|oom|health_status)|volume (create|destroy))/.test(`${Type} ${Action}`);
 
-/** One line for an event, without credentials and without the labels of a container. */
+/** Formats an event as one line, without credentials or a container's labels. */
 function eventLine({ Type, Action, Actor, time }: EventMessage): string {
   const { name, ...attributes } = Actor.Attributes ?? {};
   const details = Object.entries(attributes)
@@ -19,7 +19,7 @@ function eventLine({ Type, Action, Actor, time }: EventMessage): string {
   return [at, Type, shownText(Action), name || Actor.ID, ...details].join(' ').replace(/\s+/g, ' ');
 }
 
-/** `docker events` in an output channel. Once shown, it follows the current cluster. */
+/** Shows `docker events` in an output channel, which then follows the active cluster. */
 export class EventChannel {
   #channel: vscode.OutputChannel | undefined;
   #following: AbortController | undefined;
@@ -53,7 +53,7 @@ export class EventChannel {
     );
     let end = t('end of the events');
     try {
-      // The engine first sends the recent events that it has kept.
+      // With `since`, the engine first replays its recent events.
       for await (const event of client.system.events({ since: '1', signal })) {
         if (!signal.aborted && matters(event)) channel.appendLine(eventLine(event));
       }

@@ -8,7 +8,7 @@ import type { App } from '../app';
 
 const SCHEME = 'swarmscope-why';
 
-/** Why a task is where it is: a read-only Markdown page, fresh whenever the task changes. */
+/** Provides read-only Markdown pages that explain a task's placement, and refreshes them when the task changes. */
 export class ExplanationDocuments implements vscode.TextDocumentContentProvider, vscode.Disposable {
   readonly #app: App;
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();
@@ -35,14 +35,17 @@ export class ExplanationDocuments implements vscode.TextDocumentContentProvider,
     }
   }
 
-  /** A simulation remembers its scheduler's decision. For a real swarm, the filters run again. */
+  /**
+   * Explains a task's placement. A simulation remembers its scheduler's decision; for a real swarm, the filters run
+   * again.
+   */
   async explain(id: string): Promise<TaskExplanation> {
     const { client, real } = this.#app;
     if (real === undefined) return client.lab.explain(id);
     return explainTask(await read(client, { gossip: false, counts: () => false }), id);
   }
 
-  /** Shows the page of a task, rendered where the editor can do that. */
+  /** Opens a task's page, as a Markdown preview if the editor has one. */
   async show(id: string, name: string): Promise<void> {
     const uri = vscode.Uri.from({ scheme: SCHEME, path: `/${name.replaceAll('/', '_')}.md`, query: id });
     this.#changed.fire(uri);

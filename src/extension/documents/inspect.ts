@@ -6,12 +6,14 @@ import type { App } from '../app';
 
 const SCHEME = 'swarmscope-inspect';
 
-/** Where the inspect document of an object is. */
 export function inspectUri({ type, id, name }: RowObject): vscode.Uri {
   return vscode.Uri.from({ scheme: SCHEME, path: `/${type}s/${name.replaceAll('/', '_')}.json`, query: id });
 }
 
-/** Read-only JSON of nodes, services, tasks, networks and containers, fresh whenever the object changes. */
+/**
+ * Provides read-only JSON documents of nodes, services, tasks, networks and containers, and refreshes them when the
+ * object changes.
+ */
 export class InspectDocuments implements vscode.TextDocumentContentProvider, vscode.Disposable {
   readonly #app: App;
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();
@@ -30,12 +32,12 @@ export class InspectDocuments implements vscode.TextDocumentContentProvider, vsc
     try {
       return `${JSON.stringify(await this.read(type, id), undefined, 2)}\n`;
     } catch (error) {
-      // The object is gone, or the engine refuses: its own words are the document.
+      // The object is gone or the engine refused: show the engine's error as the document.
       return `${JSON.stringify({ message: error instanceof Error ? error.message : String(error) }, undefined, 2)}\n`;
     }
   }
 
-  /** The object as the engine inspects it. */
+  /** Returns the engine's inspect response for an object. */
   read(type: ObjectType, id: string): Promise<unknown> {
     const { client } = this.#app;
     switch (type) {

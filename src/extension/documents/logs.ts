@@ -5,7 +5,7 @@ import { logLines, splitLine, whyNoLog } from '../../views/model/logs';
 import { nodeName, taskName } from '../../views/model/task-rows';
 import type { App } from '../app';
 
-/** Milliseconds after which a log without lines explains itself. */
+/** The time after which an empty log shows why it is empty, in milliseconds. */
 const patience = 1_000;
 
 interface Following {
@@ -14,7 +14,7 @@ interface Following {
   live: boolean;
 }
 
-/** Logs of services and tasks, each in an output channel of its own that follows as long as it is there. */
+/** Follows the logs of services and tasks, each in its own output channel. */
 export class LogChannels implements vscode.Disposable {
   readonly #app: App;
   readonly #following = new Map<string, Following>();
@@ -24,7 +24,7 @@ export class LogChannels implements vscode.Disposable {
     app.context.subscriptions.push(this);
   }
 
-  /** Shows the channel, and follows the logs if it does not yet. */
+  /** Shows the channel, and starts following the log if necessary. */
   async show(type: 'service' | 'task', id: string, name: string): Promise<void> {
     await this.#app.start();
     const known = this.#following.get(id);
@@ -82,7 +82,7 @@ export class LogChannels implements vscode.Disposable {
     return spec?.ContainerSpec?.TTY === true;
   }
 
-  /** As the command line does: `web.1.<id>@swarm-2    | ` (API-32). */
+  /** Returns a line's prefix as the CLI prints it: `web.1.<id>@swarm-2    | ` (API-32). */
   #prefix(taskID: string): string {
     const { model } = this.#app;
     const task = model.objects.tasks.get(taskID);

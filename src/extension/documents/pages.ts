@@ -2,10 +2,10 @@ import * as vscode from 'vscode';
 import { escapeMarkdown } from '../../views/model/markdown';
 import type { App } from '../app';
 
-/** Something happens before pages are made anew; what comes together makes one page, in milliseconds. */
+/** The time within which changes are batched into one refresh, in milliseconds. */
 const RENDER_DELAY = 200;
 
-/** Read-only Markdown pages of one kind, shown rendered where the editor can do that, and made anew when told. */
+/** Provides read-only Markdown pages under one URI scheme, as previews if the editor has them. */
 export class MarkdownPages implements vscode.TextDocumentContentProvider, vscode.Disposable {
   readonly #app: App;
   readonly #scheme: string;
@@ -14,7 +14,7 @@ export class MarkdownPages implements vscode.TextDocumentContentProvider, vscode
   readonly onDidChange = this.#changed.event;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** `render` makes the page of a key; what it throws is the page. */
+  /** `render` returns the page for a key. If it throws, the page shows the error. */
   constructor(app: App, scheme: string, render: (key: string) => Promise<string>) {
     this.#app = app;
     this.#scheme = scheme;
@@ -31,7 +31,7 @@ export class MarkdownPages implements vscode.TextDocumentContentProvider, vscode
     }
   }
 
-  /** Shows the page of a key; the title names its tab. */
+  /** Opens the page for a key, in a tab with this title. */
   async show(title: string, key: string): Promise<void> {
     const uri = vscode.Uri.from({ scheme: this.#scheme, path: `/${title.replace(/[\\/]/g, '_')}.md`, query: key });
     await vscode.workspace.openTextDocument(uri);
@@ -43,7 +43,7 @@ export class MarkdownPages implements vscode.TextDocumentContentProvider, vscode
     }
   }
 
-  /** What open pages show may have changed. Nothing is done when none is open. */
+  /** Schedules a refresh of the open pages. */
   refresh(): void {
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;

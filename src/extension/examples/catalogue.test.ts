@@ -9,7 +9,7 @@ const folder = path.resolve(import.meta.dirname, '../../../examples');
 it('the steps of each example fit its stack file, and no two publish the same port', () => {
   const ports = examples.flatMap(({ file, scale, update }) => {
     const text = fs.readFileSync(path.join(folder, file), 'utf8');
-    // The editor opens an example under another name, and deploys it at once.
+    // The file must not mention its name or Deploy: the editor renames it and deploys it at once.
     expect(text).not.toMatch(/\.ya?ml\b|Press Deploy/);
     const { services } = loadStack({ files: [{ name: file, text }], folder, env: {} }).config;
     expect(Object.keys(services)).toEqual(expect.arrayContaining([scale.service, update.service]));

@@ -1,19 +1,19 @@
 import { t } from '../../views/model/l10n';
 
-/** A stack that the package carries, with the steps that show most on it. */
+/** A bundled example stack, with suggested next steps. */
 export interface Example {
-  /** Also the name of its stack. */
+  /** The example's ID, which is also its stack's name. */
   readonly id: string;
-  /** Below `examples/`. */
+  /** The stack file's path in `examples/`. */
   readonly file: string;
   readonly title: () => string;
-  /** The lesson, in one sentence. */
+  /** Returns one sentence about what the example teaches. */
   readonly teaches: () => string;
   readonly scale: { readonly service: string; readonly replicas: number };
   readonly update: { readonly service: string; readonly image: string };
 }
 
-/** The first one starts when none is chosen. Their ports differ, so that several can run side by side. */
+/** The first example is the default. Their ports differ, so that several can run side by side. */
 export const examples: readonly Example[] = [
   {
     id: 'demo',

@@ -4,12 +4,12 @@ import { examples } from './catalogue';
 
 const SCHEME = 'swarmscope-example';
 
-/** The stack file of an example, as the editor opens it. */
+/** Returns the URI under which the editor opens an example's stack file. */
 export const exampleUri = (id: string): vscode.Uri => vscode.Uri.from({ scheme: SCHEME, path: `/${id}-stack.yml` });
 
 export const isExample = (uri: vscode.Uri): boolean => uri.scheme === SCHEME;
 
-/** The packaged stack files, to look at and to deploy. Their own scheme keeps the installed files from being edited. */
+/** Serves the bundled stack files under a read-only URI scheme, so that the installed files can't be edited. */
 export function registerExampleFiles(context: vscode.ExtensionContext): vscode.Disposable {
   const packaged = (uri: vscode.Uri): vscode.Uri => {
     const example = examples.find(({ id }) => exampleUri(id).path === uri.path);

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 
-/** `npm start` shows the Swarmscope views, and the README of the folder unless editors are open. */
+/** Under `npm start`, shows the Swarmscope views, and the folder's README unless editors are open. */
 export async function openFirstLook(): Promise<void> {
   if (!process.env.SWARMSCOPE_FIRST_LOOK) return;
   await vscode.commands.executeCommand('workbench.view.extension.swarmscope');

@@ -13,10 +13,12 @@ import { exampleUri, registerExampleFiles } from './files';
 import { nextSteps, offerSteps } from './next-steps';
 import { registerStepLenses } from './step-lenses';
 
-/** When time runs faster for an example that starts, in wall milliseconds: most tasks start before that. */
+/**
+ * The clock's speed while an example starts, and when it applies, in wall-clock milliseconds. Most tasks start earlier.
+ */
 const faster = { speed: 5, after: 2_000, until: 8_000 };
 
-/** *Start with an Example*: a stack that runs after one click, next to the topology. */
+/** Registers *Start with an Example*, which deploys a stack next to the topology in one click. */
 export function registerExamples(app: App, documents: StackDocuments): void {
   app.context.subscriptions.push(registerExampleFiles(app.context), registerStepLenses(app));
   const run = async (_app: App, input: Input) => {
@@ -27,7 +29,7 @@ export function registerExamples(app: App, documents: StackDocuments): void {
   registerAll(app, [{ id: 'startExample', opens: false, run }]);
 }
 
-/** Asks for an example, or takes the name that a link (`'jobs'`) or a program (`{ example: 'jobs' }`) gives. */
+/** Starts the example that the user picks, or that a link (`'jobs'`) or a program (`{ example: 'jobs' }`) names. */
 async function start(
   app: App,
   documents: StackDocuments,
@@ -36,14 +38,14 @@ async function start(
 ): Promise<Deployed | undefined> {
   if (app.real !== undefined)
     throw new Error(t('Examples run on the simulated swarm. Disconnect from {0} first.', app.real));
-  // Earlier releases taught the same under the name `voting`.
+  // Earlier releases called the `library` example `voting`.
   const name = wanted === 'voting' ? 'library' : wanted;
   const example = name === undefined ? await choose() : examples.find(({ id }) => id === name);
   if (!example) {
     if (wanted === undefined) return undefined;
     throw new Error(`"${wanted}" isn’t an example. Choose one of: ${examples.map(({ id }) => id).join(', ')}`);
   }
-  // Whoever sees the picture first sees the tasks come.
+  // Open the topology first, so that the user sees the tasks appear.
   await vscode.commands.executeCommand('swarmscope.showTopology', { beside: true });
   const file = { viewColumn: vscode.ViewColumn.One, preview: false };
   const [deployed] = await Promise.all([
@@ -70,10 +72,13 @@ async function run(
   });
 }
 
-/** Lets time run faster for a while, lest people wait for a large image. Gives what ends that. */
+/**
+ * Speeds up the clock for a while, so that the user doesn't wait for a large image. Returns a function that restores
+ * the speed.
+ */
 function hurry({ client, model }: App): () => void {
   const change = async (from: number, speed: number): Promise<void> => {
-    // Who chose another speed keeps it.
+    // Leave the speed alone if the user has changed it.
     if (model.clock?.speed === from) model.setClock(await client.lab.setClock({ speed }));
   };
   const timers = [

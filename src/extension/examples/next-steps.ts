@@ -6,10 +6,10 @@ import { showError } from '../ui/errors';
 import { notify } from '../ui/notify';
 import type { Example } from './catalogue';
 
-/** One click that moves the running example, and the way back. */
+/** A one-click change to the running example, with its undo. */
 export interface Step {
   readonly label: string;
-  /** Says what the swarm does then. */
+  /** The message shown afterwards, which describes the swarm's reaction. */
   readonly done: string;
   readonly run: () => Thenable<unknown>;
   readonly undo: () => Thenable<unknown>;
@@ -18,7 +18,7 @@ export interface Step {
 const call = (command: string, form: Readonly<Record<string, unknown>>) => () =>
   vscode.commands.executeCommand(`swarmscope.${command}`, form);
 
-/** Scale, drain and update, in this order, each as one click, but those that are done. */
+/** Returns the steps that haven't been taken yet: scale, drain and update, in this order. */
 export function nextSteps(app: App, example: Example): Step[] {
   const { scale, update } = example;
   const service = (name: string) => `${example.id}_${name}`;
@@ -63,21 +63,21 @@ export function nextSteps(app: App, example: Example): Step[] {
   return steps;
 }
 
-/** Does one of the steps, and offers the others. */
+/** Runs one step, then offers the others. */
 export async function takeStep(app: App, steps: readonly Step[], step: Step): Promise<void> {
   await step.run();
   const others = steps.filter((other) => other !== step);
   await offerSteps(app, step.done, others, step);
 }
 
-/** Offers steps in a notification; after each one the others, and the way back. */
+/** Offers steps in a notification, with Undo for the `last` step. */
 export async function offerSteps(app: App, text: string, steps: readonly Step[], last?: Step): Promise<void> {
   const undo = t('Undo');
   const labels = steps.map(({ label }) => label);
   const chosen = await notify('information', text, ...(last ? [undo] : []), ...labels);
   const step = steps.find(({ label }) => label === chosen);
   try {
-    // The notification may have stayed open, and a real swarm may run services of the same names.
+    // The user may have connected to a real swarm meanwhile, which may have services of the same names.
     if (chosen !== undefined && app.real !== undefined)
       throw new Error(t('Examples run on the simulated swarm. Disconnect from {0} first.', app.real));
     if (step) await takeStep(app, steps, step);

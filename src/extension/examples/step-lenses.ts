@@ -8,7 +8,10 @@ import { nextSteps, takeStep } from './next-steps';
 
 const COMMAND = 'swarmscope.tryStep';
 
-/** The next steps above the stack file of an example that runs: a notification goes away after a few seconds. */
+/**
+ * Shows the next steps as code lenses above a running example's stack file, because a notification disappears after a
+ * few seconds.
+ */
 export function registerStepLenses(app: App): vscode.Disposable {
   const changed = new vscode.EventEmitter<void>();
   const stepsAt = (uri: vscode.Uri) => {
@@ -26,7 +29,7 @@ export function registerStepLenses(app: App): vscode.Disposable {
         onDidChangeCodeLenses: changed.event,
         provideCodeLenses: ({ uri }) =>
           stepsAt(uri).map(({ label }, index) => {
-            // One icon is enough: the line has to fit beside the topology.
+            // Only the first lens has an icon, so that the line fits beside the topology.
             const title = index === 0 ? `$(play) ${label}` : label;
             const command = { title, command: COMMAND, arguments: [uri, label] };
             return new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), command);

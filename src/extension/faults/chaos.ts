@@ -15,7 +15,10 @@ import { chaosPage } from './model/chaos-page';
 
 const minute = 60_000;
 
-/** Chaos on a copy of the cluster on show: asks for how long and the seed, and shows a report. `{ seed, minutes }` by a program. */
+/**
+ * Returns the command that runs chaos on a copy of the active cluster and shows a report. It prompts for duration and
+ * seed, or takes `{ seed, minutes }`.
+ */
 export function chaosCommand(app: App): Command {
   const reports = new Map<string, TriedChaos>();
   const pages = new MarkdownPages(app, 'swarmscope-chaos', async (key) => {
@@ -55,15 +58,15 @@ async function askSeed(): Promise<string | undefined> {
   return vscode.window.showInputBox({
     prompt: t('Seed: the same number repeats the same failures'),
     value: String(Math.floor(Math.random() * 1_000)),
-    ignoreFocusOut: true, // the page with the button gets the focus back between two questions
+    ignoreFocusOut: true, // The page with the button regains the focus between two prompts.
     validateInput: (text) => (/^\d{1,9}$/.test(text) ? undefined : t('Enter a whole number.')),
   });
 }
 
-/** More tasks than this take longer than somebody waits. */
+/** A run with more tasks would keep the user waiting too long. */
 const mostTasks = 500;
 
-/** All services, or of a large cluster those that a person chooses. */
+/** Returns all services or, in a large cluster, those that the user picks. */
 async function askServices(app: App): Promise<readonly Service[] | undefined> {
   const services = app.model.objects.services.values();
   const count = ({ ServiceStatus }: Service) => ServiceStatus?.DesiredTasks ?? 0;

@@ -3,10 +3,10 @@ import type { LabFault } from '../../api';
 import type { App } from '../app';
 import { faultIcon, faultSince, faultText } from './model/fault-text';
 
-/** Something happens before the list is read again; what comes together is answered by one reading, in milliseconds. */
+/** The time within which changes are batched into one read of the fault list, in milliseconds. */
 const READ_DELAY = 60;
 
-/** What is broken now, as a view that is there as long as something is; each row can be healed. */
+/** The tree of active faults, which is visible while there are any. Each row can be healed. */
 export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disposable {
   readonly #app: App;
   readonly #changed = new vscode.EventEmitter<void>();
@@ -14,7 +14,7 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
   readonly #view: vscode.TreeView<LabFault>;
   readonly #disposables: vscode.Disposable[];
   #faults: readonly LabFault[] = [];
-  /** Names of containers of which there are faults, also when they are gone. */
+  /** The names of containers with faults, by ID. They are kept after a container is gone. */
   readonly #names = new Map<string, string>();
   #reading: ReturnType<typeof setTimeout> | undefined;
 
@@ -46,11 +46,11 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
   }
 
   text(fault: LabFault) {
-    // A task's name ends in its ID, which says nothing to people.
+    // Strip the task's ID from the container's name, as it means nothing to the user.
     return faultText(fault, (id) => (this.#names.get(id) ?? id.slice(0, 12)).replace(/(\.[0-9a-z]{25})+$/, ''));
   }
 
-  /** Whether a fault is of a task's container: what becomes of that is the swarm's business. Reads its name. */
+  /** Returns true if the fault affects a task's container, which the swarm manages. Also loads the container's name. */
   async isOfTask(fault: LabFault): Promise<boolean> {
     if (!('container' in fault)) return false;
     await this.#learn([fault]);
@@ -62,7 +62,7 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
     if (unnamed) for (const { id, name } of await this.#app.client.lab.containers()) this.#names.set(id, name);
   }
 
-  /** Reads the list again at once. */
+  /** Reloads the fault list immediately. */
   async read(): Promise<void> {
     clearTimeout(this.#reading);
     this.#reading = undefined;

@@ -1,7 +1,7 @@
 import type { PageOptions } from '../../views/page-html';
 import { pageHtml } from '../../views/page-html';
 
-/** The page of guided experiments. Texts come later, by message: nothing of the cluster is ever part of the markup. */
+/** Returns the page of guided experiments. Texts arrive later by message, so the markup never contains cluster data. */
 export function experimentsHtml(options: PageOptions): string {
   const body = `<header>
 <h1 data-text="title">Guided Experiments</h1>

@@ -15,7 +15,7 @@ import { FaultList } from './fault-list';
 import { ExperimentsPanel } from './panel';
 import { askContainer, askImage, askNumber, askPlane, askSide } from './questions';
 
-/** Asks for what is missing and says what to break; undefined when nothing was chosen. */
+/** Prompts for a fault's missing parameters and returns its request, or undefined if the user cancels. */
 type Ask = (app: App, input: Input) => Promise<LabFaultRequest | undefined>;
 
 const times = (factor: number): string => t('{0} times as slow', factor);
@@ -110,7 +110,7 @@ const asks: Readonly<Record<string, { readonly kind: LabFault['kind']; readonly 
   makeUnhealthy: { kind: 'unhealthy', ask: ofContainer('unhealthy') },
 };
 
-/** The view of what is broken, and the commands that break and heal. Programs give the body of a fault. */
+/** Registers the Faults view and the commands that inject and heal faults. A program passes a fault's request body. */
 export function registerFaults(app: App): { readonly faults: readonly LabFault[] } {
   const list = new FaultList(app);
   app.context.subscriptions.push(list);
@@ -151,7 +151,7 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
   commands.push({
     id: 'healFault',
     async run(_app, input) {
-      // A row of the view is the fault itself.
+      // A row of the Faults view passes the fault itself, so `id` is set.
       let id = input.text('id');
       if (id === undefined) {
         const items = list.faults.map((fault) => ({ ...pickOf(list.text(fault)), id: fault.id }));

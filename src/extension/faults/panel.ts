@@ -11,12 +11,15 @@ import { experimentsHtml } from './html';
 import type { FromPage, Shown, ToPage } from './protocol';
 import { readFromPage } from './protocol';
 
-/** Wall milliseconds between two looks at what became of an experiment. */
+/** The interval between checks of a running experiment, in wall-clock milliseconds. */
 const pace = 300;
-/** Virtual seconds a second that "Faster" gives. */
+/** The clock speed that "Faster" sets, in virtual seconds per second. */
 const fast = 10;
 
-/** The page of guided experiments: says what to watch, breaks it, compares what happens with what was expected, heals. */
+/**
+ * The tab of guided experiments. It injects an experiment's faults, compares the effects with the expectations, and
+ * heals.
+ */
 export class ExperimentsPanel implements vscode.Disposable {
   static readonly viewType = 'swarmscope.experiments';
   readonly #app: App;
@@ -47,7 +50,7 @@ export class ExperimentsPanel implements vscode.Disposable {
     void showPage(webview, app.context.extensionUri, 'faults', experimentsHtml);
   }
 
-  /** Called when the tab was closed. What is broken stays so: the view Faults tells of it, and heals it. */
+  /** Called when the tab closes. The faults remain, and the Faults view can heal them. */
   onDispose = (): void => {};
 
   dispose(): void {
@@ -96,10 +99,10 @@ export class ExperimentsPanel implements vscode.Disposable {
     }
   }
 
-  /** Looks again and again until everything is decided. */
+  /** Polls the experiment until all its expectations are decided. */
   async #follow(run: ExperimentRun): Promise<void> {
     while (this.#run === run && !run.decided) {
-      // Another cluster or another time on show says nothing about this one.
+      // Skip the check while the editor shows another cluster or the past.
       if (!this.#blocked()) await run.look().catch((error: unknown) => this.#app.log.warn(String(error)));
       if (this.#run !== run || !this.#shown) return;
       this.#shown = { ...this.#shown, outcomes: [...run.outcomes] };
@@ -117,7 +120,9 @@ export class ExperimentsPanel implements vscode.Disposable {
     if (run && this.#shown) this.#shown = { ...this.#shown, healed: true };
   }
 
-  /** Only what is simulated, and only its present, may be broken for practice. */
+  /**
+   * Returns the reason why experiments are blocked, if any. They run only in the present of this window's simulation.
+   */
   #blocked(): string | undefined {
     const { real, model } = this.#app;
     if (real !== undefined)

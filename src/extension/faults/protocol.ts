@@ -1,6 +1,6 @@
 import type { Outcome } from './experiments/run';
 
-/** Messages between the page of guided experiments and the extension. What comes from the page is read by a function that checks it. */
+/** Messages between the page of guided experiments and the extension. `readFromPage` validates the page's messages. */
 
 interface Offer {
   readonly id: string;
@@ -9,10 +9,10 @@ interface Offer {
   readonly watch: string;
 }
 
-/** The experiment that was made last. */
+/** The most recent experiment. */
 export interface Shown {
   readonly id: string;
-  /** Node and service that it is about. */
+  /** The text that names the targeted node and service. */
   readonly about: string;
   readonly outcomes: readonly Outcome[];
   readonly healed: boolean;
@@ -23,13 +23,13 @@ export interface ToPage {
   readonly strings: Readonly<Record<string, string>>;
   readonly offers: readonly Offer[];
   readonly shown?: Shown;
-  /** Why the last one could not be made. */
+  /** The reason why the last experiment couldn't start. */
   readonly refusal?: { readonly id: string; readonly text: string };
-  /** Why nothing can be broken now. */
+  /** The reason why no experiment can run now. */
   readonly blocked?: string;
-  /** How the cluster's time goes. */
+  /** The text that describes the clock's speed. */
   readonly time: string;
-  /** Time is paused, or goes no faster than the wall's: waiting would take long. */
+  /** True if the clock is paused or runs at normal speed, so that waiting would take long. */
   readonly slow: boolean;
 }
 
@@ -37,7 +37,7 @@ export type FromPage =
   | { readonly kind: 'ready' | 'heal' | 'faster' | 'chaos' }
   | { readonly kind: 'break'; readonly id: string };
 
-/** Reads a message of the page; undefined for anything that is not one. */
+/** Validates a message from the page. Returns undefined if it is invalid. */
 export function readFromPage(message: unknown): FromPage | undefined {
   if (typeof message !== 'object' || message === null) return undefined;
   const { kind, id } = message as Record<string, unknown>;

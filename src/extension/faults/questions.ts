@@ -9,7 +9,7 @@ import { planeDetail, planeLabel } from './model/fault-text';
 
 const allPlanes = [undefined, 'control', 'gossip', 'data', 'esp'] as const;
 
-/** Which plane: undefined when nothing was chosen, `plane` undefined for all of them. */
+/** Prompts for a network plane. Returns undefined if the user cancels; an undefined `plane` means all planes. */
 export async function askPlane(
   prompt: string,
   planes: readonly (LabPlane | undefined)[] = allPlanes,
@@ -18,7 +18,6 @@ export async function askPlane(
   return vscode.window.showQuickPick(items, { placeHolder: prompt, matchOnDetail: true });
 }
 
-/** One of some numbers. */
 export async function askNumber(
   prompt: string,
   numbers: readonly number[],
@@ -28,7 +27,7 @@ export async function askNumber(
   return (await vscode.window.showQuickPick(items, { placeHolder: prompt }))?.value;
 }
 
-/** Some nodes by their host names, at least one and not all. */
+/** Prompts for one side of a partition: the host names of at least one node, but not all. */
 export async function askSide(app: App): Promise<readonly string[] | undefined> {
   const names = app.model.objects.nodes.values().map(hostname).sort(byName);
   const picked = await vscode.window.showQuickPick(names, {
@@ -41,7 +40,7 @@ export async function askSide(app: App): Promise<readonly string[] | undefined> 
   return undefined;
 }
 
-/** An image whose pulls are to fail: one that services run, or any other. */
+/** Prompts for the image whose pulls should fail: a service's image, or any other. */
 export async function askImage(app: App): Promise<string | undefined> {
   const images = app.model.objects.services
     .values()
@@ -55,7 +54,7 @@ export async function askImage(app: App): Promise<string | undefined> {
   return typed?.trim() || undefined;
 }
 
-/** A container that runs on any node. */
+/** Prompts for a running container on any node. */
 export async function askContainer(app: App): Promise<{ readonly id: string; readonly name: string } | undefined> {
   const containers = (await app.client.lab.containers()).filter(({ state }) => state === 'running');
   const items = containers

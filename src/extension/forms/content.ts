@@ -18,7 +18,7 @@ export interface ContentForm {
   readonly file?: vscode.Uri;
 }
 
-/** The form with a program's fields `name`, and `data` or `file`. */
+/** Builds the form from a program's fields: `name`, and `data` or `file`. */
 export function givenContent({ name, data, file }: Readonly<Record<string, unknown>>, usualName: string): ContentForm {
   const form = { name: String(name ?? usualName), text: String(data ?? '') };
   return typeof file === 'string'
@@ -87,10 +87,10 @@ export function contentQuestions(kind: Kept): WizardQuestion<ContentForm>[] {
   ];
 }
 
-/** The largest content that an engine takes, in KB. */
+/** The largest content that an engine accepts, in KB. */
 const limits = { secret: 500, config: 1_000 };
 
-/** The content in base64. Asks for the file where the form names none. */
+/** Returns the content in base64. Prompts for the file if the form names none. */
 export async function contentOf(kind: Kept, { source, text, file }: ContentForm): Promise<string> {
   const uri = source === 'file' ? (file ?? (await vscode.window.showOpenDialog())?.[0]) : undefined;
   if (source === 'file' && !uri) throw new Error(t('You chose no file.'));
@@ -100,7 +100,7 @@ export async function contentOf(kind: Kept, { source, text, file }: ContentForm)
   return toBase64(bytes);
 }
 
-/** `docker secret create` or `docker config create`, with the labels and templating of `like`. */
+/** Returns the `docker secret create` or `docker config create` command, with the labels and templating of `like`. */
 export function contentCommand(kind: Kept, { name, source, text }: ContentForm, like?: SecretSpec): DockerCommand {
   const flags = pairsOf(like?.Labels).map((label): Flag => ['label', label]);
   if (like?.Templating?.Name) flags.push(['template-driver', like.Templating.Name]);

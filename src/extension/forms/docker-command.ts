@@ -1,16 +1,16 @@
 import { shownOption, shownText, shownVariable, shownWords } from '../../formats/credentials';
 import { quoted } from '../../formats/words';
 
-/** A command for a POSIX shell: whole, and without its credentials. */
+/** A command for a POSIX shell: `text` is complete, and `shown` hides credentials. */
 export interface DockerCommand {
   readonly text: string;
   readonly shown: string;
 }
 
-/** A flag without its dashes, and its value; `true` for a switch. */
+/** A flag's name without dashes, and its value (`true` for a switch). */
 export type Flag = readonly [name: string, value: string | true];
 
-/** `docker PATH FLAGS OPERANDS`. */
+/** Builds the command `docker PATH FLAGS OPERANDS`. */
 export function dockerCommand(path: string, flags: readonly Flag[], ...operands: string[]): DockerCommand {
   const line = (show: typeof shownValue, last: readonly string[]) => {
     const words = flags.flatMap(([name, value]) => (value === true ? [`--${name}`] : [`--${name}`, show(name, value)]));
@@ -19,14 +19,14 @@ export function dockerCommand(path: string, flags: readonly Flag[], ...operands:
   return { text: line((_, value) => value, operands), shown: line(shownValue, shownWords(operands)) };
 }
 
-/** The value of a flag without its credentials. */
+/** Returns a flag's value with its credentials hidden. */
 export function shownValue(flag: string, value: string): string {
   if (flag.startsWith('env')) return shownVariable(value);
   if (!/label|opt$/.test(flag)) return shownText(value);
   return value.replace(/^([^=]*)=(.*)/s, (_, name, text) => `${name}=${shownOption(name, text)}`);
 }
 
-/** Commands that run one after the other, as long as each succeeds. */
+/** Joins commands with `&&`. */
 export const inTurn = (commands: readonly DockerCommand[]): DockerCommand => ({
   text: commands.map(({ text }) => text).join(' && '),
   shown: commands.map(({ shown }) => shown).join(' && '),
@@ -37,7 +37,10 @@ export const pairsOf = (map: Readonly<Record<string, string>> | null | undefined
 
 export const keyOf = (pair: string): string => pair.split('=', 1)[0]!;
 
-/** `--NAME-rm` and `--NAME-add` for entries of which a new one replaces the old one with the same key. */
+/**
+ * Returns the `--NAME-rm` and `--NAME-add` flags that turn one list into another. An added entry replaces the one with
+ * the same key.
+ */
 export function changedEntries(name: string, before: readonly string[], after: readonly string[], key = keyOf): Flag[] {
   const kept = new Set(after.map(key));
   return [

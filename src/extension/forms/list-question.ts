@@ -8,22 +8,22 @@ import { keyOf, shownValue } from './docker-command';
 export interface List<S> {
   readonly flag: 'env' | 'label' | 'mount' | 'secret' | 'config';
   readonly title: string;
-  /** Explains one entry, with an example. */
+  /** The prompt for one entry, with an example. */
   readonly prompt: string;
-  /** New entries are picked from these; without them, they are typed. */
+  /** Returns the choices for new entries. If absent, the user types them. */
   readonly choices?: () => Promise<readonly string[]>;
   read(state: S): readonly string[];
-  /** Throws for an entry that isn't valid. */
+  /** Stores the entries in the state. Throws if one is invalid. */
   write(entries: readonly string[], state: S): S;
 }
 
-/** Checks entries `NAME=value`; the last one with a name counts. */
+/** Validates `NAME=value` entries, and keeps the last one of each name. */
 export function checkedPairs(entries: readonly string[]): string[] {
   if (entries.some((entry) => keyOf(entry) === '')) throw new Error(t('Enter NAME=value.'));
   return [...new Map(entries.map((entry) => [keyOf(entry), entry])).values()];
 }
 
-/** A list in which the user adds, changes and removes entries. Credentials are hidden. */
+/** Returns a menu in which the user adds, changes and removes entries. Credentials are hidden. */
 export function listQuestion<S>(list: List<S>, done = t('Done')): MenuQuestion<S> {
   const { flag, title, prompt, choices } = list;
   const hasPairs = flag === 'env' || flag === 'label';

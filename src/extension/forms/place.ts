@@ -3,7 +3,10 @@ import type { FormPlace } from '../../cli/docker/service/typed';
 import { homeFolder } from '../../client/node/home';
 import type { App } from '../app';
 
-/** Forms ask the current cluster, and relative paths start at the workspace's folder. */
+/**
+ * Returns the environment of forms: the active cluster's client, and the workspace folder as the base of relative
+ * paths.
+ */
 export function formPlace({ client }: App): FormPlace {
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(homeFolder());
   const uriOf = (path: string) =>

@@ -7,12 +7,12 @@ import { mainSettings, moreSettings } from '../../views/model/service-settings';
 import type { PickItem } from '../wizard/wizard';
 import type { TypedService } from './typed-service';
 
-/** The value of a row, as JSON. */
+/** A row's value, which the picker stores as JSON. */
 export type Choice = TypedService & { readonly wantsMore?: boolean };
 
 /**
- * The rows of *Create Service* for a typed text. A mistake with a known fix gets rows that apply the fix. *More…* is always the
- * second row: the editor reports a click by the row's index, and the list may have been refilled by then.
+ * Returns the rows of *Create Service* for the typed text, with rows that apply known fixes. *More…* is always second:
+ * the editor reports a click by index, and the list may have been refilled by then.
  */
 export function choiceItems(choices: readonly TypedService[], networkHint: (spec: ServiceSpec) => string): PickItem[] {
   const [first, ...others] = choices.flatMap(withFixes).map(({ hint, ...choice }) => ({
@@ -54,7 +54,7 @@ function withFixes(choice: TypedService): (TypedService & { readonly hint?: stri
   ];
 }
 
-/** The refusal that a choice would get from the engine, where that is known without asking it. */
+/** Returns the error that the engine would report for a choice, if that is known without a request. */
 export function refusalOf({ spec, missingNetworks }: TypedService, services: readonly Service[]): string | undefined {
   const limits = moreSettings.filter(({ key }) => /^(constraints|(reserve|limit)(Memory|Cpu))$/.test(key));
   return [

@@ -1,4 +1,4 @@
-// The command line's own parser reads each command that a form shows, and has to come to the form's spec.
+// Parses each command that a form shows with the CLI's parser, and expects the form's spec.
 import { afterAll, expect, it, vi } from 'vitest';
 import type { ServiceSpec } from '../../api';
 import { Api } from '../../cli/docker/api';

@@ -19,14 +19,14 @@ const listed = (values: Readonly<Record<string, Value>>): Flag[] =>
       ),
   );
 
-/** `type=bind,source=/a,readonly`: the long form of a flag's value. */
+/** Formats a flag value's long form, such as `type=bind,source=/a,readonly`. */
 const fields = (values: Readonly<Record<string, Value>>): string =>
   listed(values)
     .map(([name, value]) => (value === true ? name : `${name}=${value}`))
     .map((field) => (/[",\n]/.test(field) ? `"${field.replaceAll('"', '""')}"` : field))
     .join(',');
 
-/** One field of a long form; a short form is its own key. */
+/** Returns a reader of one field in a flag value's long form. For a short form, it returns the whole value. */
 const fieldOf =
   (name: string) =>
   (text: string): string =>
@@ -38,7 +38,7 @@ const duration = (time: number | undefined) => (time === undefined ? undefined :
 const size = (bytes = 0) => bytes > 0 && (parseSize(formatSize(bytes)) === bytes ? formatSize(bytes) : bytes);
 const cpus = (nano = 0) => nano > 0 && formatCpus(nano);
 
-/** The value of `--mount`. */
+/** Formats the value of `--mount`. */
 export function mountText({
   BindOptions: bind = {},
   VolumeOptions: volume,
@@ -68,7 +68,7 @@ export function mountText({
   });
 }
 
-/** The value of `--secret` or `--config`. */
+/** Formats the value of `--secret` or `--config`. */
 export function referenceText(reference: SecretReference | ConfigReference): string {
   const source = 'SecretName' in reference ? reference.SecretName : reference.ConfigName;
   const { Name = source, UID = '0', GID = '0', Mode = 0o444 } = reference.File ?? {};
@@ -96,7 +96,7 @@ const updateFlags = (kind: string, config: Partial<UpdateConfig> = {}): Record<s
   [`${kind}-order`]: config.Order !== 'stop-first' && config.Order,
 });
 
-/** The flags of `docker service create` that make a spec, without those that have their default. */
+/** Returns the `docker service create` flags for a spec, omitting defaults. */
 function flagsOf(
   { Name, Labels, Mode = {}, TaskTemplate: task, ...spec }: ServiceSpec,
   networkName: NetworkName,
@@ -181,13 +181,13 @@ function flagsOf(
   };
 }
 
-/** The `docker service create` that makes a spec. */
+/** Returns the `docker service create` command for a spec. */
 export function createCommand(spec: ServiceSpec, networkName: NetworkName): DockerCommand {
   const { Image = '', Args = [] } = spec.TaskTemplate.ContainerSpec ?? {};
   return dockerCommand('service create', listed(flagsOf(spec, networkName)), Image, ...Args);
 }
 
-/** The values that take a flag back to its default. Other flags take an empty text. */
+/** The values that reset a flag to its default. An empty string resets the other flags. */
 const defaults: readonly (readonly [RegExp, string])[] = [
   [/^replicas$|parallelism$/, '1'],
   [/^restart-delay$/, '5s'],
@@ -199,7 +199,7 @@ const defaults: readonly (readonly [RegExp, string])[] = [
   [/^endpoint-mode$/, 'vip'],
 ];
 
-/** Lists whose `-rm` takes all entries with a key away. */
+/** The key functions of the lists whose `-rm` flag removes all entries with a key. */
 const removedBy: Readonly<Record<string, (entry: string) => string>> = {
   secret: fieldOf('source'),
   config: fieldOf('source'),
@@ -216,7 +216,7 @@ function changedList(name: string, before: readonly string[], after: readonly st
   return listed({ [`${name}-rm`]: [...gone], [`${name}-add`]: added });
 }
 
-/** The `docker service update` for the changes that a form can make. */
+/** Returns the `docker service update` command for the changes that a form can make. */
 export function updateCommand(before: ServiceSpec, after: ServiceSpec, networkName: NetworkName): DockerCommand {
   const valuesOf = (spec: ServiceSpec): Record<string, Value> => {
     const { Image, Args = [] } = spec.TaskTemplate.ContainerSpec ?? {};
@@ -233,7 +233,8 @@ export function updateCommand(before: ServiceSpec, after: ServiceSpec, networkNa
     return [[name, defaults.find(([names]) => names.test(name))?.[1] ?? '']];
   });
   if (before.TaskTemplate.ForceUpdate !== after.TaskTemplate.ForceUpdate) flags.push(['force', true]);
-  // The docker command doesn't add a port that the service had, even if the same command removes it.
+  // The `docker` command doesn't add a port that the service had, even if the same command removes it, so that takes a
+  // second command.
   const again = flags.filter(([name, port]) => name === 'publish-add' && [old.publish].flat().includes(port));
   const steps = again.length > 0 ? [flags.filter((flag) => !again.includes(flag)), again] : [flags];
   return inTurn(steps.map((some) => dockerCommand('service update', some, before.Name)));

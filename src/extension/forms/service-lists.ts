@@ -10,7 +10,7 @@ import type { List } from './list-question';
 import { checkedPairs } from './list-question';
 import { mountText, referenceText } from './service-command';
 
-/** An entry whose text is unchanged stays as it is: it may have fields that no flag sets. */
+/** Parses only the changed entries: an unchanged one may have fields that no flag sets. */
 const reread = <T>(
   entries: readonly string[],
   before: readonly T[] | undefined,
@@ -18,7 +18,7 @@ const reread = <T>(
   read: (entry: string) => T,
 ): T[] => entries.map((entry) => before?.find((one) => text(one) === entry) ?? read(entry));
 
-/** Reads the value of `--mount`, or `SOURCE:TARGET[:ro]`. */
+/** Parses the value of `--mount`, or `SOURCE:TARGET[:ro]`. */
 function readMount(text: string, folder: string): Mount {
   const [, source, target, access] = /^([^=,:]+):(\/[^=,:]*)(?::(r[ow]))?$/.exec(text) ?? [];
   if (source === undefined) return parseMount(text, folder);
@@ -26,7 +26,9 @@ function readMount(text: string, folder: string): Mount {
   return parseMount(`type=${type},source=${source},target=${target}${access === 'ro' ? ',readonly' : ''}`, folder);
 }
 
-/** The lists of a service's form, by the keys that programs use. Relative paths start at `folder`. */
+/**
+ * Returns the list settings of the service form, under the keys that programs use. Relative paths start at `folder`.
+ */
 export function serviceLists(data: DataListing, folder: string) {
   const reference = (kind: 'secret' | 'config', entry: string) => {
     const { name, file } = parseReference(kind, entry);

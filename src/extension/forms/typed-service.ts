@@ -8,21 +8,21 @@ import { container, inContainer, mainSettings } from '../../views/model/service-
 import { emptyService, withNetwork } from '../../views/model/spec';
 import { joinWords } from '../../views/model/units';
 
-/** One service that a typed text can mean. */
+/** A service that the typed text may describe. */
 export interface TypedService {
   readonly label: string;
   readonly purpose: string | undefined;
   readonly spec: ServiceSpec;
   readonly resolvesImage: boolean;
-  /** Networks that the text names and the swarm doesn't have. The spec names them too. */
+  /** The networks that the text names and the swarm lacks. The spec names them too. */
   readonly missingNetworks: readonly string[];
 }
 
 const command = /^\s*(?:[$#>]\s+)?(?:sudo\s+)?(?:docker\s+)?service\s+create(?:\s|$)/;
 
 /**
- * Reads `web nginx --replicas 5`, which joins `network` unless it names another, or a pasted `docker service create`, which is taken
- * as it is. Rejects with the reason why the text makes no service.
+ * Parses `web nginx --replicas 5`, which joins `network` unless it names another, or a pasted `docker service create`,
+ * which is taken literally. Rejects if the text describes no service.
  */
 export async function typedServices(
   text: string,
@@ -68,7 +68,10 @@ async function readFlags(words: string[], isCommand: boolean, place: FormPlace) 
   });
 }
 
-/** Joins continued lines, whose ends are blanks in a box of one line. Refuses text that a shell would replace or run. */
+/**
+ * Joins continued lines, whose line breaks a one-line input turns into spaces. Throws for text that a shell would
+ * expand or run.
+ */
 function withoutShell(text: string): string {
   const refuse = (part: string): never => {
     throw new Error(t('A form can’t work out {0}. Write the value, or run the command in the Swarm terminal.', part));

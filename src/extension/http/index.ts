@@ -10,12 +10,12 @@ import { MarkdownPages } from '../documents/pages';
 import { httpPage } from './model/page';
 
 interface Sender {
-  /** Container ID; empty for outside of the cluster. */
+  /** The container's ID; empty for a request from outside the cluster. */
   readonly id: string;
   readonly name: string;
 }
 
-/** HTTP requests from a container or from outside, each with the way that it took on a page of its own. */
+/** Registers the command that sends an HTTP request from a container or from outside, and shows its route on a page. */
 export function registerHttp(app: App): void {
   const made = new Map<string, string>();
   const pages = new MarkdownPages(app, 'swarmscope-http', async (key) => made.get(key) ?? '');

@@ -4,14 +4,14 @@ import { lessonFile, lessonNames } from '../../stack/lesson/lesson';
 import { readLesson } from '../../stack/lesson/read-lesson';
 import { lessonFiles } from './files';
 
-/** A lesson that the package carries. */
+/** A lesson that ships with the extension. */
 export interface PackagedLesson {
   readonly name: string;
   readonly title: string;
   readonly file: vscode.Uri;
 }
 
-/** The lessons in the editor's language, in their order. */
+/** Returns the bundled lessons in order, in the editor's language. */
 export async function packagedLessons(context: vscode.ExtensionContext): Promise<PackagedLesson[]> {
   const folder = vscode.Uri.joinPath(context.extensionUri, 'examples', 'lessons');
   const files = await lessonFiles(folder);

@@ -1,13 +1,13 @@
 import type { Token } from 'marked';
 import { lexer } from 'marked';
 
-/** A part of a lesson as the notebook shows it: Markdown, or shell lines. */
+/** A notebook cell of a lesson: Markdown, or shell lines. */
 export interface Part {
   readonly kind: 'text' | 'shell';
   readonly text: string;
-  /** The language of a block of shell lines, as the file has it. */
+  /** A shell block's language tag, as written in the file. */
   readonly language?: string;
-  /** Comments behind a block: a cell of their own would look empty. */
+  /** The HTML comments after a shell block, which would look empty in a cell of their own. */
   readonly notes?: string;
 }
 
@@ -15,14 +15,14 @@ const onlyComments = /^(\s*<!--.*?-->)+\s*$/s;
 const isShell = (token: Token): boolean => 'lang' in token && /^(sh|bash|shell)$/.test(String(token.lang));
 const isStep = (token: Token): boolean => token.type === 'heading' && token.depth === 2;
 
-/** How many steps begin in a text. */
+/** Counts the steps that begin in a Markdown text. */
 export const stepsIn = (markdown: string): number => lexer(markdown).filter(isStep).length;
 
-/** Splits Markdown at its steps and shell blocks. A step without a block gets an empty one, to type in. */
+/** Splits Markdown at its steps and shell blocks. A step without a block gets an empty one for the user to type in. */
 export function toParts(markdown: string): Part[] {
   const parts: Part[] = [];
   let text = '';
-  /** The step on hand has no block yet. */
+  /** True if the current step has no shell block yet. */
   let isBare = false;
   const endText = (): void => {
     const last = parts.at(-1);
@@ -55,7 +55,7 @@ export function toParts(markdown: string): Part[] {
   return parts;
 }
 
-/** The Markdown of a notebook; shell blocks in which nobody typed are left out. */
+/** Converts a notebook's cells to Markdown, omitting empty shell blocks. */
 export function toMarkdown(parts: readonly Part[]): string {
   const blocks = parts.flatMap(({ kind, text, language = 'sh', notes }) => {
     if (kind === 'text') return text.trim() === '' ? [] : [text.trim()];

@@ -7,10 +7,10 @@ import { lessonLanguage } from '../manifest/lesson-language';
 import { machineFor } from '../terminals/swarm/machine';
 import { notebookType } from './notebook';
 
-/** How long output is gathered before the cell gets it, in milliseconds. */
+/** The time for which output is buffered before the cell shows it, in milliseconds. */
 const gathering = 50;
 
-/** Runs the cells of lessons on the simulated swarm. Each notebook has a shell of its own. */
+/** Registers the kernel that runs lesson cells on the simulated swarm. Each notebook has its own shell. */
 export function registerController(app: App): void {
   const controller = vscode.notebooks.createNotebookController('swarmscope.lesson', notebookType, t('Simulated swarm'));
   controller.supportedLanguages = [lessonLanguage];
@@ -20,7 +20,7 @@ export function registerController(app: App): void {
     shells.set(notebook, shell);
     return shell;
   };
-  /** When all cells of a notebook have run so far: one shell runs them, so each waits for those before. */
+  /** The end of each notebook's queue. One shell runs a notebook's cells, so each waits for the earlier ones. */
   const queues = new WeakMap<vscode.NotebookDocument, Promise<void>>();
   controller.executeHandler = async (cells, notebook) => {
     const executions = cells.map((cell) => controller.createNotebookCellExecution(cell));
@@ -32,7 +32,7 @@ export function registerController(app: App): void {
     queues.set(notebook, all);
     await all;
   };
-  // So nobody is asked which kernel to take.
+  // Marks this kernel as preferred, so that the editor doesn't prompt for one.
   const prefer = (notebook: vscode.NotebookDocument): void => {
     if (notebook.notebookType === notebookType)
       controller.updateNotebookAffinity(notebook, vscode.NotebookControllerAffinity.Preferred);
@@ -54,7 +54,7 @@ async function openShell(app: App): Promise<CellShell> {
   return new CellShell(await machineFor(app, 'swarm-1'));
 }
 
-/** Runs one cell, and shows what it prints as it comes. */
+/** Runs one cell and streams its output. */
 async function runCell(
   app: App,
   execution: vscode.NotebookCellExecution,

@@ -9,15 +9,15 @@ import { timers } from '../cluster/simulation';
 
 const KEY = 'swarmscope.lesson';
 
-/** What is remembered of the lesson on hand: it goes on after a restart of the editor. */
+/** The saved state of the current lesson, which resumes after the editor restarts. */
 interface Remembered {
   readonly uri: string;
   readonly done: number;
-  /** The history that the lesson's swarm took the place of. */
+  /** The history branch of the user's swarm, which the lesson's swarm replaced. */
   readonly branch?: string | undefined;
 }
 
-/** The lesson that somebody follows. There is one simulated swarm, so there is one lesson at a time. */
+/** The lesson in progress. There is one simulated swarm, so only one lesson runs at a time. */
 export class Course implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChange = this.#changed.event;
@@ -25,7 +25,7 @@ export class Course implements vscode.Disposable {
 
   constructor(
     private readonly app: App,
-    /** Called when the last step is ticked. */
+    /** Called when the last step is completed. */
     private readonly finished: (lesson: Lesson, branch: string | undefined) => void,
   ) {}
 
@@ -33,12 +33,12 @@ export class Course implements vscode.Disposable {
     return this.app.context.workspaceState.get<Remembered>(KEY);
   }
 
-  /** The progress of the lesson in a notebook; undefined while another one is on hand, or none. */
+  /** Returns the progress of a notebook's lesson, or undefined if that isn't the current lesson. */
   progressOf(uri: vscode.Uri): LessonProgress | undefined {
     return this.#remembered?.uri === uri.toString() ? this.#progress : undefined;
   }
 
-  /** Begins a lesson on a new swarm. The swarm before is kept among the histories. */
+  /** Starts a lesson on a new swarm. The previous swarm is kept as a history. */
   async begin(uri: vscode.Uri, lesson: Lesson): Promise<void> {
     const { app } = this;
     this.#progress?.stop();
@@ -48,20 +48,20 @@ export class Course implements vscode.Disposable {
     const { branch } = await app.client.lab.loadJournal(lessonJournal(lesson, Date.now() * 1_000), { keep: true });
     await app.model.anew();
     if (app.model.clock?.paused) await vscode.commands.executeCommand('swarmscope.resumeTime');
-    // Whoever goes from lesson to lesson wants their own swarm back, not that of the lesson before.
+    // After several lessons in a row, the user returns to their own swarm, not to the previous lesson's.
     await this.#remember({ uri: uri.toString(), done: 0, branch: before ?? branch });
     this.#follow(lesson, 0);
   }
 
-  /** Goes on with a lesson whose notebook is opened again. */
+  /** Resumes the current lesson when its notebook is reopened. */
   async resume(uri: vscode.Uri, lesson: Lesson): Promise<void> {
     if (this.#remembered?.uri !== uri.toString()) return;
     await this.app.start();
-    // It may have begun anew meanwhile.
+    // The lesson may have been restarted during the wait.
     if (!this.#progress && this.#remembered) this.#follow(lesson, this.#remembered.done);
   }
 
-  /** The swarm of the lesson is gone: another one took its place. */
+  /** Ends the lesson without restoring the user's swarm. */
   async end(): Promise<void> {
     this.#progress?.stop();
     this.#progress = undefined;
@@ -69,12 +69,15 @@ export class Course implements vscode.Disposable {
     this.#changed.fire();
   }
 
-  /** The notebook of the lesson on hand. */
+  /** The URI of the current lesson's notebook. */
   get uri(): string | undefined {
     return this.#remembered?.uri;
   }
 
-  /** Ends the lesson and brings the user's swarm back; false if none was kept. The lesson's swarm stays among the histories. */
+  /**
+   * Ends the lesson and restores the user's swarm; returns false if none was kept. The lesson's swarm is kept as a
+   * history.
+   */
   async leave(): Promise<boolean> {
     const { app } = this;
     const branch = this.#remembered?.branch;
@@ -111,7 +114,7 @@ export class Course implements vscode.Disposable {
   }
 }
 
-/** The simulation as it is now, also while a real swarm or an earlier moment is on show. */
+/** Returns a transport to the simulation's present, even while the editor shows a real swarm or the past. */
 function simulationOf({ session }: App): Transport {
   const now = async (): Promise<Transport> => (await session.simulation()).transportFor();
   return {

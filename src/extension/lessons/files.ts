@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 
-/** Names of the files in the folder of the package's lessons. */
+/** Lists the files in the folder of the bundled lessons. */
 export async function lessonFiles(folder: vscode.Uri): Promise<readonly string[]> {
   return (await vscode.workspace.fs.readDirectory(folder)).map(([name]) => name);
 }

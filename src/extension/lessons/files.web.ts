@@ -1,6 +1,6 @@
 import type * as machine from './files';
 
-/** A web server doesn't list its folders: the build puts the names in. */
+/** The build inlines the lessons' file names, because a web server doesn't list folders. */
 declare const SWARMSCOPE_LESSONS: readonly string[];
 
 export const lessonFiles: typeof machine.lessonFiles = async () => SWARMSCOPE_LESSONS;

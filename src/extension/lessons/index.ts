@@ -13,7 +13,7 @@ import { Course } from './course';
 import { markdownOf, notebookType, serializer } from './notebook';
 import { registerStatus, stepOf } from './status';
 
-/** Lessons that check themselves: notebooks whose cells run on the simulated swarm. */
+/** Registers the lessons: self-checking notebooks whose cells run on the simulated swarm. */
 export function registerLessons(app: App): void {
   const course = new Course(app, (lesson, branch) => void offerNext(app, lesson.title, branch));
   const resume = (notebook: vscode.NotebookDocument): void => {
@@ -38,7 +38,7 @@ export function registerLessons(app: App): void {
     registerStatus(course),
     vscode.workspace.onDidOpenNotebookDocument(resume),
     app.onDidChangeLab((path) => {
-      // Another swarm took the place of the lesson's.
+      // Another swarm replaced the lesson's swarm.
       if (/^\/lab\/(reset$|branches\/.*\/return$)/.test(path)) void course.end();
     }),
   );
@@ -50,7 +50,7 @@ export function registerLessons(app: App): void {
       opens: false,
       async run(_, input) {
         const started = start(app, course, input);
-        // Links and buttons have an argument as programs do, but a person waits for the message.
+        // Links and buttons pass an argument like programs do, but their user needs to see the error.
         return input.text('lesson') === undefined
           ? started.catch((error: unknown) => showError(app.log, error))
           : started;
@@ -70,7 +70,7 @@ export function registerLessons(app: App): void {
   ]);
 }
 
-/** Asks for a lesson, or takes the one that a link (`'01-first-service'`) or the notebook's own button names, and begins it. */
+/** Starts the lesson that the user picks, or that a link (`'01-first-service'`) or the notebook's button names. */
 async function start(app: App, course: Course, input: Input): Promise<string | undefined> {
   if (app.real !== undefined)
     throw new Error(t('Lessons run on the simulated swarm. Disconnect from {0} first.', app.real));
@@ -87,7 +87,7 @@ async function start(app: App, course: Course, input: Input): Promise<string | u
   return uri.toString();
 }
 
-/** A fresh copy of a packaged lesson: people type into it. */
+/** Returns a fresh copy of a bundled lesson, because the user types into it. */
 async function packagedCopy(app: App, input: Input): Promise<vscode.Uri | undefined> {
   const lessons = await packagedLessons(app.context);
   const wanted = input.text('lesson', 'id');
@@ -97,7 +97,7 @@ async function packagedCopy(app: App, input: Input): Promise<vscode.Uri | undefi
     throw new Error(`"${wanted}" isn’t a lesson. Choose one of: ${lessons.map(({ name }) => name).join(', ')}`);
   }
   const uri = vscode.Uri.joinPath(app.context.globalStorageUri, 'lessons', `${lesson.name}${lessonEnding}`);
-  // What was typed before is saved, so that the editor takes the new text.
+  // Save earlier edits first, so that the editor reloads the overwritten file.
   await vscode.workspace.notebookDocuments.find((one) => one.uri.toString() === uri.toString())?.save();
   await vscode.workspace.fs.copy(lesson.file, uri, { overwrite: true });
   return uri;
@@ -110,7 +110,7 @@ async function choose(lessons: Awaited<ReturnType<typeof packagedLessons>>) {
   return (await vscode.window.showQuickPick(items, { title, placeHolder }))?.lesson;
 }
 
-/** Says that a lesson is over, and offers the next one and the way back. */
+/** Announces that a lesson is finished, and offers the next lesson or the user's own swarm. */
 async function offerNext(app: App, title: string, branch: string | undefined): Promise<void> {
   const lessons = await packagedLessons(app.context);
   const at = lessons.findIndex((lesson) => lesson.title === title);
@@ -123,11 +123,11 @@ async function offerNext(app: App, title: string, branch: string | undefined): P
   if (chosen === back) await vscode.commands.executeCommand('swarmscope.leaveLesson');
 }
 
-/** The cell whose button was pressed. */
+/** Returns the cell whose button was pressed. */
 const cellOf = ({ form }: Input): vscode.NotebookCell | undefined =>
   form && 'notebook' in form && 'document' in form ? (form as unknown as vscode.NotebookCell) : undefined;
 
-/** Runs the cells of a step. Where something else is in them, the commands of the step take its place. */
+/** Runs a step's cells. If their text differs from the step's commands, it writes those into the cell first. */
 async function doStep(course: Course, input: Input): Promise<void> {
   const cell = cellOf(input);
   const at = cell && stepOf(cell);

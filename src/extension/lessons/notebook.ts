@@ -6,10 +6,9 @@ import { toMarkdown, toParts } from './cells';
 
 export const notebookType = 'swarmscope.lesson';
 
-/** What a cell keeps of its part of the file. */
 type Kept = Pick<Part, 'language' | 'notes'>;
 
-/** Lessons are Markdown files; outputs of cells are not saved. */
+/** Reads and writes lessons as Markdown files. Cell outputs aren't saved. */
 export const serializer: vscode.NotebookSerializer = {
   deserializeNotebook: (content) => new vscode.NotebookData(toParts(textOf(content)).map(toCell)),
   serializeNotebook: ({ cells }) =>
@@ -33,7 +32,7 @@ function toCell({ kind, text, ...kept }: Part): vscode.NotebookCellData {
   return cell;
 }
 
-/** The Markdown of an open notebook, with what was typed into it. */
+/** Returns an open notebook's Markdown, including the user's edits. */
 export function markdownOf(notebook: vscode.NotebookDocument): string {
   return toMarkdown(
     notebook.getCells().map(({ kind, document, metadata }) => ({

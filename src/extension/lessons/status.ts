@@ -4,14 +4,14 @@ import { stepsIn } from './cells';
 import type { Course } from './course';
 import { notebookType } from './notebook';
 
-/** The step that a cell belongs to, from 0; -1 in front of the first one. */
+/** Returns the zero-based index of a cell's step, or -1 before the first step. */
 export function stepOf(cell: vscode.NotebookCell): number {
   const before = cell.notebook.getCells(new vscode.NotebookRange(0, cell.index));
   const texts = before.filter(({ kind }) => kind === vscode.NotebookCellKind.Markup);
   return texts.reduce((steps, { document }) => steps + stepsIn(document.getText()), 0) - 1;
 }
 
-/** Ticks, hints and *Do It for Me* below the cells of a lesson. */
+/** Registers the check marks, hints and *Do It for Me* below a lesson's cells. */
 export function registerStatus(course: Course): vscode.Disposable {
   return vscode.notebooks.registerNotebookCellStatusBarItemProvider(notebookType, {
     onDidChangeCellStatusBarItems: course.onDidChange,
@@ -27,7 +27,7 @@ export function registerStatus(course: Course): vscode.Disposable {
       };
       if (step < progress.done) return [item(`$(pass-filled) ${t('Done')}`, t('The swarm is as this step wants it.'))];
       const missing = progress.missing ?? t('Swarmscope is checking the swarm.');
-      // A narrow cell has no room for three texts.
+      // Drop the label when a hint is offered: a narrow cell has no room for three texts.
       const state = item(`$(circle-large-outline)${progress.offersHint ? '' : ` ${t('Not done yet')}`}`, missing);
       state.accessibilityInformation = { label: t('Not done yet') };
       return [

@@ -1,34 +1,34 @@
 import type { Text } from './text';
 
-/** Only on a simulated cluster. */
+/** The `when` condition for a simulated cluster. */
 export const simulated = 'swarmscope.real != true';
 
 export interface Command {
   readonly title: Text;
-  /** One of VS Code's icons. */
+  /** A codicon's name. */
   readonly icon?: string;
-  /** When it can be used; elsewhere it is grey. */
+  /** The `when` condition under which the command is enabled. */
   readonly enablement?: string;
   /**
-   * The condition under which the palette has it. With `false`, a row, a view or another command's list offers it instead. With
-   * `more`, the list of `moreActions` does.
+   * The `when` condition under which the palette lists the command. With `false`, only a row, a view or another
+   * command's menu offers it; with `more`, `moreActions` does.
    */
   readonly palette?: string | false;
   /**
-   * Whether it changes the swarm, which is refused while that is only looked at, as in a second window or from a file. Or whether it moves
-   * the clock: another window's clock is moved there, but its past can be played here.
+   * The state that the command changes. `swarm` disables it while the swarm is read only, as in a second window or a
+   * file. `time` disables it for another window's swarm, except in that swarm's past.
    */
   readonly changes?: 'swarm' | 'time';
-  /** The key after Ctrl+K (Cmd+K on a Mac). VS Code itself leaves few of them free. */
+  /** The shortcut's key after Ctrl+K (Cmd+K on a Mac). VS Code leaves few of these free. */
   readonly key?: string;
-  /** VS Code uses the key too, so ours works only while one of our views has the focus. */
+  /** True if VS Code binds the key too. Our shortcut then works only while one of our views has the focus. */
   readonly isKeyTaken?: boolean;
 }
 
-/** The editor has a machine: a page in a browser has neither sockets nor Docker contexts. */
+/** The `when` condition for a desktop editor. A browser has neither sockets nor Docker contexts. */
 export const machine = '!swarmscope.web';
 
-/** The editor's commands, without the `swarmscope.` in front. */
+/** The extension's commands, by their IDs without the prefix `swarmscope.`. */
 export const commands = {
   startExample: {
     title: ['Start with an Example…', '从示例开始…'],
@@ -471,6 +471,5 @@ export const commands = {
 
 export type CommandName = keyof typeof commands;
 
-/** Whether a command of this name changes the swarm. */
 export const changesSwarm = (name: string): boolean =>
   (commands as Readonly<Record<string, Command>>)[name]?.changes === 'swarm';

@@ -1,6 +1,6 @@
 import type { Command } from './commands';
 
-/** When a command can be used, with what being read only means for it. */
+/** Returns a command's `enablement` condition, including the restrictions of a read-only swarm. */
 export function enablementOf({ enablement, changes }: Command): string | undefined {
   const writable =
     changes === 'swarm'

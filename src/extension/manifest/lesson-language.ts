@@ -1,2 +1,2 @@
-/** The language of a lesson's cells: shell commands, with settings of their own. */
+/** The language ID of lesson cells: shell commands, with their own editor settings. */
 export const lessonLanguage = 'swarmscope-shell';

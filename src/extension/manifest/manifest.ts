@@ -11,7 +11,7 @@ import { Texts } from './text';
 import { viewContributions } from './views';
 import { walkthroughs } from './walkthrough';
 
-/** `contributes` and `capabilities` of `package.json`, and their texts. `npm run manifest` writes them. */
+/** Builds `contributes` and `capabilities` of `package.json`, and their texts. `npm run manifest` writes them. */
 export function manifest() {
   const texts = new Texts();
   const category = texts.keep('category', ['Swarmscope', 'Swarmscope']);
@@ -90,15 +90,15 @@ export function manifest() {
       fileMatch: `*.swarmtest.${ending}`,
       url: './media/schemas/scenario.json',
     })),
-    // Cells of lessons: shell commands, whose long lines go on in the next one.
+    // Lesson cells have their own shell language, so that their long lines wrap.
     languages: [{ id: lessonLanguage, aliases: ['Swarm Shell'], configuration: './syntaxes/lesson-language.json' }],
     configurationDefaults: { [`[${lessonLanguage}]`]: { 'editor.wordWrap': 'on' } },
     grammars: [
       { language: lessonLanguage, scopeName: 'source.shell.lesson', path: './syntaxes/lesson.json' },
       { scopeName: 'swarmscope.templates.injection', path: './syntaxes/templates.json', injectTo: ['source.yaml'] },
     ],
-    // For Insert Snippet and key bindings. They have no `prefix`, which keeps them out of completion.
-    // The editor filters that list only by path, so `exclude` names the usual paths of Kubernetes.
+    // The snippets serve Insert Snippet and key bindings. They have no `prefix`, which keeps them out of completion.
+    // The editor filters its list only by path, so `exclude` names the usual Kubernetes paths.
     snippets: [
       { language: 'yaml', path: './media/snippets/stack.json' },
       { language: 'dockercompose', path: './media/snippets/stack.json' },
@@ -128,7 +128,7 @@ export function manifest() {
   return { contributes, capabilities, english: texts.english, chinese: texts.chinese };
 }
 
-/** Commands that the palette has only at times, or never. */
+/** Returns the entries that hide commands from the palette, always or conditionally. */
 function palette(all: readonly [string, Command][]): Entry[] {
   return all.flatMap(([name, { palette: when }]) =>
     when === undefined
@@ -137,7 +137,7 @@ function palette(all: readonly [string, Command][]): Entry[] {
   );
 }
 
-/** A setting as JSON schema. */
+/** Returns a setting's JSON schema, with its descriptions. */
 function property(name: SettingName, setting: Setting, texts: Texts) {
   const { text, choices } = settingTexts[name];
   const [english, chinese] = text;

@@ -2,33 +2,32 @@ import type { CommandName } from './commands';
 import { machine, simulated } from './commands';
 import type { Text } from './text';
 
-/** Menus in menus. */
 export const submenus = {
   break: ['Break', '制造故障'],
 } satisfies Record<string, Text>;
 
 export type Entry = ({ readonly command: CommandName } | { readonly submenu: keyof typeof submenus }) & {
-  /** The part of the menu, and the place in it; `inline` is a button on the row. */
+  /** The menu group and the position in it. `inline` makes the entry a button on the row. */
   readonly group?: string;
   readonly when?: string;
 };
 
-/** An entry for a thing of the cluster. */
+/** A context menu entry for a cluster object. */
 interface ObjectEntry {
-  /** Things that have it: a pattern for the `contextValue` of their rows. */
+  /** Matches the `contextValue` of the rows that have this entry. */
   readonly row: RegExp;
-  /** Not in the topology. */
+  /** True if the topology omits this entry. */
   readonly treesOnly?: boolean;
 }
 
 const anyObject = / (node|service|task|network|container|secret|config|volume) /;
 
-/** These commands act on all selected rows. The menu of several rows has no others. */
+/** Matches the commands that act on all selected rows. The menu of a multi-selection shows only these. */
 const forSeveral = /^(remove|restartService|(drain|pause|activate)Node)/;
 
 /**
- * The menu of each node, service, task, network and container, in the trees and in the topology. All have the same groups:
- * change it, break it, look at it, its data, remove it.
+ * The context menus of nodes, services, tasks, networks and containers, in the trees and the topology. All have the
+ * same groups: change, break, look, data and remove.
  */
 const objects: readonly (Entry & ObjectEntry)[] = [
   { command: 'scaleService', row: / service replicated(?!.* paused )/, group: 'inline@1' },
@@ -79,7 +78,7 @@ const objects: readonly (Entry & ObjectEntry)[] = [
   { command: 'removeNetwork', row: / network swarm /, group: '9_remove@1' },
 ];
 
-/** The rows of secrets, configs and volumes, and those of their groups. */
+/** The context menus of secrets, configs and volumes, and of their group rows. */
 const data: readonly (Entry & ObjectEntry)[] = [
   ...['inline@1', '1_change@1'].flatMap(
     (group) =>
@@ -108,7 +107,7 @@ const stackEditor = 'swarmscope.stackFile && resourceLangId =~ /^(yaml|dockercom
 const dockerScript = 'swarmscope.dockerScript && resourceLangId == shellscript';
 const stackFileName = 'resourceFilename =~ /(stack|compose|swarm).*\\.ya?ml$/i';
 
-/** Menus by their places in VS Code. */
+/** The menus, by VS Code's contribution points. */
 export const menus: Readonly<Record<string, readonly Entry[]>> = {
   'view/title': [
     { command: 'openSwarmTerminal', when: nodes, group: 'navigation@8' },

@@ -5,7 +5,7 @@ import { registryModes } from '../../engine/config';
 import type { Era } from '../../network';
 import type { Text } from './text';
 
-/** The values that a setting may have. Others are not used, and the settings editor marks them as wrong. */
+/** A setting's type, default and limits. Invalid values are ignored, and the settings editor marks them. */
 export type Setting = (
   | { readonly type: 'boolean'; readonly default: boolean; readonly scope?: 'application' }
   | { readonly type: 'number' | 'integer'; readonly default: number | null; readonly minimum: number; maximum?: number }
@@ -13,20 +13,20 @@ export type Setting = (
   | { readonly type: 'texts'; readonly default: readonly string[] }
   | { readonly type: 'names'; readonly default: Readonly<Record<string, string>>; readonly scope: 'window' }
 ) & {
-  /** The field of a new cluster's configuration that it sets: it takes effect when the user starts over. */
+  /** The cluster configuration field that the setting sets. A change takes effect when the user starts over. */
   readonly cluster?: keyof ClusterConfig;
-  /** No value of it can cause a command, a write or a connection. */
+  /** True if no value of the setting can cause a command, a write or a connection. */
   readonly isHarmless?: true;
 };
 
-/** A field of the configuration takes only what it can be. */
+/** Requires a setting's default to have the type of its cluster configuration field. */
 type Fitting = {
   [F in keyof ClusterConfig]-?: { readonly cluster: F; readonly default: ClusterConfig[F] };
 }[keyof ClusterConfig];
 
 const choice = <T extends string>(...choices: readonly T[]) => ({ type: 'choice', choices }) as const;
 
-/** The settings, without the `swarmscope.` in front, in the order in which the settings editor shows them. */
+/** The settings, without the prefix `swarmscope.`, in the settings editor's order. */
 export const settings = {
   nodes: { type: 'integer', default: 3, minimum: 1, maximum: 1_000, cluster: 'nodes' },
   managers: { type: 'integer', default: 1, minimum: 1, maximum: 7, cluster: 'managers' },
@@ -52,7 +52,10 @@ export const settings = {
 
 export type SettingName = keyof typeof settings;
 
-/** Whether an untrusted workspace's value is ignored. Such a workspace may only shape the simulation and set harmless settings. */
+/**
+ * Returns true if an untrusted workspace's value is ignored. Such a workspace may only configure the simulation and set
+ * harmless settings.
+ */
 export const needsTrust = ({ cluster, isHarmless }: Setting): boolean => !cluster && !isHarmless;
 
 /** The headings of the settings editor. */
@@ -80,7 +83,7 @@ function profileTexts(): Readonly<Record<ProfileName, Text>> {
   return Object.fromEntries(texts) as Record<ProfileName, Text>;
 }
 
-/** The texts of the settings. They stand apart from the values because the running extension needs only those. */
+/** The settings' descriptions. They are kept apart because the running extension needs only the values. */
 export const settingTexts: {
   readonly [N in SettingName]: { readonly group: keyof typeof groups; readonly text: Text } & Choices<N>;
 } = {

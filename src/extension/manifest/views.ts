@@ -9,9 +9,9 @@ interface View {
   readonly when?: string;
   readonly type?: 'webview';
   readonly visibility?: 'collapsed' | 'hidden';
-  /** Its share of the container's height at first. */
+  /** The view's initial share of its container's height. */
   readonly initialSize?: number;
-  /** Name of the view where it stands alone. */
+  /** The view's title when it is moved out of its container. */
   readonly alone?: string;
 }
 
@@ -21,7 +21,7 @@ interface Container {
   readonly views: Readonly<Record<string, View>>;
 }
 
-/** Where the views are; a name has `swarmscope.` in front in the manifest. */
+/** The view containers and their views. The manifest adds the prefix `swarmscope.` to each view's name. */
 export const containers: Readonly<Record<string, Container>> = {
   swarmscope: {
     place: 'activitybar',
@@ -51,7 +51,7 @@ export const containers: Readonly<Record<string, Container>> = {
 
 const inNoSwarm = ['active', 'off', 'worker', 'locked'].map((state) => `swarmscope.swarm != ${state}`).join(' && ');
 
-/** Texts in views that have nothing else to show. */
+/** The welcome texts of empty views. */
 const welcomes: readonly { readonly view: string; readonly when: string; readonly contents: Text }[] = [
   ...[true, false].map((hasMachine) => ({
     view: 'services',
@@ -172,7 +172,6 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
   },
 ];
 
-/** Contributions for VS Code's views. */
 export function viewContributions(texts: Texts) {
   const all = Object.entries(containers);
   const at = (place: Container['place']) =>

@@ -5,22 +5,22 @@ import type { Text, Texts } from './text';
 interface Step {
   readonly title: Text;
   readonly description: Text;
-  /** The button below the description: a command, and its argument if it has one. */
+  /** The button below the description: a command and its optional argument. */
   readonly button: {
     readonly label: Text;
     readonly command: CommandName | `workbench.${string}`;
     readonly with?: string;
   };
-  /** The picture, for people who can't see it. */
+  /** The picture's alt text. */
   readonly alt: Text;
-  /** Any of these ticks the step. */
+  /** The events of which any one completes the step. */
   readonly done: readonly `${'onCommand' | 'onContext'}:${string}`[];
   readonly when?: string;
 }
 
 const onCommand = (...names: CommandName[]) => names.map((name) => `onCommand:swarmscope.${name}` as const);
 
-/** The first steps, which VS Code shows after the installation. `media/walkthrough` has a picture for each. */
+/** The steps of the walkthrough that VS Code shows after installation. `media/walkthrough` has a picture for each. */
 const steps: Readonly<Record<string, Step>> = {
   start: {
     title: ['Start an example', '启动示例'],
@@ -105,7 +105,7 @@ const steps: Readonly<Record<string, Step>> = {
   },
 };
 
-/** `contributes.walkthroughs`. */
+/** Returns the manifest's `contributes.walkthroughs`. */
 export function walkthroughs(texts: Texts) {
   return [
     {

@@ -6,12 +6,12 @@ import { MarkdownPages } from '../documents/pages';
 import { networkDbPage } from './model/page';
 import type { NodeKnowledge } from './model/read';
 
-/** What a node knows by gossip, and all nodes side by side: pages that follow the cluster. */
+/** Registers the live pages that show one node's NetworkDB, or compare those of all nodes. */
 export function registerNetworkDb(app: App): void {
   const read = async (node: string, off = false): Promise<NodeKnowledge> =>
     off ? { node, entries: [], failed: [], off } : ((await app.client.lab.networkdb(node)) as NodeKnowledge);
 
-  /** All machines of the swarm, or one of them. */
+  /** Reads the NetworkDB of one node, or of all swarm nodes if `only` is empty. */
   const knowledge = async (only: string): Promise<NodeKnowledge[]> => {
     const machines = await app.client.lab.nodes();
     const chosen = machines

@@ -1,7 +1,7 @@
 import type { PageOptions } from '../../views/page-html';
 import { pageHtml } from '../../views/page-html';
 
-/** The page of the rollout player. Texts come later, by message: nothing of the cluster is ever part of the markup. */
+/** Returns the rollout player's page. Texts arrive later by message, so the markup never contains cluster data. */
 export function rolloutHtml(options: PageOptions): string {
   const icon = (path: string) => `<svg viewBox="0 0 16 16" aria-hidden="true"><path d="${path}"/></svg>`;
   const body = `<header>

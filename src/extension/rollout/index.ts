@@ -6,7 +6,7 @@ import { RolloutPanel } from './panel';
 import { readKept } from './protocol';
 import { Updates } from './updates';
 
-/** The rollout player: shows the service that was asked for last. */
+/** Registers the rollout player, whose one tab shows the most recently requested service. */
 export function registerRollout(app: App): void {
   const updates = new Updates(app);
   const tab = oneTab(app, RolloutPanel.viewType, t('Rollout'), (panel, kept) => {

@@ -30,10 +30,10 @@ import { pageStrings } from './strings';
 import { surroundingsOf } from './surroundings';
 import type { Updates } from './updates';
 
-/** How often a running update is drawn again, in wall milliseconds. */
+/** The interval between redraws of a running update, in wall-clock milliseconds. */
 const frame = 250;
 
-/** The rollout player of one service: its running or last update, and what the next one would do. */
+/** The rollout player of one service. It shows the running or last update, and previews the next one. */
 export class RolloutPanel implements vscode.Disposable {
   static readonly viewType = 'swarmscope.rollout';
   readonly #app: App;
@@ -46,14 +46,13 @@ export class RolloutPanel implements vscode.Disposable {
   #view: View = 'plan';
   #ready = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** Beginnings of the updates that the page can choose from, and of the one before the last that it shows. */
+  /** The start times of the updates that the page offers. `#earlier` is set while it shows an older one. */
   #starts: readonly string[] = [];
   #earlier: string | undefined;
-  /** Whether the page shows a service, and not that it is gone. */
   #readOnly = false;
   #there = false;
 
-  /** `kept`: what the page showed before the window was reloaded. */
+  /** `kept` is the page's saved state from before the window was reloaded. */
   constructor(app: App, updates: Updates, panel: vscode.WebviewPanel, kept?: Kept) {
     this.#app = app;
     this.#updates = updates;
@@ -72,7 +71,7 @@ export class RolloutPanel implements vscode.Disposable {
       {
         dispose: app.model.onDidChange((change) => {
           const { state } = app.model;
-          // Another cluster, or another time, may not have the service; or have it again.
+          // The service may disappear or reappear when the editor switches to another cluster or time.
           const isOther = this.#there !== (this.#now !== undefined) || this.#readOnly !== app.readOnly;
           if (state === 'running' && isOther) this.#begin();
           else if (change.services.has(this.#service)) this.#soon();
@@ -82,10 +81,9 @@ export class RolloutPanel implements vscode.Disposable {
     void showPage(webview, app.context.extensionUri, 'rollout', rolloutHtml);
   }
 
-  /** Called when the tab was closed. */
+  /** Called when the tab closes. */
   onDispose = (): void => {};
 
-  /** Shows a service. */
   show(service: string, view: View): void {
     this.#service = service;
     this.#view = view;
@@ -154,7 +152,7 @@ export class RolloutPanel implements vscode.Disposable {
     if (story.live && !this.#app.model.clock?.paused) this.#soon();
   }
 
-  /** A simulation remembers what nobody watched. */
+  /** Shows an update from the simulation's history, which includes the states that no view observed. */
   async #showHistory(started: string | undefined): Promise<void> {
     const past = await this.#history();
     if (!past || started === undefined || past.id !== this.#service) return;
@@ -164,7 +162,7 @@ export class RolloutPanel implements vscode.Disposable {
     if (story) this.#post({ kind: 'past', film: filmOf(story, configOf(past, started)), earlier });
   }
 
-  /** All that the service went through, as far as its last update; undefined on a real swarm. */
+  /** Returns the service's history through its last update, or undefined on a real swarm. */
   async #history(): Promise<LabServicePast | undefined> {
     const { client, model } = this.#app;
     const service = this.#now;
@@ -176,7 +174,7 @@ export class RolloutPanel implements vscode.Disposable {
     }
   }
 
-  /** Tells which updates there were, or shows one of them. */
+  /** Shows the update that started at `at`. Without a time, sends the page the list of updates. */
   async #look(at: string | undefined): Promise<void> {
     if (at === undefined) {
       const past = await this.#history();
@@ -211,7 +209,7 @@ export class RolloutPanel implements vscode.Disposable {
         if (this.#now) await copyCommand(commandOf(message.knobs, this.#now));
         break;
       case 'rollback': {
-        // As from a menu, so that a real swarm gets its question.
+        // Call the command as a menu does, so that it asks for confirmation on a real swarm.
         const row = { type: 'service', id: this.#service, name: this.#now?.Spec.Name ?? '' };
         await vscode.commands.executeCommand('swarmscope.rollbackService', { webview: 'rollout', row });
         break;
@@ -219,7 +217,7 @@ export class RolloutPanel implements vscode.Disposable {
     }
   }
 
-  /** Tries a change on a copy; a later question of the same side takes the place of this one. */
+  /** Tries a change on a copy. A later request from the same side cancels this one. */
   async #try({ side, asked, knobs, fails }: Extract<FromPage, { readonly knobs: Knobs }>): Promise<void> {
     const service = this.#now;
     if (!service) return;
@@ -262,7 +260,7 @@ export class RolloutPanel implements vscode.Disposable {
     await this.#trying;
   }
 
-  /** Sends the change that was tried; without `update` only its settings, which replaces nothing. */
+  /** Sends the planned change. Without `update`, it saves only the update settings, which replaces no task. */
   async #apply(knobs: Knobs, update: boolean): Promise<void> {
     const { real, session } = this.#app;
     const client = session.clientForCommand();
@@ -288,7 +286,7 @@ export class RolloutPanel implements vscode.Disposable {
     this.#begin();
   }
 
-  /** Waits until the model knows of the update that was just asked for. */
+  /** Waits up to two seconds until the model has the update that was just requested. */
   async #started(before: Service): Promise<void> {
     for (let look = 0; look < 20; look++) {
       const started = this.#now?.UpdateStatus?.StartedAt;
@@ -298,13 +296,13 @@ export class RolloutPanel implements vscode.Disposable {
   }
 }
 
-/** When an update began, and which image it brought. */
+/** Returns an update's label: its start time and its image. */
 function updateText(past: LabServicePast, start: string): string {
   const image = specOf(past, start)?.TaskTemplate.ContainerSpec?.Image ?? '';
   return [clockTime(start), shortImage(image)].filter(Boolean).join(' · ');
 }
 
-/** The change as it is tried and applied: where no task would be replaced, all are restarted. */
+/** Returns the spec to try and apply. If the change would replace no task, it forces a restart of all. */
 function planned(knobs: Knobs, spec: ServiceSpec): ServiceSpec {
   const changed = applyKnobs(knobs, spec);
   return replaces(changed, spec) ? changed : forced(changed);

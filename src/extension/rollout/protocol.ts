@@ -2,22 +2,22 @@ import type { Film } from './model/film';
 import type { KnobName, Knobs } from './model/knob-names';
 import { knobNames } from './model/knob-names';
 
-/** Messages between the rollout player's page and the extension. What comes from the page is treated as hostile. */
+/** Messages between the rollout player's page and the extension. The page's messages are untrusted. */
 
-/** One of the two settings that are looked at side by side. */
+/** The index of one of the two configurations that are compared side by side. */
 export type Side = 0 | 1;
 
 export type View = 'plan' | 'past';
 
-/** What the page keeps for the time after a reload. */
+/** The page's state, which survives a reload. */
 export interface Kept {
-  /** ID of the service. */
+  /** The service's ID. */
   readonly service: string;
   readonly view: View;
   readonly form: 'picture' | 'table';
 }
 
-/** Reads what was kept; undefined for anything else. */
+/** Validates a saved state. Returns undefined if it is invalid. */
 export function readKept(value: unknown): Kept | undefined {
   const { service, view, form } = (value ?? {}) as Record<string, unknown>;
   if (typeof service !== 'string' || service.length > 100) return undefined;
@@ -35,21 +35,20 @@ export type ToPage =
       readonly strings: Readonly<Record<string, string>>;
       readonly id: string;
       readonly service: string;
-      /** Name of a real cluster; empty for the simulation. */
+      /** The real cluster's name; empty for the simulation. */
       readonly real: string;
-      /** The swarm can only be looked at. */
       readonly readOnly: boolean;
       readonly knobs: Knobs;
       readonly past: boolean;
       readonly view: View;
     }
-  /** What an update with some settings would do. `asked` is the number of the question. */
+  /** The predicted update for some settings. `asked` is the request's sequence number. */
   | {
       readonly kind: 'plan';
       readonly side: Side;
       readonly asked: number;
       readonly film: Film;
-      /** The docker command that makes this update. */
+      /** The `docker` command that performs this update. */
       readonly command: string;
       readonly notes: readonly string[];
     }
@@ -60,15 +59,15 @@ export type ToPage =
       readonly message: string;
       readonly fields: Partial<Record<KnobName, string>>;
     }
-  /** The running update, or the last one; `earlier`: one before that. */
+  /** The running or last update, or an older one if `earlier` is set. */
   | { readonly kind: 'past'; readonly film: Film; readonly earlier?: boolean }
-  /** All updates that are remembered, the last one first. `at` names them. */
+  /** All recorded updates, newest first. Their start time `at` identifies them. */
   | { readonly kind: 'updates'; readonly updates: readonly PastUpdate[] }
   | { readonly kind: 'gone'; readonly message: string };
 
 export type FromPage =
   | { readonly kind: 'ready' }
-  /** The update that began then is wanted; without a time all of them are asked for. */
+  /** Requests the update that started at `at`, or the list of updates if `at` is absent. */
   | { readonly kind: 'past'; readonly at?: string }
   | {
       readonly kind: 'try' | 'apply' | 'keep' | 'copy';
@@ -79,7 +78,7 @@ export type FromPage =
     }
   | { readonly kind: 'rollback' };
 
-/** Reads a message of the page; undefined for anything that is not one. */
+/** Validates a message from the page. Returns undefined if it is invalid. */
 export function readFromPage(message: unknown): FromPage | undefined {
   if (typeof message !== 'object' || message === null) return undefined;
   const { kind, side, asked, knobs, fails } = message as Record<string, unknown>;

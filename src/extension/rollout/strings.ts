@@ -1,6 +1,6 @@
 import { t } from '../../views/model/l10n';
 
-/** The page's texts in the person's language; `{0}` and so on are filled there. */
+/** Returns the page's texts in the user's language. The page fills in `{0}` and the other placeholders. */
 export function pageStrings(): Record<string, string> {
   return {
     title: t('Rollout'),

@@ -4,16 +4,19 @@ import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
 
-/** More tasks of other services than this are left out of a trial: it has to answer while somebody turns a knob. */
+/**
+ * A trial omits the other services if they have more tasks than this, because it must respond while the user edits a
+ * setting.
+ */
 const mostOthers = 500;
 
-/** The cluster on show as a trial needs it to make one like it, with what was left out. */
+/** Collects the data from which a trial copies the active cluster, with notes on the copy's limits. */
 export async function surroundingsOf(
   app: App,
   service: Service,
 ): Promise<{
   readonly cluster: ClusterView;
-  /** The cluster itself, where it is simulated and small. */
+  /** The cluster's full state, if it is simulated and small. */
   readonly state: readonly string[] | undefined;
   readonly profile: ProfileName;
   readonly notes: readonly string[];

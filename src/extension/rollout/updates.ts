@@ -7,12 +7,12 @@ import { setStatusPart } from '../status-bar';
 import type { Story } from './model/film';
 import { Follower } from './model/follower';
 
-/** So many services have their last update remembered as it was seen. */
+/** The number of services whose last update stays recorded. */
 const mostRemembered = 50;
 
 const goesOn = ({ UpdateStatus }: Service): boolean => /^(updating|rollback_started)$/.test(UpdateStatus?.State ?? '');
 
-/** Watches updates as they happen, so that they can be looked at afterwards; says in the status bar that one is on its way. */
+/** Records updates as they happen, for later viewing, and shows running ones in the status bar. */
 export class Updates implements vscode.Disposable {
   readonly #app: App;
   readonly #followers = new Map<string, Follower>();
@@ -34,7 +34,7 @@ export class Updates implements vscode.Disposable {
     ];
   }
 
-  /** The update of a service that runs, or its last one; undefined when there was none. */
+  /** Returns the history of a service's running or last update, if it had one. */
   story(service: Service): Story | undefined {
     return this.#look(service)?.story(this.#app.model.now());
   }

@@ -6,7 +6,7 @@ import { runScenarios } from './run';
 
 const pattern = '**/*.swarmtest.yml';
 
-/** Scenario tests in the Test view: each `*.swarmtest.yml` of the workspace with its tests. */
+/** Registers the workspace's `*.swarmtest.yml` files and their tests in the Test view. */
 export function registerScenarios({ context, log }: App): void {
   const problems = vscode.languages.createDiagnosticCollection('swarmscope scenarios');
   const watcher = vscode.workspace.createFileSystemWatcher(pattern);
@@ -29,9 +29,12 @@ export function registerScenarios({ context, log }: App): void {
 
 const isScenario = ({ uri }: vscode.TextDocument) => uri.path.endsWith('.swarmtest.yml');
 
-/** Keeps the items of the Test view in step with the files. */
+/** Keeps the Test view's items in sync with the scenario files. */
 class ScenarioFinder implements vscode.Disposable {
-  /** Exists only while there are scenarios, because VS Code shows the Testing icon for any controller. */
+  /**
+   * The test controller exists only while there are scenarios, because VS Code shows the Testing icon for any
+   * controller.
+   */
   #controller: vscode.TestController | undefined;
 
   constructor(
@@ -54,7 +57,7 @@ class ScenarioFinder implements vscode.Disposable {
     return controller;
   }
 
-  /** Finds the files by their names, and reads none. */
+  /** Finds the scenario files by name, without reading them. */
   async search(): Promise<void> {
     for (const uri of await vscode.workspace.findFiles(pattern, '**/node_modules/**')) this.add(uri);
   }
@@ -68,7 +71,7 @@ class ScenarioFinder implements vscode.Disposable {
     return item;
   }
 
-  /** Reads a changed file again if it was read before. */
+  /** Rereads a changed file if it was read before. */
   async update(uri: vscode.Uri): Promise<void> {
     const item = this.add(uri);
     if (item.children.size > 0 || item.error) await this.readFile(item);
@@ -89,7 +92,7 @@ class ScenarioFinder implements vscode.Disposable {
     this.show(await vscode.workspace.openTextDocument(item.uri!));
   }
 
-  /** The tests of a file as it is in the editor, saved or not. */
+  /** Updates a file's tests from its text in the editor, saved or not. */
   show(document: vscode.TextDocument): void {
     const item = this.add(document.uri);
     const { tests, problems } = readScenario(document.getText());

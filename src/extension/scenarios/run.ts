@@ -7,7 +7,7 @@ import type { TestResult } from '../../stack/scenario/run-scenario';
 import { t } from '../../views/model/l10n';
 import { trials } from '../thread/trials';
 
-/** Runs the chosen tests one after the other, each on a swarm of its own; the cluster on show is not touched. */
+/** Runs the chosen tests in sequence, each on its own swarm. The active cluster isn't touched. */
 export async function runScenarios(
   controller: vscode.TestController,
   resolve: (file: vscode.TestItem) => Promise<void>,
@@ -86,7 +86,7 @@ function told({ name, took, failure }: TestResult): string {
   return t('{0}: failed at {1} (swarm time): {2}', name, time(failure.at), failure.message);
 }
 
-/** Files are read through VS Code, so that scenarios also run in folders that are not on this machine's disk. */
+/** Reads a scenario's files through VS Code, so that scenarios also run in virtual folders. */
 function filesBeside(uri: vscode.Uri) {
   const read = async (path: string): Promise<Uint8Array> => {
     try {

@@ -1,4 +1,4 @@
-// Help with docker's commands while a shell script is written: what the editor asks for, and what it is given.
+// Tests completion and hovers for `docker` commands in shell scripts.
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation } from '../../client/simulation';
@@ -67,7 +67,7 @@ vi.mock('vscode', () => ({
 
 const { registerScriptHelp } = await import('./completion');
 
-/** A script, and the place in it that is marked by `|`. */
+/** Returns a script document and the position that `|` marks in it. */
 function script(marked: string) {
   const text = marked.replace('|', '');
   const before = marked.slice(0, marked.indexOf('|')).split('\n');
@@ -121,7 +121,7 @@ it('puts a word in the place of what was written of it', async () => {
 it('says nothing where no command of docker is', async () => {
   expect(await offered('ls -|')).toEqual([]);
   expect(await offered('echo do|')).toEqual([]);
-  // Options of docker's commands, which are only for a look: docker itself has none that begins so.
+  // Options of subcommands are listed only as hints, and `docker` itself has none with this prefix.
   expect(await offered('docker --att|')).toEqual([]);
   expect(await hover('grep --col|or x')).toBeUndefined();
 });

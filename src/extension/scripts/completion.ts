@@ -4,21 +4,21 @@ import type { App } from '../app';
 import { lessonLanguage } from '../manifest/lesson-language';
 import { scriptContext, shellScripts, usesDocker } from './context';
 
-/** The command line knows what may stand where. */
+/** Loads the CLI, which supplies the completions. */
 const shell = () => import('../terminals/swarm/shell-bundle');
 
 const helped = /^docker(-compose|-machine)?$/;
 
-/** How far back a command may begin. */
+/** The number of lines to search backwards for a command's start. */
 const farthest = 100;
 
-/** The text before a place that its command can be in, and where that text begins. */
+/** Returns the text before a position that may contain its command. */
 function before(document: vscode.TextDocument, position: vscode.Position): string {
   const start = new vscode.Position(Math.max(0, position.line - farthest), 0);
   return document.getText(new vscode.Range(start, position));
 }
 
-/** Docker's commands, options and objects while a script is written: what Tab does in the Swarm terminal. */
+/** Completes Docker's commands, options and objects in a script, like Tab in the Swarm terminal. */
 function completion(app: App): vscode.CompletionItemProvider {
   return {
     async provideCompletionItems(document, position) {
@@ -34,7 +34,7 @@ function completion(app: App): vscode.CompletionItemProvider {
         const item = new vscode.CompletionItem(choice.text, kindOf(choice.text, words.length));
         item.range = range;
         item.filterText = choice.text;
-        // As they come: the usual ones first.
+        // Keep the CLI's order, which puts the usual choices first.
         item.sortText = String(index).padStart(4, '0');
         if (choice.description) item.detail = choice.description;
         if (choice.open) item.command = { title: '', command: 'editor.action.triggerSuggest' };
@@ -49,7 +49,7 @@ function kindOf(text: string, depth: number): vscode.CompletionItemKind {
   return depth <= 1 ? vscode.CompletionItemKind.Function : vscode.CompletionItemKind.Value;
 }
 
-/** What an option or a command of docker is for, where the mouse rests. */
+/** Describes the `docker` option or command under the mouse. */
 const hover: vscode.HoverProvider = {
   async provideHover(document, position) {
     const range = document.getWordRangeAtPosition(position, /-{0,2}[\w-]+/);

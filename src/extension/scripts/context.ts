@@ -4,7 +4,7 @@ import type { CompletionContext } from '../../cli/completion';
 import { disk, shownPath } from '../../client/node/disk';
 import type { App } from '../app';
 
-/** What completion knows of a script: docker and its neighbours. Names of objects are there while a cluster is open. */
+/** Returns a script's completion context: the Docker programs, and object names while a cluster is open. */
 export function scriptContext(app: App, document: vscode.TextDocument): CompletionContext {
   return {
     cwd: shownPath(path.dirname(document.uri.fsPath)),
@@ -19,8 +19,8 @@ export function scriptContext(app: App, document: vscode.TextDocument): Completi
   };
 }
 
-/** Files whose commands of docker are helped with. */
+/** The documents that get help with `docker` commands. */
 export const shellScripts: vscode.DocumentFilter = { language: 'shellscript' };
 
-/** Whether a script names docker outside of its comments. Other scripts get nothing from us. */
+/** Returns true if a script mentions `docker` outside its comments. The extension ignores other scripts. */
 export const usesDocker = (document: vscode.TextDocument): boolean => /^[^#\n]*\bdocker\b/m.test(document.getText());

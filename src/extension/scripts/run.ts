@@ -12,19 +12,19 @@ import { bringFiles } from '../terminals/swarm/folder-files';
 import { confirm } from '../ui/undo';
 import { shellScripts, usesDocker } from './context';
 
-/** What came of a block that was run: its exit status, or that it runs. */
+/** A block's exit status, or `running`. */
 type Outcome = number | 'running';
 
-/** Characters of a script that the question before its run shows. */
+/** The number of a script's characters that the confirmation before its run shows. */
 const mostShown = 600;
 
-/** Runs scripts and their parts in the Swarm terminal, and tells beside them how they ended. */
+/** Runs scripts and their blocks in the Swarm terminal, and shows each block's result in a code lens. */
 class Scripts implements vscode.CodeLensProvider {
   readonly #app: App;
   readonly #terminals: SwarmTerminals;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChangeCodeLenses = this.#changed.event;
-  /** By document and text, so that a changed block is a new one. */
+  /** The blocks' results, keyed by document and text, so that an edited block loses its result. */
   readonly #outcomes = new Map<string, Outcome>();
 
   constructor(app: App, terminals: SwarmTerminals) {
@@ -39,7 +39,7 @@ class Scripts implements vscode.CodeLensProvider {
   }
 
   provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] {
-    // The cells of a notebook have a button of their own.
+    // Notebook cells have their own run button.
     if (document.uri.scheme === 'vscode-notebook-cell' || !setting('runButtons', document)) return [];
     if (!usesDocker(document)) return [];
     const { real } = this.#app;
@@ -61,7 +61,7 @@ class Scripts implements vscode.CodeLensProvider {
     });
   }
 
-  /** Runs the block at a line; gives its exit status. */
+  /** Runs the block at a line, and returns its exit status. */
   async block(document: vscode.TextDocument, line: number): Promise<number | undefined> {
     const block = blocksOf(document.getText()).find(({ first, last }) => first <= line && line <= last);
     return block && this.#run(key(document, block), block.text);
@@ -71,7 +71,10 @@ class Scripts implements vscode.CodeLensProvider {
     return this.#run('', text);
   }
 
-  /** Runs a saved file: in the terminal's own shell, so that its variables and aliases stay, unless it would end that shell. */
+  /**
+   * Saves and runs a file. It is sourced, so that its variables and aliases stay, unless it could end the terminal's
+   * shell.
+   */
   async file(document: vscode.TextDocument): Promise<number | undefined> {
     if (document.isDirty && !(await document.save())) throw new Error(t('Couldn’t save the file.'));
     await bringFiles();
@@ -85,7 +88,7 @@ class Scripts implements vscode.CodeLensProvider {
     const start = text.length > mostShown ? `${text.slice(0, mostShown)}…` : text;
     if (real && !(await confirm(t('Run this on the real swarm {0}?', real), t('Run'), start))) return undefined;
     const terminal = await this.#terminals.latest();
-    // A connection may have come about meanwhile.
+    // The editor may have switched swarms during the wait, so confirm again.
     if (terminal.real !== real) return this.#run(name, text);
     const tell = (outcome: Outcome): void => {
       if (name !== '') this.#outcomes.set(name, outcome);
@@ -105,7 +108,7 @@ function outcomeText(outcome: Outcome): string {
   return outcome === 0 ? `$(check) ${t('done')}` : `$(error) ${t('exit status {0}', outcome)}`;
 }
 
-/** The file that a menu or a program names, or the one that is open. */
+/** Returns the document that a menu or a program names, or else the active one. */
 async function documentOf(input: Input): Promise<vscode.TextDocument> {
   const named = input.text('uri');
   const uri = input.form instanceof vscode.Uri ? input.form : named && vscode.Uri.parse(named);

@@ -13,7 +13,7 @@ import { readOnly } from '../cluster/read-only';
 import { notifyProgress } from '../ui/notify';
 import { failurePage, summaryPage } from './page';
 
-/** An opened file: the cluster that it tells of, or why there is none. */
+/** An open `.swarmscope` file: its cluster, or the error that prevented reading it. */
 interface SharedDocument extends vscode.CustomDocument {
   readonly name: string;
   readonly file?: SharedCluster;
@@ -22,7 +22,10 @@ interface SharedDocument extends vscode.CustomDocument {
   readonly failure?: string;
 }
 
-/** Shows files with a cluster in them: what they are, with the trees showing it as long as the editor is open. */
+/**
+ * The editor of `.swarmscope` files. It shows a summary, and the trees show the file's cluster while the editor is
+ * open.
+ */
 export class SharedEditor implements vscode.CustomReadonlyEditorProvider<SharedDocument> {
   static readonly viewType = 'swarmscope.shared';
   readonly #app: App;
@@ -32,7 +35,6 @@ export class SharedEditor implements vscode.CustomReadonlyEditorProvider<SharedD
     this.#app = app;
   }
 
-  /** The opened file at an address. */
   get(uri: string): SharedDocument | undefined {
     return this.#open.get(uri);
   }
@@ -114,7 +116,7 @@ export class SharedEditor implements vscode.CustomReadonlyEditorProvider<SharedD
   }
 }
 
-/** The last events, once the whole history has been read. */
+/** Returns the last events, once the simulation has read its whole history. */
 async function wholeTimeline(client: EngineClient) {
   for (;;) {
     const timeline = await client.lab.timeline({ limit: 200 });

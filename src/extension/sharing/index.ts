@@ -9,7 +9,10 @@ import { inSlices } from '../slices';
 import { notify } from '../ui/notify';
 import { SharedEditor } from './editor';
 
-/** Clusters with their history as files: saving, looking at, and taking over. */
+/**
+ * Registers the commands that save a cluster with its history to a file, view such a file, and open it as the user's
+ * own.
+ */
 export function registerSharing(app: App): void {
   const editor = new SharedEditor(app);
   app.context.subscriptions.push(
@@ -32,7 +35,7 @@ export function registerSharing(app: App): void {
   registerAll(app, commands);
 }
 
-/** Saves the cluster with its history; a program says where: `{ path }`. Gives the file's path. */
+/** Saves the cluster with its history, and returns the file's path. A program passes `{ path }`. */
 async function exportCluster(app: App, input: Input): Promise<string | undefined> {
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(path.resolve());
   const given = input.text('path');
@@ -61,7 +64,7 @@ async function exportCluster(app: App, input: Input): Promise<string | undefined
   return uri.fsPath;
 }
 
-/** Puts the cluster of an opened file in place of the person's own, which is kept among the histories. */
+/** Replaces the user's cluster with an open file's. The old cluster is kept as a history. */
 async function takeOver(app: App, editor: SharedEditor, input: Input): Promise<void> {
   const document = editor.get(input.text('id') ?? '');
   if (!document?.file) return;

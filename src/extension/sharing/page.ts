@@ -5,7 +5,7 @@ import { clockTime } from '../../views/model/status';
 import type { SharedCluster } from '../../views/sharing/file';
 import { eventText, toneOf, whoText, whyText } from '../../views/timeline/model/texts';
 
-/** What a shared cluster shows of itself. */
+/** The data on a shared cluster's summary page. */
 export interface Summary {
   readonly file: SharedCluster;
   readonly nodes: readonly Node[];
@@ -13,7 +13,7 @@ export interface Summary {
   readonly timeline: LabTimeline;
 }
 
-/** Markup whose values were made harmless. */
+/** HTML whose interpolated values are escaped. */
 class Html {
   constructor(readonly text: string) {}
 }
@@ -27,7 +27,7 @@ function html(strings: TemplateStringsArray, ...values: readonly (string | numbe
   return new Html(strings.map((part, index) => part + (index < values.length ? safe(values[index]!) : '')).join(''));
 }
 
-/** A page without scripts: nothing in the file can become one. Its buttons are commands of ours. */
+/** Renders a page that forbids scripts, so that a file's content can't run. Its buttons are command links. */
 function page(title: string, style: string, cspSource: string, body: Html): string {
   return html`<!DOCTYPE html>
 <html lang="en">

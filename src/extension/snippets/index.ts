@@ -20,7 +20,7 @@ function inStackFile(document: vscode.TextDocument, position: vscode.Position, i
   return found.map(({ prefix, detail, body, range, declaration, isIndented }) => {
     const item = snippetItem(prefix, say(detail), body, rangeOf(document, range));
     item.keepWhitespace = isIndented;
-    // Only a file without services gets it, and there it comes before the keys of the format.
+    // This snippet is offered only in a file without services, where it ranks above the format's keys.
     if (prefix === 'swarm-stack') Object.assign(item, { sortText: '!', preselect: true });
     if (declaration)
       item.additionalTextEdits = [vscode.TextEdit.insert(document.positionAt(declaration.offset), declaration.text)];
@@ -28,7 +28,7 @@ function inStackFile(document: vscode.TextDocument, position: vscode.Position, i
   });
 }
 
-/** A script gets the snippets at the start of a command, if it uses docker or the user types their prefix. */
+/** Offers the shell snippets at the start of a command, if the script uses `docker` or the user types their prefix. */
 function inScript(document: vscode.TextDocument, position: vscode.Position) {
   const before = document.lineAt(position).text.slice(0, position.character);
   const typed = /(?:^|[;&|(]|\b(?:sudo|then|else|do) )\s*([a-z][\w-]*|)$/.exec(before.slice(-200))?.[1];
@@ -39,7 +39,10 @@ function inScript(document: vscode.TextDocument, position: vscode.Position) {
   );
 }
 
-/** Completes snippets. With a `prefix` in the manifest, each one would come at every place of every YAML file and script. */
+/**
+ * Registers the snippets' completion. With a `prefix` in the manifest, they would appear everywhere in every YAML file
+ * and script.
+ */
 export function registerSnippets(context: vscode.ExtensionContext, documents: StackDocuments): void {
   context.subscriptions.push(
     vscode.languages.registerCompletionItemProvider(

@@ -10,11 +10,11 @@ import { severityOf } from './model/severity';
 import { pageLink } from './pages';
 import { clusterOnShow, contentsOf, dotEnvBeside } from './surroundings';
 
-/** Milliseconds without a key before a file is looked at, and without a change of the cluster. */
+/** The debounce delays before a file is checked, after a keystroke and after a cluster change, in milliseconds. */
 const TYPING = 250;
 const SETTLING = 1_500;
 
-/** Extensions that check the general form of Compose files themselves. */
+/** The extensions that check the Compose format themselves. */
 const general = ['redhat.vscode-yaml', 'docker.docker'];
 
 const severities = {
@@ -23,20 +23,20 @@ const severities = {
   information: vscode.DiagnosticSeverity.Information,
 };
 
-/** A message in the user's language. */
+/** Translates a message into the user's language. */
 export function say(message: Message): string {
   return inWords(message, t);
 }
 
-/** A change that an editor can offer, with where it helps. */
+/** A diagnostic's quick fixes, with the range in which they are offered. */
 export interface Offer {
   readonly diagnostic: vscode.Diagnostic;
-  /** The diagnostic's own range, or that of a finding which it stands for too. */
+  /** The diagnostic's own range, or that of a repeated finding merged into it. */
   readonly range: vscode.Range;
   readonly fixes: readonly Fix[];
 }
 
-/** Tells in open stack files what a swarm would make of them, while they are written. */
+/** Checks open stack files as the user types, and reports what a swarm would refuse or ignore. */
 export class StackDiagnostics implements vscode.Disposable {
   readonly #app: App;
   readonly #documents: StackDocuments;
@@ -68,10 +68,10 @@ export class StackDiagnostics implements vscode.Disposable {
     this.#planAll(0);
   }
 
-  /** What can be changed in a range of a file. */
+  /** Returns the quick fixes for a range of a file. */
   offersIn(document: vscode.TextDocument, range: vscode.Range): readonly Offer[] {
     const known = this.#offers.get(document.uri.toString());
-    // Offsets of another version of the text would change the wrong words.
+    // Fixes computed for another version of the text would edit the wrong offsets.
     if (known?.version !== document.version) return [];
     return known.offers.filter((offer) => offer.range.intersection(range));
   }
@@ -132,7 +132,7 @@ export class StackDiagnostics implements vscode.Disposable {
 
   #show(document: vscode.TextDocument, found: readonly Diagnostic[]): void {
     const isDoubled = general.some((id) => vscode.extensions.getExtension(id) !== undefined);
-    // The findings of a base file show when that file is open.
+    // Omit a base file's findings, which appear when that file is open.
     const shown = found.filter(({ file, isGeneral }) => file === document.uri.toString() && !(isDoubled && isGeneral));
     const offers = grouped(shown).flatMap((merged) => {
       const diagnostic = this.#toEditor(document, merged);

@@ -14,10 +14,10 @@ import type { StackNames } from './stack-names';
 import { folderOf } from './surroundings';
 import type { StackVariables, Variables } from './variables';
 
-/** Scheme of texts that show a stack file with the values that run. */
+/** The URI scheme of documents that show a stack file with the deployed values. */
 export const runningScheme = 'swarmscope-running';
 
-/** One version of a stack file, read once for all who want to know something about it. */
+/** One parsed version of a stack file, shared by all language features. */
 export class ReadStack {
   #symbols: { readonly name: string; readonly of: StackSymbols } | undefined;
 
@@ -27,19 +27,19 @@ export class ReadStack {
     readonly variables: Variables,
   ) {}
 
-  /** Whether the text is whole; half a file says little about names. */
+  /** True if the text has no syntax errors. Names in a broken file are unreliable. */
   get isReadable(): boolean {
     return this.stack.problems.every(({ kind }) => kind !== 'syntax');
   }
 
-  /** What names stand for, when the stack is called so. */
+  /** Returns the symbol table for the given stack name. */
   symbols(name: string): StackSymbols {
     if (this.#symbols?.name !== name) this.#symbols = { name, of: new StackSymbols(new StackView(this.stack, name)) };
     return this.#symbols.of;
   }
 }
 
-/** The stack files that are open, each version read once. */
+/** Parses the open stack files, and caches each version. */
 export class StackDocuments implements vscode.Disposable {
   readonly #reading = new Map<string, { readonly version: number; readonly result: Promise<ReadStack | undefined> }>();
   readonly #whole = new Map<string, ReadStack>();
@@ -58,7 +58,9 @@ export class StackDocuments implements vscode.Disposable {
     ];
   }
 
-  /** Whether a file is meant for a swarm. What shows the running values beside it is no file, and can't be deployed. */
+  /**
+   * Returns true if a document is a stack file for a swarm. The diff view's document of deployed values never counts.
+   */
   isMeant(document: vscode.TextDocument): boolean {
     if (document.uri.scheme === runningScheme) return false;
     if (document.languageId !== 'yaml' && document.languageId !== 'dockercompose') return false;
@@ -72,7 +74,7 @@ export class StackDocuments implements vscode.Disposable {
     );
   }
 
-  /** The present version; undefined when the text changes meanwhile. */
+  /** Returns the parsed current version, or undefined if the text changes meanwhile. */
   read(document: vscode.TextDocument): Promise<ReadStack | undefined> {
     const key = document.uri.toString();
     const known = this.#reading.get(key);
@@ -82,13 +84,13 @@ export class StackDocuments implements vscode.Disposable {
     return result;
   }
 
-  /** What the file last said while it could be read as a whole, for help with a text that is being typed. */
+  /** Returns the last version without syntax errors, for help while the user types. */
   async readable(document: vscode.TextDocument): Promise<ReadStack | undefined> {
     const now = await this.read(document);
     return now?.isReadable ? now : (this.#whole.get(document.uri.toString()) ?? now);
   }
 
-  /** The stack of an override file together with the base file beside it; undefined for other files. */
+  /** Loads an override file's stack together with the base file beside it. Returns undefined for other files. */
   async withBase(document: vscode.TextDocument, stack: LoadedStack): Promise<LoadedStack | undefined> {
     const { uri } = document;
     const beside = (name: string) => vscode.Uri.joinPath(uri, '..', name);

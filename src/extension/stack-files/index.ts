@@ -8,7 +8,7 @@ import { StackQuickFixes } from './quick-fixes';
 import { StackNames } from './stack-names';
 import { StackVariables } from './variables';
 
-/** Stack files in the editor: what a swarm would make of them, how to mend it, and what names stand for. */
+/** Registers the diagnostics, quick fixes and language features of stack files. */
 export function registerStackFiles(app: App): StackDocuments {
   const { context } = app;
   const names = new StackNames(context.workspaceState);

@@ -26,7 +26,9 @@ const itemKinds: Readonly<Record<Proposal['kind'], vscode.CompletionItemKind>> =
   key: vscode.CompletionItemKind.Property,
 };
 
-/** Help while stack files are written: what names stand for, where they are used, and what the cluster on show makes of them. */
+/**
+ * The language features of stack files: hovers, completion, navigation, renaming, and hints from the active cluster.
+ */
 export class StackLanguage
   implements
     vscode.HoverProvider,
@@ -74,7 +76,7 @@ export class StackLanguage
     return new vscode.Hover(new vscode.MarkdownString(text), rangeOf(document, found.range));
   }
 
-  /** Says of an image that the simulation only assumes to work, and how to describe it. */
+  /** Returns a hover for an image that the simulation only assumes to work, with advice on describing it. */
   async #hoverImage(document: vscode.TextDocument, symbols: StackSymbols, offset: number) {
     const { client, model } = this.app;
     const found = model.state === 'running' && model.simulated ? imageAt(symbols, offset) : undefined;
@@ -93,7 +95,7 @@ export class StackLanguage
     if (!read) return [];
     const symbols = read.symbols(this.documents.names.of(document.uri));
     const found = complete(document.getText(), document.offsetAt(position), symbols, await this.#wholeCluster(symbols));
-    // Extensions for YAML know the keys of the format, too.
+    // Omit the format's keys if a YAML extension already completes them.
     const place = [document.getText(), document.offsetAt(position)] as const;
     const keys = hasExtension('redhat.vscode-yaml', 'docker.docker') ? [] : stackKeys(...place);
     return [...found, ...keys, ...imageKeys(...place)].map(({ label, kind, detail, range, insert }, index) => {
@@ -127,7 +129,7 @@ export class StackLanguage
     const symbols = await this.#symbols(document);
     const found = symbols?.at(document.offsetAt(position));
     const { Read, Write } = vscode.DocumentHighlightKind;
-    // Without an answer the editor marks equal words by itself.
+    // Without a result, the editor highlights equal words itself.
     return (
       found &&
       symbols?.same(found).map(({ range, isDefinition }) => {
@@ -160,7 +162,7 @@ export class StackLanguage
   }
 
   async provideDocumentSymbols(document: vscode.TextDocument): Promise<vscode.DocumentSymbol[]> {
-    // Its outline has the same entries, and more.
+    // The YAML extension's outline has the same entries, and more.
     if (hasExtension('redhat.vscode-yaml')) return [];
     const symbols = await this.#symbols(document);
     return symbols ? outline(symbols.view).map((entry) => toSymbol(document, entry)) : [];
@@ -195,13 +197,13 @@ export class StackLanguage
     return choose(symbols, found).map(({ range }) => new vscode.Location(document.uri, rangeOf(document, range)));
   }
 
-  /** With secrets and configs, which are asked for when the file has some. */
+  /** Returns the active cluster, and fetches its secrets and configs if the file has any. */
   async #wholeCluster({ view }: StackSymbols): Promise<LiveCluster | undefined> {
     const cluster = this.#cluster();
     return cluster && { ...cluster, ...(await clusterOnShow(this.app, view.loaded)) };
   }
 
-  /** The cluster on show, if it is open: looking at a file starts none. */
+  /** Returns the active cluster if it is already open. Viewing a file never starts one. */
   #cluster(): LiveCluster | undefined {
     const { state, objects } = this.app.model;
     if (!setting('stackFiles.compareWithCluster') || state !== 'running' || objects.nodes.size === 0) return undefined;

@@ -5,7 +5,7 @@ import { t } from '../../views/model/l10n';
 const SCHEME = 'swarmscope-code';
 const COMMAND = 'swarmscope.explainCode';
 
-/** The pages that explain what checks say, rendered where the editor can do that. */
+/** Registers the pages that explain diagnostic codes, shown as Markdown previews if the editor has them. */
 export function registerPages(context: vscode.ExtensionContext): void {
   context.subscriptions.push(
     vscode.workspace.registerTextDocumentContentProvider(SCHEME, {
@@ -16,12 +16,12 @@ export function registerPages(context: vscode.ExtensionContext): void {
   );
 }
 
-/** What a click on a code opens. */
+/** Returns the link that opens a diagnostic code's page. */
 export function pageLink(code: string): vscode.Uri {
   return vscode.Uri.parse(`command:${COMMAND}?${encodeURIComponent(JSON.stringify([code]))}`);
 }
 
-/** The same as a command, for menus. */
+/** Returns the command that opens a diagnostic code's page, for menus. */
 export function pageCommand(code: string): vscode.Command {
   return { command: COMMAND, title: t('Explain "{0}"', code), arguments: [code] };
 }

@@ -4,7 +4,7 @@ import type { StackDiagnostics } from './diagnostics';
 import { rangeOf, say } from './diagnostics';
 import { pageCommand } from './pages';
 
-/** Changes that mend what is wrong in stack files, and the page that explains it. */
+/** Offers the quick fixes for a stack file's diagnostics, and the pages that explain them. */
 export class StackQuickFixes implements vscode.CodeActionProvider {
   static readonly kinds = [vscode.CodeActionKind.QuickFix];
 

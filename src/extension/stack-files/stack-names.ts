@@ -3,27 +3,27 @@ import { guessStackName } from '../../stack/language';
 
 const KEY = 'swarmscope.stackNames';
 const CHOICES = 'swarmscope.stackFileChoices';
-/** Files that are remembered; the one used longest ago is forgotten first. */
+/** The number of files whose stack name is remembered. The least recently used is dropped first. */
 const MOST = 200;
 
-/** The names that stack files were deployed under: asked once, and then remembered in the workspace. */
+/** Remembers in the workspace the stack name that each file was deployed under, so that the user is asked only once. */
 export class StackNames implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChange = this.#changed.event;
 
   constructor(private readonly state: vscode.Memento) {}
 
-  /** The name that a file was deployed under. */
+  /** Returns the stack name that a file was deployed under, if any. */
   known(file: vscode.Uri): string | undefined {
     return this.#all().find(([uri]) => uri === file.toString())?.[1];
   }
 
-  /** The same, or else the name that the file most likely gets. */
+  /** Returns a file's remembered stack name, or else a guess from its path. */
   of(file: vscode.Uri): string {
     return this.known(file) ?? guessStackName(file.path);
   }
 
-  /** The file that a stack was last deployed from. */
+  /** Returns the file that a stack was last deployed from. */
   fileOf(stack: string): vscode.Uri | undefined {
     const found = this.#all().findLast(([, name]) => name === stack);
     return found && vscode.Uri.parse(found[0]);
@@ -35,7 +35,7 @@ export class StackNames implements vscode.Disposable {
     this.#changed.fire();
   }
 
-  /** Whether the user said that a file is a stack file, or that it isn't. */
+  /** Returns whether the user marked the file as a stack file, or undefined if they never chose. */
   choiceFor(file: vscode.Uri): boolean | undefined {
     return this.state.get<Record<string, boolean>>(CHOICES)?.[file.toString()];
   }

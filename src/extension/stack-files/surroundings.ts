@@ -8,7 +8,7 @@ import { readContents } from '../../stack/checks';
 import type { App } from '../app';
 import { readerFor } from '../stacks/files';
 
-/** What is beside a stack file: the variables of a `.env` file. */
+/** Reads the `.env` file beside a stack file. */
 export async function dotEnvBeside(document: vscode.TextDocument): Promise<DotEnv | undefined> {
   const file = vscode.Uri.joinPath(document.uri, '..', '.env');
   try {
@@ -19,13 +19,13 @@ export async function dotEnvBeside(document: vscode.TextDocument): Promise<DotEn
   }
 }
 
-/** The folder that the file's relative paths are seen from. */
+/** Returns the folder against which the file's relative paths resolve. */
 export function folderOf(document: vscode.TextDocument): string {
   const { scheme, fsPath, path: name } = document.uri;
   return path.dirname(scheme === 'file' ? fsPath : name);
 }
 
-/** The cluster on show, if it is open and a swarm: looking at a file starts none. */
+/** Returns the active cluster if it is already open and a swarm. Viewing a file never starts one. */
 export async function clusterOnShow(app: App, stack: LoadedStack): Promise<ClusterView | undefined> {
   const { state, objects } = app.model;
   if (state !== 'running' || objects.nodes.size === 0) return undefined;
@@ -41,5 +41,5 @@ export async function clusterOnShow(app: App, stack: LoadedStack): Promise<Clust
   };
 }
 
-/** What is in the files that the stack names. */
+/** Reads the files that the stack refers to. */
 export const contentsOf = (stack: LoadedStack, { uri }: vscode.TextDocument) => readContents(stack, readerFor(uri));

@@ -10,10 +10,10 @@ import { nameOf, readerFor } from '../stacks/files';
 
 type Environment = Readonly<Record<string, string>>;
 
-/** A swarm for which each stack file has its own variables. */
+/** Identifies a swarm. A stack file has separate variables for each. */
 export interface Swarm {
   readonly key: string;
-  /** Undefined for the simulation. */
+  /** The real swarm's name; undefined for the simulation. */
   readonly name?: string;
 }
 
@@ -25,18 +25,18 @@ export const swarmOnShow = ({ real, realLabel = real }: App): Swarm =>
 /** The variables of a stack file on one swarm. */
 export interface Variables {
   readonly source: VariableSource;
-  /** The source's file overrides its values, and both override the editor's environment. */
+  /** The merged variables: the source's file overrides its typed values, and both override the editor's environment. */
   readonly env: Environment;
-  /** Names the source: `Variables: prod.env`. */
+  /** The source's label, such as `Variables: prod.env`. */
   readonly title: string;
-  /** Set when the chosen file can't be used. Then nothing may be planned or deployed. */
+  /** The error if the chosen file can't be used. Plans and deployments are then refused. */
   readonly problem?: string;
 }
 
-/** Keeps the one source of variables that a stack file has for each swarm. Only the simulation gets a `.env` file unasked. */
+/** Stores a stack file's source of variables for each swarm. Only the simulation uses a `.env` file by default. */
 export class StackVariables implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
-  /** Fires after a choice, after a change of a file of variables, and when another swarm is on show. */
+  /** Fires when the user chooses a source, a variables file changes, or the editor switches swarms. */
   readonly onDidChange = this.#changed.event;
   readonly #watched = new Set<string>();
   readonly #subscriptions: vscode.Disposable[] = [this.#changed];
@@ -77,14 +77,14 @@ export class StackVariables implements vscode.Disposable {
       );
       return { source, env: { ...given, ...own }, title: titleOf(name) };
     } catch (error) {
-      // The simulation does without a `.env` file. The diagnostics report a mistake in it.
+      // The simulation doesn't need its `.env` file, and the diagnostics report errors in it.
       if (isSimulated && source.file === dotEnv) return { source, env: given, title: titleOf() };
       const problem = t('Swarmscope can’t read the variables in {0}: {1}', name, messageOf(error));
       return { source, env: given, title: titleOf(t('{0} (unreadable)', name)), problem };
     }
   }
 
-  /** The same for a plan or a deployment. Throws when the chosen file can't be used. */
+  /** Returns the variables for a plan or a deployment. Throws if the chosen file can't be used. */
   async usable(stackFile: vscode.Uri, swarm?: Swarm): Promise<Variables> {
     const variables = await this.of(stackFile, swarm);
     if (variables.problem) throw new Error(variables.problem);

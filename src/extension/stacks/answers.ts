@@ -2,21 +2,21 @@ import type { ExtensionContext } from 'vscode';
 
 /** The origin of a stack file's variables on one swarm, besides the editor's environment. */
 export interface VariableSource {
-  /** URI of a file of variables. */
+  /** The URI of a variables file. */
   readonly file?: string;
-  /** Typed values for variables that the file lacks. */
+  /** The values that the user typed for variables that the file lacks. */
   readonly values: Readonly<Record<string, string>>;
 }
 
-/** What the user answered when stack files of this workspace were to run. */
+/** The user's saved answers for running this workspace's stack files. */
 export interface Answers {
-  /** Values for the simulation from earlier releases, which shared them among all files. */
+  /** The simulation's variables from earlier releases, which shared them among all files. */
   readonly variables: Readonly<Record<string, string>>;
-  /** By swarm and stack file. */
+  /** The sources of variables, keyed by swarm and stack file. */
   readonly sources: Readonly<Record<string, VariableSource>>;
-  /** Files that are not there, and count as empty. */
+  /** The missing files that count as empty. */
   readonly files: readonly string[];
-  /** Stacks that *Run It Here* deployed: their updates go the same way. */
+  /** The stacks that *Run It Here* deployed. Their updates also go through it. */
   readonly stacks: readonly string[];
 }
 
@@ -28,7 +28,7 @@ export async function readAnswers(context: ExtensionContext): Promise<Answers> {
   return { variables, sources, files, stacks };
 }
 
-/** Among the answers are passwords: the editor keeps them encrypted. */
+/** Saves answers in the editor's encrypted secret storage, because they may include passwords. */
 export async function rememberAnswers(
   context: ExtensionContext,
   more: Partial<Omit<Answers, 'variables'>>,

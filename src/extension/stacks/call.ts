@@ -2,21 +2,24 @@ import * as vscode from 'vscode';
 import { TreeElement } from '../../views/model/row-tree';
 import { stackOf } from '../../views/model/stack-rows';
 
-/** What a command for stacks was called with: a file, a row of the tree, the fields of a call by a program, or nothing. */
+/** A stack command's argument: a file, a tree row, the fields of a program's call, or nothing. */
 export interface StackCall {
   readonly file?: vscode.Uri;
   readonly stack?: string;
   readonly prune?: boolean;
   readonly withRegistryAuth?: boolean;
-  /** A program deploys to a real swarm although variables are unset. */
+  /** True if a program may deploy to a real swarm although variables are unset. */
   readonly allowUnset?: boolean;
-  /** Whether a program waits until the services run. */
+  /** True if a program's call waits until the services run. */
   readonly wait?: boolean;
-  /** Then nothing is asked, and errors are thrown instead of shown. */
+  /** True if a program is the caller. The command then shows no prompts and throws its errors. */
   readonly isProgram: boolean;
 }
 
-/** Reads the argument of a command. Links on pages give fields as programs do, and say with `asks` that a person clicked. */
+/**
+ * Parses a stack command's argument. Links on pages pass fields like programs do, and set `asks` to mark a user's
+ * click.
+ */
 export function readCall(argument: unknown): StackCall {
   if (argument instanceof vscode.Uri) return { file: argument, isProgram: false };
   if (argument instanceof TreeElement) return { stack: stackOf(argument.row), isProgram: false };

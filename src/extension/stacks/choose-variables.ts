@@ -4,7 +4,7 @@ import { t } from '../../views/model/l10n';
 import type { StackVariables, Swarm, Variables } from '../stack-files/variables';
 import { baseName, loadFile } from './files';
 
-/** Asks for the source of a stack file's variables on one swarm. False when the user cancels. */
+/** Prompts for the source of a stack file's variables on one swarm. Returns false if the user cancels. */
 export async function chooseVariables(
   store: StackVariables,
   file: vscode.Uri,
@@ -20,7 +20,7 @@ export async function chooseVariables(
   const entries = await vscode.workspace.fs.readDirectory(folder).then(undefined, () => []);
   const beside = (entries as [string, vscode.FileType][])
     .filter(([name, type]) => /^\.env|\.env$/.test(name) && !(type & vscode.FileType.Directory))
-    // `.env` usually has the values for development, so Enter alone doesn't choose it over another file.
+    // List `.env` last: it usually holds development values, so Enter alone shouldn't pick it.
     .sort(([a], [b]) => Number(a === '.env') - Number(b === '.env'))
     .map(([name]) => vscode.Uri.joinPath(folder, name));
   const title = titleOf(file, swarm);
@@ -51,7 +51,7 @@ export async function chooseVariables(
 const titleOf = (file: vscode.Uri, { name = t('the simulated swarm') }: Swarm): string =>
   t('Variables of {0} for {1}', baseName(file), name);
 
-/** Asks for the value of each unset variable, and again for those in `typed`. False when the user cancels. */
+/** Prompts for each unset variable, and again for those in `typed`. Returns false if the user cancels. */
 async function enterValues(
   store: StackVariables,
   file: vscode.Uri,
@@ -78,10 +78,13 @@ async function enterValues(
   return true;
 }
 
-/** Whether an input hides the variable's value. */
+/** Returns true if an input box should mask the variable's value. */
 export const isSecretName = (name: string): boolean => /pass|pwd?\b|secret|token|key/i.test(name);
 
-/** The variables for a deployment to a real swarm. Stops at unset ones until the user decides; undefined when the user cancels. */
+/**
+ * Returns the variables for deploying to a real swarm, after prompting about unset ones. Returns undefined if the user
+ * cancels.
+ */
 export async function settleVariables(
   store: StackVariables,
   file: vscode.Uri,

@@ -1,4 +1,4 @@
-// A person deploys, changes, takes back and removes a stack. The editor is a few functions that answer for the person.
+// Tests deploying, changing, undoing and removing a stack, with a mock editor that answers for the user.
 
 import { posix } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
@@ -15,16 +15,16 @@ import type { Form } from './run-form/protocol';
 
 const editor = vi.hoisted(() => ({
   files: new Map<string, string>(),
-  /** What was told, and what the person presses. */
+  /** The messages shown so far. `press` is the button that the user presses. */
   told: [] as string[],
   press: undefined as string | undefined,
   cancel: undefined as (() => void) | undefined,
-  /** The form that was shown last, and what the person types there. */
+  /** The last form shown. `type` is the user's input in it. */
   form: undefined as Form | undefined,
   type: {} as Record<string, string>,
-  /** The questions of dialogs, with their details. */
+  /** The dialogs' questions, with their details. */
   asked: [] as string[],
-  /** Buttons and rows for the next dialogs and lists, before `press` counts. */
+  /** The queued answers for the next dialogs and lists, which take precedence over `press`. */
   answers: [] as string[],
 }));
 
@@ -39,7 +39,7 @@ vi.mock('vscode', () => {
   const uri = (path: string) => ({ scheme: 'file', path, fsPath: path, toString: () => `file://${path}` });
   const joinPath = (base: { path: string } | undefined, ...parts: string[]) =>
     uri(base ? posix.join(base.path, ...parts) : '');
-  /** A person who sees the form, types and presses Run. */
+  /** Imitates a user who fills in the form and presses Run. */
   const createWebviewPanel = () => {
     let hear = (_: unknown) => {};
     return {
@@ -102,7 +102,7 @@ vi.mock('vscode', () => {
       fs: {
         readDirectory: async () => [...editor.files.keys()].map((path) => [posix.basename(path), 1]),
         readFile: async ({ path }: { path: string }) => {
-          // The script and style of the form's page have no path here.
+          // In this mock, the form's script and style have an empty path.
           const text = path === '' ? '' : editor.files.get(path);
           if (text === undefined) throw Object.assign(new Error('none'), { code: 'FileNotFound' });
           return new TextEncoder().encode(text);
@@ -175,7 +175,7 @@ it('asks what becomes of services that the file no longer has; undo brings all o
   const before = await services();
   editor.files.set('/here/shop.yml', 'services: {web: {image: "nginx:1.28"}}');
   editor.press = 'Remove them';
-  // Another cluster may be on show when somebody presses Undo: nothing is written there.
+  // Undo must not write to another cluster that is active by then.
   const onShow = { ...app, client: new EngineClient(new ReadOnlyTransport(app.client.transport)) };
   await deploy(onShow as unknown as App, documents, byHand);
   expect(await services()).toEqual(['shop_web nginx:1.28']);

@@ -21,23 +21,23 @@ import { restore, snapshot } from './restore';
 
 export interface Deployed {
   readonly stack: string;
-  /** Names of the services. */
+  /** The deployed services' names. */
   readonly services: readonly string[];
 }
 
-/** A stack that was read already. */
+/** A stack that is already loaded and ready to deploy. */
 export interface Prepared {
   readonly loaded: LoadedStack;
   readonly env: Variables['env'];
   readonly read: StackHost['read'];
   readonly createsFolders: boolean;
-  /** Takes back what was added to the swarm for it. */
+  /** Removes the objects that were added to the swarm for this stack. */
   readonly undo: () => Promise<void>;
 }
 
 /**
- * `docker stack deploy` of a file, with its progress and the way back; `{ file, stack?, prune?, allowUnset?, wait? }` for programs.
- * `ready` replaces the message that says the services run, and comes as soon as they do.
+ * Runs `docker stack deploy` on a file, with progress and undo. Programs pass `{ file, stack?, prune?, allowUnset?,
+ * wait? }`. If given, `ready` is called as soon as the services run, and replaces the success message.
  */
 export async function deploy(
   app: App,
@@ -52,7 +52,7 @@ export async function deploy(
   const named = call.isProgram ? documents.names.of(file) : undefined;
   const stack = call.stack ?? named ?? (await nameStack(documents, file));
   if (stack === undefined) return undefined;
-  // Also the way back is for this swarm: another one that is on show by then may run a stack of the same name.
+  // Bind the client, and so Undo, to this swarm: another one that is active later may run a stack of the same name.
   const plain = app.session.clientForCommand();
   const swarm = swarmOnShow(app);
   const asks = swarm.name !== undefined && !call.isProgram;
@@ -114,7 +114,7 @@ type Run = (
   out: (text: string) => void,
 ) => Promise<readonly { readonly id: string; readonly name: string }[]>;
 
-/** Resolves when everything is asked for; the view shows the progress until the services run. */
+/** Resolves when all requests are sent. The progress stays visible until the services run. */
 function showDeployment(
   app: App,
   stack: string,
@@ -168,13 +168,13 @@ function showDeployment(
   });
 }
 
-/** What is deployed is what the editor shows. */
+/** Saves the file's unsaved edits, so that the deployment matches the editor. */
 async function save(file: vscode.Uri): Promise<void> {
   const open = vscode.workspace.textDocuments.find(({ uri }) => uri.toString() === file.toString());
   if (open?.isDirty && !(await open.save())) throw new Error(t('Couldn’t save {0}.', baseName(file)));
 }
 
-/** Whether services that the file no longer has are to go; undefined when the person turns back. */
+/** Asks whether to remove the services that the file no longer has. Returns undefined if the user cancels. */
 async function askPrune(file: vscode.Uri, obsolete: readonly string[]): Promise<boolean | undefined> {
   const names = obsolete.join(', ');
   const items = [

@@ -9,7 +9,7 @@ import { notify } from '../ui/notify';
 import type { StackCall } from './call';
 import { baseName, chooseFile, loadFile, nameStack, throwRefusal } from './files';
 
-/** Stack files with the values that run, beside the files themselves in an ordinary diff editor. */
+/** Shows a diff between a stack file and the same file with the deployed values. */
 export class StackDifferences implements vscode.TextDocumentContentProvider, vscode.Disposable {
   readonly #texts = new Map<string, string>();
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();
@@ -21,7 +21,10 @@ export class StackDifferences implements vscode.TextDocumentContentProvider, vsc
     private readonly documents: StackDocuments,
   ) {}
 
-  /** Gives the file as it runs; undefined when nothing differs. `{ file, stack? }` for programs, which see no editor. */
+  /**
+   * Shows the diff and returns the file with the deployed values, or undefined if nothing differs. A program passes `{
+   * file, stack? }`, and no editor opens.
+   */
   async show(call: StackCall): Promise<string | undefined> {
     const file = await chooseFile(this.documents, call);
     if (!file) return undefined;
@@ -38,7 +41,7 @@ export class StackDifferences implements vscode.TextDocumentContentProvider, vsc
       void notify('information', t('The stack {0} runs as {1} says.', stack, baseName(file)));
       return undefined;
     }
-    // The name's end tells the editor the language.
+    // Keep the file's path, because its extension selects the language.
     const running = vscode.Uri.from({ scheme: runningScheme, path: file.path, query: stack });
     this.#texts.set(running.toString(), text);
     this.#changed.fire(running);

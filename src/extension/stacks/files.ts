@@ -13,8 +13,8 @@ import { stackNamePattern } from './run-form/protocol';
 const fileName = /(stack|compose|swarm)[^/\\]*\.ya?ml$/i;
 
 /**
- * The file that a command is for: the one it was called with, the one in the editor, or one that is picked. When a page is in
- * front, such as a plan or the topology, it is the stack file beside it.
+ * Returns a command's stack file: its argument, the active editor's file, or the user's pick. If a page such as a plan
+ * or the topology is in front, it takes the stack file beside that.
  */
 export async function chooseFile(documents: StackDocuments, call: StackCall): Promise<vscode.Uri | undefined> {
   const known = call.file ?? (call.stack === undefined ? undefined : documents.names.fileOf(call.stack));
@@ -37,7 +37,7 @@ export async function chooseFile(documents: StackDocuments, call: StackCall): Pr
   return opened?.[0];
 }
 
-/** The name of a file's stack: asked once, and then remembered. */
+/** Returns a file's stack name. Prompts the first time, then remembers it. */
 export async function nameStack(
   documents: StackDocuments,
   file: vscode.Uri,
@@ -69,7 +69,9 @@ function nameProblem(name: string): string | undefined {
 
 export const baseName = (file: vscode.Uri): string => path.posix.basename(file.path);
 
-/** Reads files beside a stack file; open editors have the newest text. Errors have the codes that Node's have. */
+/**
+ * Returns a reader for the files beside a stack file, which prefers unsaved editor text. Its errors have Node's codes.
+ */
 export function readerFor(file: vscode.Uri): (path: string) => Promise<Uint8Array> {
   return async (name) => {
     const uri = file.scheme === 'file' ? vscode.Uri.file(name) : file.with({ path: name });
@@ -91,7 +93,7 @@ const codes: Readonly<Record<string, string>> = {
   FileIsADirectory: 'EISDIR',
 };
 
-/** A file's name for `readerFor`. */
+/** Returns a file's path in the form that `readerFor` expects. */
 export const nameOf = (file: vscode.Uri): string => (file.scheme === 'file' ? file.fsPath : file.path);
 
 /** Reads a stack file as `docker stack deploy` does in this environment. */
@@ -100,12 +102,12 @@ export function loadFile(file: vscode.Uri, env: Readonly<Record<string, string>>
   return readStack([name], { folder: path.dirname(name), env, read: readerFor(file) });
 }
 
-/** Whether a stack's files use variables at all. */
+/** Returns true if a stack's files use any variable. */
 export const usesVariables = (loaded: LoadedStack): boolean =>
   unsetVariables(loaded, {}).length > 0 ||
   loaded.sources.some(({ templates }) => templates.some(({ text }) => variablesIn(text).length > 0));
 
-/** Throws the docker command's refusal of a stack, with the unset variables that cause it. */
+/** If the `docker` command would refuse the stack, throws its error and names the unset variables that cause it. */
 export async function throwRefusal(loaded: LoadedStack, env: Readonly<Record<string, string>>): Promise<void> {
   const { refusal } = beforeDeploy(loaded);
   if (refusal === undefined) return;

@@ -20,7 +20,7 @@ import { choosePlanCluster } from './plan-cluster';
 import { remove } from './remove';
 import { deployOrUpdate, runHere } from './run-here';
 
-/** Stacks: deploying, trying and removing them from their files. */
+/** Registers the commands that deploy, plan and remove stacks from their files. */
 export function registerStacks(app: App, documents: StackDocuments): void {
   const { context } = app;
   const plans = new StackPlans(app, documents);
@@ -65,7 +65,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
       );
       tellWithUndo(app.log, text, () => documents.names.choose(file, before));
     };
-  /** The Stacks view can be shown as long as there are stacks. */
+  /** The context key `swarmscope.stacks` enables the Stacks view while there are stacks. */
   let had = false;
   const tellMenus = () => {
     const has = app.model.objects.services.values().some(({ Spec }) => Spec.Labels?.[stackLabel]);
@@ -79,14 +79,14 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     command('deployStack', (call) => deployOrUpdate(app, documents, call)),
     command('runHere', (call) => runHere(app, documents, call)),
     command('planStack', (call) => plans.run(call)),
-    // The page of a plan wants the next one at once.
+    // When called from a plan's page, plan again at once.
     command('choosePlanCluster', async (call) => (await choosePlanCluster(app)) && call.file && plans.run(call), false),
     command('chooseVariables', choose, false),
     command('choosePlanVariables', (call) => plans.chooseVariables(call)),
     command('showDifferences', (call) => differences.show(call)),
     command('removeStack', async (call, selected) => {
       let removed = await remove(app, documents, call);
-      // Each stack has its own question, and a refusal ends the round.
+      // Each stack gets its own confirmation, and declining one skips the rest.
       for (const stack of selected)
         if (removed && stack !== call.stack) removed = await remove(app, documents, { ...call, stack });
       return removed;
@@ -103,7 +103,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
   tellEditor(documents, vscode.window.activeTextEditor);
 }
 
-/** The editor's buttons are there when it shows a stack file. */
+/** Sets the context key that shows the editor's buttons for a stack file. */
 function tellEditor(documents: StackDocuments, editor: vscode.TextEditor | undefined): void {
   const isStack = editor !== undefined && documents.isMeant(editor.document);
   const kind = isStack && (isExample(editor.document.uri) ? 'example' : 'own');

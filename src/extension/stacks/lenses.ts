@@ -13,7 +13,7 @@ import type { ReadStack, StackDocuments } from '../stack-files/documents';
 import { eachSecond } from '../ui/each-second';
 import { usesVariables } from './files';
 
-/** Above the services of a stack file: what can be done with it, and what runs of it. */
+/** The code lenses of a stack file: its actions, and the state of its deployed services. */
 export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChangeCodeLenses = this.#changed.event;
@@ -93,7 +93,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
       const range = service && this.#lineOf(view, ['services', name]);
       if (!service || !range) return [];
       const row = { type: 'service', id: service.ID, name: service.Spec.Name };
-      // The same as from a menu in a picture of the cluster.
+      // Pass the service as a webview's context menu does.
       const call = [{ webview: 'stack', row }];
       const state = new vscode.CodeLens(range, {
         title: describe(t('running {0}', replicasOf(this.app.model, service)), reasonOf(this.app.model, service)),

@@ -20,26 +20,26 @@ import { openReal } from '../cluster/real';
 import type { Swarm } from '../stack-files/variables';
 import { realSwarm, swarmOnShow } from '../stack-files/variables';
 
-/** The cluster that plans are for: the one on show, a running one, or one that was saved. */
+/** The cluster to plan against: the active one, a Docker context's, or a saved snapshot. */
 type Choice = { readonly kind: 'shown' } | { readonly kind: 'context' | 'file'; readonly name: string };
 
-/** A cluster as a plan takes it. */
+/** The input of a plan that describes its target cluster. */
 export interface PlanCluster {
-  /** For people; undefined for the cluster on show. */
+  /** The display name; undefined for the active cluster. */
   readonly name?: string;
-  /** Selects the variables. */
+  /** The swarm whose variables the plan uses. */
   readonly swarm: Swarm;
   readonly cluster: ClusterView;
   readonly profile?: ProfileName;
-  /** The whole state, which a simulation has. */
+  /** The full state, which only a simulation has. */
   readonly state?: readonly string[];
-  /** A running real swarm can ask the registries. It gets no login for that. */
+  /** Queries the registries through a live real swarm, without sending a login. */
   readonly ask?: (config: ComposeConfig) => Promise<RegistryAnswers>;
 }
 
 const key = 'swarmscope.planCluster';
 
-/** Asks which cluster plans of this workspace are for. Undefined: the person went away. */
+/** Prompts for the cluster that this workspace's plans use. Returns undefined if the user cancels. */
 export async function choosePlanCluster(app: App): Promise<Choice | undefined> {
   const { workspaceState } = app.context;
   const contexts = await runningContexts();
@@ -73,7 +73,7 @@ export async function choosePlanCluster(app: App): Promise<Choice | undefined> {
   return choice;
 }
 
-/** The cluster that was chosen. A person is asked once in a workspace, unless a real swarm is on show already. */
+/** Returns the chosen cluster. The user is prompted once per workspace, unless a real swarm is already active. */
 export async function planCluster(app: App, asks: boolean): Promise<PlanCluster | undefined> {
   let choice = readChoice(app);
   if (!choice && asks && app.real === undefined) {
@@ -122,7 +122,7 @@ function readChoice(app: App): Choice | undefined {
   return (kind === 'context' || kind === 'file') && typeof name === 'string' ? { kind, name } : undefined;
 }
 
-/** Contexts of others that may lead somewhere: a socket that isn't there doesn't. */
+/** Returns the Docker contexts that Swarmscope didn't create, except those whose socket is missing. */
 async function runningContexts(): Promise<DockerContext[]> {
   const contexts = (await listDockerContexts()).filter(({ ours }) => !ours);
   return contexts.filter(({ endpoint: { host } }) => !host.startsWith('unix://') || disk.exists(host.slice(7)));

@@ -21,11 +21,11 @@ import { planPage } from './model/plan-page';
 import type { PlanCluster } from './plan-cluster';
 import { planCluster } from './plan-cluster';
 
-/** Tries a deployment on a copy of the cluster on show, and tells what would happen; `{ file, stack?, prune? }` for programs. */
+/** Tries a deployment on a copy of the chosen cluster, and shows the plan. Programs pass `{ file, stack?, prune? }`. */
 export class StackPlans implements vscode.Disposable {
   static readonly viewType = 'swarmscope.plan';
   readonly #panels = new Map<string, vscode.WebviewPanel>();
-  /** By file: the swarm of its last plan. */
+  /** The swarm of each file's last plan. */
   readonly #swarms = new Map<string, Swarm>();
 
   constructor(
@@ -60,7 +60,7 @@ export class StackPlans implements vscode.Disposable {
     return plan;
   }
 
-  /** Asks for the variables of a file's last plan, and plans again. */
+  /** Prompts for the variables of a file's last plan, and plans again. */
   async chooseVariables({ file, ...call }: StackCall): Promise<Plan | undefined> {
     const swarm = file && this.#swarms.get(file.toString());
     return swarm && (await chooseVariables(this.documents.variables, file, swarm))
@@ -103,7 +103,7 @@ export class StackPlans implements vscode.Disposable {
     if (!panel) {
       const column = { viewColumn: vscode.ViewColumn.Beside, preserveFocus: true };
       panel = vscode.window.createWebviewPanel(StackPlans.viewType, '', column, {
-        // The page has none, and its policy lets none run.
+        // The page has no scripts, and its content security policy forbids them.
         enableScripts: true,
         enableCommandUris: [
           'deployStack',

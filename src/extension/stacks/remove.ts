@@ -11,10 +11,13 @@ import type { StackCall } from './call';
 import { chooseFile } from './files';
 import { snapshot } from './restore';
 
-/** A network goes when the last container has left it: so often that is tried, and after so many milliseconds. */
+/**
+ * A network can't be removed until its last container has left. These are the number of retries and their delay in
+ * milliseconds.
+ */
 const retries = { most: 20, wait: 500 };
 
-/** `docker stack rm`, after a question unless a program called with `{ stack }` or `{ file }`. */
+/** Runs `docker stack rm`, after a confirmation unless a program passes `{ stack }` or `{ file }`. */
 export async function remove(
   app: App,
   documents: StackDocuments,
@@ -71,7 +74,10 @@ async function stackOfFile(documents: StackDocuments, call: StackCall): Promise<
   return file && documents.names.of(file);
 }
 
-/** The way back, where the file is known: contents of secrets cannot be read back from a swarm. */
+/**
+ * Offers to deploy the stack again if its file is known. Undo isn't possible, because a swarm never returns a secret's
+ * content.
+ */
 async function offerAgain(documents: StackDocuments, stack: string): Promise<void> {
   const file = documents.names.fileOf(stack);
   const again = t('Deploy Again');

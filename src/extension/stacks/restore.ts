@@ -21,7 +21,7 @@ export async function snapshot(client: EngineClient, stack: string): Promise<Sta
   return { services, networks, secrets, configs };
 }
 
-/** Puts a stack back to what it was before a deployment: what was made goes, and services get their former specs. */
+/** Restores a stack's state from before a deployment: removes new objects, and gives services their former specs. */
 export async function restore(
   client: EngineClient,
   stack: string,
@@ -52,7 +52,7 @@ const halfSecond = () => new Promise((done) => setTimeout(done, 500));
 
 const tries = 20;
 
-/** Removes something that is in use for a while: a network goes when the last container has left it. */
+/** Retries a removal while the object is in use, such as a network whose last container hasn't left yet. */
 export async function onceFree(
   remove: () => Promise<unknown>,
   wait: () => Promise<unknown> = halfSecond,

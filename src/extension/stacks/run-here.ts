@@ -18,13 +18,14 @@ import { onceFree } from './restore';
 import { askInForm } from './run-form/panel';
 
 /**
- * *Run It Here*: deploys a stack file to the simulated swarm, with all that the file expects there. One form shows the stack's
- * name and what is missing, with an example for each variable. For a stack that runs already, it asks only what is new.
+ * *Run It Here*: deploys a stack file to the simulated swarm, and adds everything that the file expects. One form shows
+ * the stack's name and the missing parts, with an example for each variable. For a running stack, it asks only about
+ * new ones.
  */
 export async function runHere(app: App, documents: StackDocuments, call: StackCall): Promise<Deployed | undefined> {
   if (app.real !== undefined)
     throw new Error(t('Run It Here uses the simulated swarm. Disconnect from {0} first.', app.real));
-  // The editor may connect to a real swarm while the form is open.
+  // Bind the client now, because the editor may connect to a real swarm while the form is open.
   const client = app.session.clientForCommand();
   const file = await chooseFile(documents, call);
   if (!file) return undefined;
@@ -39,7 +40,7 @@ export async function runHere(app: App, documents: StackDocuments, call: StackCa
   let lacking = await lackingFor(client, complete.loaded.config, stack);
   let values = Object.fromEntries(complete.gaps.variables.map(({ name, example }) => [name, example]));
   if (!call.isProgram) {
-    // Values that were typed before can be changed, unless the file of variables overrides them.
+    // The user may change values typed earlier, unless the variables file overrides them.
     const untyped = Object.fromEntries(Object.entries(env).filter(([name, value]) => source.values[name] !== value));
     const { variables, files } = (again ? complete : await complement(file, untyped, true)).gaps;
     const form = {
@@ -82,7 +83,7 @@ export async function runHere(app: App, documents: StackDocuments, call: StackCa
 const isRunning = ({ model }: App, stack: string): boolean =>
   model.objects.services.values().some(({ Spec }) => Spec.Labels?.[stackLabel] === stack);
 
-/** `docker stack deploy` of a file. A stack that *Run It Here* deployed is updated with the same answers. */
+/** Runs `docker stack deploy` on a file. A stack that *Run It Here* deployed is updated with the same answers. */
 export async function deployOrUpdate(
   app: App,
   documents: StackDocuments,
@@ -96,7 +97,7 @@ export async function deployOrUpdate(
   return (again ? runHere : deploy)(app, documents, { ...call, file });
 }
 
-/** Reads the file; with `fillsAll`, examples take the place of all that is missing. */
+/** Loads a stack file and fills its gaps. With `fillsAll`, examples replace everything that is missing. */
 function complement(file: vscode.Uri, env: CompleteStack['env'], fillsAll: boolean): Promise<CompleteStack> {
   const name = nameOf(file);
   return completeStack(

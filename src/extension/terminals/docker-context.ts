@@ -8,7 +8,10 @@ import { confirm } from '../ui/undo';
 import type { Terminals } from './terminals';
 import { contextName } from './terminals';
 
-/** Writes the docker context, so that any program may use `docker --context swarmscope`. Asks before it replaces another's. */
+/**
+ * Creates the Docker context, so that any program can use `docker --context swarmscope`. Asks before replacing another
+ * program's context.
+ */
 export async function createDockerContext(
   terminals: Terminals,
   input: Input,
@@ -33,7 +36,7 @@ export async function createDockerContext(
   return { context: contextName, host };
 }
 
-/** Removes the context that we wrote; another's stays. */
+/** Removes the Docker context, but only if this extension created it. */
 export async function removeDockerContext(terminals: Terminals, input: Input): Promise<boolean> {
   const ours = (await ownContextHost(contextName)) !== undefined;
   const removed = ours && (await removeContext(contextName));
@@ -53,7 +56,7 @@ export async function removeDockerContext(terminals: Terminals, input: Input): P
   return removed;
 }
 
-/** The window that wrote the context may have gone without a word; a new one takes its place over. */
+/** Reopens the socket that our Docker context points to, as the window that created it may have closed. */
 export async function renewContext(app: App, terminals: Terminals): Promise<void> {
   const host = await ownContextHost(contextName);
   if (host === undefined) return;

@@ -13,7 +13,7 @@ import { openShell } from './shell';
 import { registerSwarmTerminals } from './swarm';
 import { Terminals } from './terminals';
 
-/** Terminals, docker contexts and shells in containers. Returns how to close what listens. */
+/** Registers the commands for terminals, Docker contexts and container shells. The result closes the sockets. */
 export function registerTerminals(app: App): { close(): Promise<void> } {
   const terminals = new Terminals(app);
   showState(app, terminals);
@@ -107,7 +107,7 @@ async function openTerminal(terminals: Terminals, node: string): Promise<string>
   const host = await terminals.open(node);
   terminals.asked();
   const env = { DOCKER_HOST: host, DOCKER_TLS_VERIFY: null, DOCKER_TLS: null };
-  // The terminal's own node must win over the one that all terminals are told.
+  // This terminal's `DOCKER_HOST` must override the one that is set for all terminals.
   const terminal = vscode.window.createTerminal({
     name: node,
     env,
@@ -137,7 +137,7 @@ async function pickNode(app: App, terminals: Terminals): Promise<string | undefi
   return picked?.label;
 }
 
-/** Everything about the docker command that people have installed themselves. */
+/** Shows the menu for using the swarm with the user's own `docker` command. */
 async function terminalActions(terminals: Terminals): Promise<void> {
   const act = (icon: string, label: string, command: string) => ({ label: `$(${icon}) ${label}`, command });
   const { node } = terminals;
@@ -169,7 +169,7 @@ async function terminalActions(terminals: Terminals): Promise<void> {
   if (picked) await vscode.commands.executeCommand(picked.command);
 }
 
-/** The status bar names the nodes that have a socket. */
+/** Shows the nodes that have a socket in the status bar. */
 function showState(app: App, terminals: Terminals): void {
   const show = (): void => {
     const text = terminals.node ?? terminals.nodes.join(', ');

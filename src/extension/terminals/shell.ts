@@ -16,7 +16,7 @@ interface Place {
   readonly node: string | undefined;
 }
 
-/** A shell in a container, in a terminal of the editor, over the exec stream of the engine that has the container. */
+/** Opens a terminal with a shell in a container, over the exec stream of the container's engine. */
 export async function openShell(app: App, input: Input): Promise<{ container: string } | undefined> {
   const place = await placeOf(app, input);
   if (!place) return undefined;
@@ -43,7 +43,7 @@ async function placeOf(app: App, input: Input): Promise<Place | undefined> {
   return row?.containerID ? { container: row.containerID, name: row.name, node: row.node } : undefined;
 }
 
-/** A task with a container: of a program's choice, or picked. */
+/** Returns a task with a running container: the one that a program names, or the user's pick. */
 async function pickTask(app: App, input: Input): Promise<RowObject | undefined> {
   const { model } = app;
   const running = model.objects.tasks.values().filter((task) => task.Status.State === 'running');
@@ -73,7 +73,7 @@ async function pickTask(app: App, input: Input): Promise<RowObject | undefined> 
   return picked?.row;
 }
 
-/** The terminal's other side: what is typed goes to the command, and what it says is shown. */
+/** A pseudoterminal that connects the editor's terminal to an exec session in a container. */
 class ContainerShell implements vscode.Pseudoterminal {
   readonly #client: EngineClient;
   readonly #container: string;
@@ -85,7 +85,7 @@ class ContainerShell implements vscode.Pseudoterminal {
   #size: vscode.TerminalDimensions | undefined;
   #exec: string | undefined;
   #line: RawLine | undefined;
-  /** Typed before the command was there. */
+  /** The input that was typed before the exec session started. */
   #held = '';
 
   constructor(client: EngineClient, container: string, command: string) {
@@ -140,7 +140,7 @@ class ContainerShell implements vscode.Pseudoterminal {
     this.#close.fire(ExitCode ?? undefined);
   }
 
-  /** An engine refuses the size of a command that is over; nobody needs to hear that. */
+  /** Resizes the exec session. Errors are ignored, because the engine refuses once the command has ended. */
   async #resize(): Promise<void> {
     const { rows, columns } = this.#size ?? {};
     if (!this.#exec || !rows || !columns) return;

@@ -8,14 +8,14 @@ import { listenHttp } from '../../engine/listeners/http-listener';
 import { lock } from '../../engine/listeners/lock';
 import { makeFolder } from '../../engine/listeners/make-folder';
 
-/** How many windows may have the same workspace open at once. */
+/** The number of windows that may have the same workspace open at once. */
 const windows = 20;
 
 const short = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 10);
 
 /**
- * The sockets of simulated nodes that programs of this machine may use, in a folder that only the user can enter. A window
- * gets the same places each time it opens the same workspace; a second window at the same time gets others.
+ * The sockets through which local programs reach simulated nodes, in a folder private to the user. A workspace gets the
+ * same paths each time; a second concurrent window gets others.
  */
 export class NodeSockets {
   readonly #key: string;
@@ -23,18 +23,18 @@ export class NodeSockets {
   readonly #open = new Map<string, Promise<HttpListener>>();
   #place: Promise<{ readonly folder: string; release(): Promise<void> }> | undefined;
 
-  /** `key` names the workspace; `handler` answers for a node. */
+  /** `key` identifies the workspace, and `handler` returns a node's request handler. */
   constructor(key: string, handler: (node: string) => RequestHandler) {
     this.#key = short(key);
     this.#handler = handler;
   }
 
-  /** Nodes that are listened for. */
+  /** The nodes that have an open socket. */
   get nodes(): string[] {
     return [...this.#open.keys()];
   }
 
-  /** Listens for a node, if that is not done yet. Gives the address as DOCKER_HOST takes it. */
+  /** Opens a node's socket if necessary, and returns its address for `DOCKER_HOST`. */
   async open(node: string): Promise<string> {
     let listener = this.#open.get(node);
     if (!listener) {
@@ -45,7 +45,7 @@ export class NodeSockets {
     return (await listener).address;
   }
 
-  /** Closes all sockets but those of some nodes. */
+  /** Closes all sockets except those of the nodes in `keep`. */
   async close(keep: readonly string[] = []): Promise<void> {
     for (const [node, listener] of [...this.#open]) {
       if (keep.includes(node)) continue;
@@ -71,7 +71,7 @@ export class NodeSockets {
     return listenHttp(parseListenAddress(address), this.#handler(node));
   }
 
-  /** Claims the first folder that no other window has. */
+  /** Locks the first socket folder that no other window holds. */
   async #folder(): Promise<{ folder: string; release(): Promise<void> }> {
     const base = await privateFolder();
     for (let window = 1; window <= windows; window++) {
@@ -93,7 +93,10 @@ export class NodeSockets {
   }
 }
 
-/** A folder of the user's own for sockets, with a path that is short enough. Throws when another user prepared it. */
+/**
+ * Returns a private folder whose path is short enough for sockets. Throws if there is none, such as when another user
+ * owns it.
+ */
 async function privateFolder(): Promise<string> {
   const uid = process.getuid?.() ?? 0;
   const runtime = process.env.XDG_RUNTIME_DIR;
@@ -101,7 +104,7 @@ async function privateFolder(): Promise<string> {
     ...(runtime ? [path.join(runtime, 'swarmscope')] : []),
     ...[os.tmpdir(), '/tmp'].map((folder) => path.join(folder, `swarmscope-${uid}`)),
   ];
-  // Beside the folder: ten letters of the key, the number of a window, a node's name.
+  // Reserve 40 bytes for the key's ten characters, the window's number and the node's name.
   const fits = candidates.filter((folder) => Buffer.byteLength(folder) + 40 <= longestSocketPath);
   let refusal = new Error('no folder has a path that is short enough for a socket');
   for (const folder of fits) {

@@ -6,23 +6,23 @@ import { sharedStorage } from '../cluster/storage';
 import { notify } from '../ui/notify';
 import { NodeSockets } from './sockets';
 
-/** The name of the docker command's context that we write. */
+/** The name of the Docker context that this extension creates. */
 export const contextName = 'swarmscope';
 
 const STATE = 'swarmscope.terminals';
 const ASKED = 'swarmscope.terminals.asked';
 
-/** What is kept with the workspace. */
+/** The state that is saved with the workspace. */
 interface State {
-  /** The node that new terminals speak with; undefined when the user did not ask for it. */
+  /** The node that new terminals use; undefined unless the user chose one. */
   readonly node?: string;
-  /** Nodes whose sockets open terminals or a docker context may use. */
+  /** The nodes whose sockets open terminals or a Docker context may be using. */
   readonly open: readonly string[];
 }
 
 /**
- * The simulated engines as programs on this machine see them: sockets, and DOCKER_HOST in the terminals. Nothing listens
- * before the user asks for it; what was asked for comes back with the window.
+ * Exposes the simulated engines to local programs through sockets and `DOCKER_HOST` in terminals. No socket opens until
+ * the user requests it; requested ones reopen with the window.
  */
 export class Terminals implements vscode.Disposable {
   readonly #app: App;
@@ -38,24 +38,24 @@ export class Terminals implements vscode.Disposable {
     this.#sockets = new NodeSockets(key, (node) => async (request) => {
       await app.start();
       const response = await (await app.session.engine(node))(request);
-      // Containers of other nodes have no events here.
+      // Refresh everything after a write, because the model gets no events for other nodes' containers.
       if (request.method !== 'GET' && request.method !== 'HEAD' && !app.real) app.model.touchAll();
       return response;
     });
     this.#state = workspaceState.get<State>(STATE) ?? { open: [] };
   }
 
-  /** The node that new terminals speak with. */
+  /** The node that new terminals use. */
   get node(): string | undefined {
     return this.#state.node;
   }
 
-  /** Nodes that are listened for. */
+  /** The nodes that have an open socket. */
   get nodes(): readonly string[] {
     return this.#state.open;
   }
 
-  /** Listens again where the last window did, and tells the terminals. */
+  /** Reopens the last window's sockets, and sets `DOCKER_HOST` for terminals again. */
   async restore(): Promise<void> {
     const { node, open } = this.#state;
     for (const name of open) await this.#sockets.open(name);
@@ -64,7 +64,7 @@ export class Terminals implements vscode.Disposable {
     this.#changed.fire();
   }
 
-  /** New terminals speak with a node from now on. */
+  /** Makes new terminals use a node, and returns its address. */
   async use(node: string): Promise<string> {
     const host = await this.open(node);
     await this.#set({ ...this.#state, node });
@@ -73,14 +73,14 @@ export class Terminals implements vscode.Disposable {
     return host;
   }
 
-  /** Listens for a node, and gives its address. */
+  /** Opens a node's socket and returns its address. */
   async open(node: string): Promise<string> {
     const host = await this.#sockets.open(node);
     if (!this.#state.open.includes(node)) await this.#set({ ...this.#state, open: [...this.#state.open, node] });
     return host;
   }
 
-  /** Terminals are left alone, and nothing listens any more, but for a docker context that the user still has. */
+  /** Stops setting `DOCKER_HOST` in terminals, and closes all sockets except the one that our Docker context uses. */
   async stop(): Promise<void> {
     this.#app.context.environmentVariableCollection.clear();
     const host = await ownContextHost(contextName);
@@ -90,12 +90,12 @@ export class Terminals implements vscode.Disposable {
     await this.#sockets.close(open);
   }
 
-  /** The context of ours is gone: its socket is closed unless something else may use it. */
+  /** Closes the sockets after our Docker context was removed, unless terminals still use a node. */
   async contextRemoved(): Promise<void> {
     if (this.#state.node === undefined) await this.stop();
   }
 
-  /** Offers it once, when a terminal is opened beside a simulated swarm. */
+  /** Offers, only once, to use the simulated swarm in new terminals. */
   async offer(): Promise<void> {
     const { globalState } = this.#app.context;
     if (globalState.get(ASKED) || this.node !== undefined) return;
@@ -111,7 +111,7 @@ export class Terminals implements vscode.Disposable {
     void this.#app.context.globalState.update(ASKED, true);
   }
 
-  /** Whether somebody else has our context's name. */
+  /** Returns true if another program created a Docker context with our name. */
   async contextTaken(): Promise<boolean> {
     return (await contextOwner(contextName)) === 'other';
   }
@@ -131,7 +131,7 @@ export class Terminals implements vscode.Disposable {
     const everywhere = { applyAtProcessCreation: true, applyAtShellIntegration: true };
     collection.clear();
     collection.replace('DOCKER_HOST', host, everywhere);
-    // The simulation speaks no TLS; the user's own wish for it is meant for another engine.
+    // Turn off TLS: the simulation doesn't support it, and the user's setting is for another engine.
     for (const name of ['DOCKER_TLS_VERIFY', 'DOCKER_TLS']) {
       if (process.env[name]) collection.replace(name, '', everywhere);
     }

@@ -9,7 +9,7 @@ const refuse = (): Promise<never> =>
     new Error(t('An editor in a browser can’t open sockets for your docker command. Use the Swarm terminal instead.')),
   );
 
-/** A page in a browser can't listen, so no program of the machine reaches the simulated engines. */
+/** A stub for browsers, which can't open sockets for local programs. */
 export class Terminals implements Omit<machine.Terminals, never> {
   readonly node = undefined;
   readonly nodes = [];

@@ -1,9 +1,12 @@
 import type { HostTimers } from '../../engine/pacer';
 
-/** What cannot go from one thread to another by itself, and where in the arguments it was. */
+/** A placeholder for an argument that can't be copied to another thread, with its path in the arguments. */
 export interface Stub {
   readonly path: readonly (string | number)[];
-  /** A function that is called from there, a signal that is passed on, or the timers of whichever thread. */
+  /**
+   * The argument's kind. A function is called back across threads, a signal is forwarded, and timers are replaced by
+   * the receiver's own.
+   */
   readonly kind: 'function' | 'signal' | 'host';
 }
 
@@ -16,7 +19,7 @@ export type ToTrials =
       readonly stubs: readonly Stub[];
     }
   | { readonly kind: 'abort'; readonly id: number }
-  /** What a function gave, or why it failed: Node's code is part of that. */
+  /** The result of a callback, or its error with Node's error code. */
   | {
       readonly kind: 'returned';
       readonly call: number;
@@ -25,7 +28,7 @@ export type ToTrials =
     };
 
 export type FromTrials =
-  /** Calls the function that was at stub number `stub` of a run. */
+  /** Calls the function behind a run's stub number `stub`. */
   | {
       readonly kind: 'call';
       readonly id: number;
@@ -36,10 +39,10 @@ export type FromTrials =
   | { readonly kind: 'done'; readonly id: number; readonly value: unknown }
   | { readonly kind: 'failed'; readonly id: number; readonly message: string };
 
-/** How deep in the arguments functions are looked for: they are options, and no part of stacks or clusters. */
+/** The depth to which arguments are searched for functions. They occur only in options, never in stacks or clusters. */
 const deepest = 3;
 
-/** Takes out of the arguments what cannot be copied. `found` has it, in the order of the stubs. */
+/** Removes the values that can't be copied from the arguments. `found` holds them, in the order of the stubs. */
 export function takeOut(args: readonly unknown[]): { args: unknown[]; stubs: Stub[]; found: unknown[] } {
   const stubs: Stub[] = [];
   const found: unknown[] = [];
@@ -56,7 +59,7 @@ export function takeOut(args: readonly unknown[]): { args: unknown[]; stubs: Stu
   return { args: args.map((arg, index) => copy(arg, [index])), stubs, found };
 }
 
-/** Puts something in place of each stub. */
+/** Replaces each stub in the arguments with the result of `make`. */
 export function putBack(
   args: readonly unknown[],
   stubs: readonly Stub[],

@@ -1,6 +1,6 @@
 import '../../guests/install';
 import { parentPort, workerData } from 'node:worker_threads';
-// The editor's one program for threads: with options it has a simulation, without them it tries things.
+// The extension's only worker script: with `workerData` it hosts a simulation, and without it runs trials.
 import '../../client/background/simulation-worker';
 import { nodeTimers } from '../../engine/listeners/host-timers';
 import { useShellLibrary } from '../../engine/listeners/shell-library';
@@ -47,7 +47,7 @@ async function run({ id, trial, args, stubs }: Extract<ToTrials, { kind: 'run' }
   }
 }
 
-/** Calls a function of the other thread. */
+/** Calls a function in the extension host's thread. */
 function ask(id: number, stub: number, args: readonly unknown[]): Promise<unknown> {
   const call = ++lastCall;
   return new Promise((resolve, reject) => {

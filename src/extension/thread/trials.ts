@@ -4,7 +4,10 @@ import type { FromTrials, ToTrials } from './messages';
 import { takeOut } from './messages';
 import type { Trials } from './tried';
 
-/** How long the thread stays for the next trial, in milliseconds: whoever turns a knob turns it again. */
+/**
+ * The time for which an idle thread waits for the next trial, in milliseconds. A user who edits one setting usually
+ * edits another.
+ */
 const patience = 30_000;
 
 type Outcome<N extends keyof Trials> = Awaited<ReturnType<Trials[N]>>;
@@ -16,8 +19,8 @@ interface Run {
 }
 
 /**
- * Tries things on clusters that are thrown away, in a thread of its own: a copy of a large cluster would hold the editor up.
- * Arguments may have functions, signals and timers among their options.
+ * Runs trials on disposable clusters in a separate thread, because copying a large cluster would block the editor. A
+ * trial's options may contain functions, signals and timers.
  */
 export class TrialThread {
   readonly #program: string;
@@ -30,7 +33,7 @@ export class TrialThread {
     this.#program = program;
   }
 
-  /** Calls one of the trials there. */
+  /** Runs a trial in the thread and returns its result. */
   async run<N extends keyof Trials>(trial: N, ...given: Parameters<Trials[N]>): Promise<Outcome<N>> {
     const { args, stubs, found } = takeOut(given);
     const id = ++this.#last;
@@ -53,7 +56,7 @@ export class TrialThread {
     }
   }
 
-  /** Ends the thread, and with it what is being tried. */
+  /** Terminates the thread, which fails the running trials. */
   async close(): Promise<void> {
     clearTimeout(this.#end);
     await this.#worker?.terminate();
@@ -101,5 +104,5 @@ export class TrialThread {
   }
 }
 
-/** The one thread for the trials of this editor. */
+/** The extension's single thread for trials. */
 export const trials = new TrialThread();

@@ -2,7 +2,7 @@ import type { TrialThread } from './trials';
 import type { Trials } from './tried';
 import { tried } from './tried';
 
-/** In a browser things are tried in the thread of the extensions, in slices. */
+/** In a browser, trials run in the extension host's thread, in time slices. */
 export const trials: Pick<TrialThread, 'run' | 'close'> = {
   run<N extends keyof Trials>(trial: N, ...given: Parameters<Trials[N]>) {
     const act = tried[trial] as (...args: readonly unknown[]) => Promise<Awaited<ReturnType<Trials[N]>>>;

@@ -8,7 +8,7 @@ import { runTest } from '../../stack/scenario/run-scenario';
 import { copySwarm } from '../../stack/trial/copy-swarm';
 import { tryUpdate } from '../../stack/trial/try-update';
 
-/** What is tried on clusters that are thrown away, by name. */
+/** The functions that the trial thread can run, by name. */
 export const tried = {
   copySwarm,
   expectedAnswers,

@@ -3,14 +3,17 @@ import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { notifyProgress } from '../ui/notify';
 
-/** Wall milliseconds before anything is told: the timeline says that names follow. */
+/**
+ * The delay before a progress notification, in wall-clock milliseconds. Until then, only the timeline shows that names
+ * are loading.
+ */
 const patience = 2_000;
-/** Wall milliseconds between two looks at how far it is. */
+/** The interval between polls of the loading progress, in wall-clock milliseconds. */
 const beat = 500;
 
 /**
- * Tells of what takes long with a large cluster: the rest of a moment, how far it is, and lets the person do without; and
- * another history.
+ * Shows progress for slow time travel in a large cluster: loading the rest of a moment, which the user may cancel, and
+ * switching to another history.
  */
 export function tellArrivals({ travel, client }: Pick<App, 'travel' | 'client'>): vscode.Disposable {
   let telling = false;
@@ -34,7 +37,7 @@ export function tellArrivals({ travel, client }: Pick<App, 'travel' | 'client'>)
       telling = false;
     });
   };
-  /** The change of history that was told of last. */
+  /** The last history switch whose progress was shown. */
   let told: Promise<void> | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const stop = travel.onDidChange(() => {

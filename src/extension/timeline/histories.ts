@@ -6,7 +6,7 @@ import type { Input } from '../commands/command';
 import { notify } from '../ui/notify';
 import { confirm } from '../ui/undo';
 
-/** Removes histories that are kept: those that are chosen, or the one that a program names. Gives their IDs. */
+/** Removes the saved histories that the user picks, or the one that a program names. Returns their IDs. */
 export async function removeHistories(app: App, input: Input): Promise<readonly string[] | undefined> {
   const { lab } = app.client;
   const id = input.text('branch', 'id');
@@ -20,7 +20,7 @@ export async function removeHistories(app: App, input: Input): Promise<readonly 
     void notify('information', t('No other history is kept.'));
     return undefined;
   }
-  // The oldest are first, which are those that are missed least.
+  // The oldest histories come first, as the user is least likely to miss them.
   const items = branches.map((branch) => ({ label: historyText(branch), id: branch.id }));
   const picked = await vscode.window.showQuickPick(items, {
     canPickMany: true,

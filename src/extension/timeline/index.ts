@@ -12,7 +12,6 @@ import { tellArrivals } from './arrival';
 import { removeHistories } from './histories';
 import { TimelinePanel } from './panel';
 
-/** Registers the timeline and its commands. */
 export function registerTimeline(app: App): void {
   const panel = new TimelinePanel(app);
   app.context.subscriptions.push(
@@ -47,7 +46,7 @@ function commands(panel: TimelinePanel): readonly Command[] {
   ];
 }
 
-/** A new history from the moment on show; the old one is kept. */
+/** Starts a new history from the displayed moment. The old history is kept. */
 async function continueHere(app: App): Promise<unknown> {
   const { moment } = app.travel;
   if (moment === undefined) {
@@ -66,7 +65,7 @@ async function continueHere(app: App): Promise<unknown> {
   return clock;
 }
 
-/** What happened to an object: a choice of moments, and the timeline with only these. */
+/** Lets the user pick one of an object's events, then opens the timeline filtered to that object. */
 async function showHistory(app: App, panel: TimelinePanel, input: Parameters<Command['run']>[1]): Promise<unknown> {
   const type = (input.text('type') ?? 'task') as ObjectType;
   const object = await (input.form ? target(app, type, input) : anyTarget(app, input, ['service', 'node', 'task']));

@@ -7,7 +7,7 @@ import type { App } from '../app';
 import { showError } from '../ui/errors';
 import { showPage } from '../ui/webview-page';
 
-/** The timeline: the cluster's clock, its history, and who did what in it. */
+/** The timeline view, which shows the cluster's clock and the events of its history. */
 export class TimelinePanel implements vscode.WebviewViewProvider, vscode.Disposable {
   static readonly viewType = 'swarmscope.timeline';
   readonly #app: App;
@@ -51,7 +51,7 @@ export class TimelinePanel implements vscode.WebviewViewProvider, vscode.Disposa
     void showPage(webview, this.#app.context.extensionUri, 'timeline', timelineHtml);
   }
 
-  /** Opens the panel; with an object, only what happened to it is listed. */
+  /** Opens the panel. With `only`, it lists just that object's events. */
   async open(only?: { readonly id: string; readonly name: string }): Promise<void> {
     this.#host.show(only);
     await vscode.commands.executeCommand(`${TimelinePanel.viewType}.focus`);
@@ -88,7 +88,7 @@ export class TimelinePanel implements vscode.WebviewViewProvider, vscode.Disposa
     this.#host.soon(0);
   }
 
-  /** Goes to an event's moment, and shows what it was about as it was there. */
+  /** Goes to an event's moment, and inspects the event's object as it was then. */
   async #show(id: number): Promise<void> {
     const event = this.#host.event(id);
     if (!event?.object?.id) return;

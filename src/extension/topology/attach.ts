@@ -8,7 +8,10 @@ import { effectsText, updateEffects } from '../commands/effects';
 import { showConvergence, showProgress } from '../ui/convergence';
 import { confirm } from '../ui/undo';
 
-/** Puts a service on a further network, after a question: all its tasks are replaced. Can be undone. False when declined. */
+/**
+ * Adds a service to another network, with undo. Asks first, because all its tasks are replaced; returns false if the
+ * user declines.
+ */
 export async function attachNetwork(app: App, service: RowObject, network: RowObject): Promise<boolean> {
   const title = t('Add {0} to the network {1}?', service.name, network.name);
   if (!(await confirm(title, t('Add'), replacementText(app, [service], network.id)))) return false;
@@ -23,7 +26,9 @@ export async function attachNetwork(app: App, service: RowObject, network: RowOb
   return true;
 }
 
-/** Creates an overlay network, and puts services on it. A real swarm needs a confirmation. False when declined. */
+/**
+ * Creates an overlay network and adds services to it. Asks first on a real swarm; returns false if the user declines.
+ */
 export async function attachNewNetwork(app: App, name: string, services: readonly RowObject[]): Promise<boolean> {
   const names = namesOf(services);
   const question = t('Create the network {0} and connect {1}?', name, names);

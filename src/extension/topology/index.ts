@@ -5,10 +5,10 @@ import { registerAll } from '../commands/command';
 import { oneTab } from '../ui/one-tab';
 import { TopologyPanel } from './panel';
 
-/** How long who wants the picture beside a file waits for it, in wall milliseconds. */
+/** The longest wait for a topology that opens beside a file, in wall-clock milliseconds. */
 const PATIENCE = 3_000;
 
-/** The picture of the cluster in an editor tab. */
+/** Registers the command that shows the cluster's topology in an editor tab. */
 export function registerTopology(app: App): void {
   const tab = oneTab(app, TopologyPanel.viewType, t('Topology'), (panel) => new TopologyPanel(app, panel));
   registerAll(app, [
@@ -26,7 +26,7 @@ export function registerTopology(app: App): void {
   ]);
 }
 
-/** Makes room for the picture at the right of what is open; it gets the larger part. */
+/** Splits the editor area, and gives the larger right part to the topology. */
 async function splitEditors(): Promise<void> {
   if (vscode.window.tabGroups.all.length > 1) return;
   const groups = [{ size: 0.42 }, { size: 0.58 }];

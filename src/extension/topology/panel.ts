@@ -16,17 +16,17 @@ import { savePicture } from './save';
 
 const liveriesKey = 'swarmscope.topology.liveries';
 
-/** The topology in an editor tab: follows the cluster, and does what is asked on the picture. */
+/** The topology's editor tab. It follows the cluster, and runs the actions that the page requests. */
 export class TopologyPanel implements vscode.Disposable {
   static readonly viewType = 'swarmscope.topology';
   readonly #app: App;
   readonly #panel: vscode.WebviewPanel;
   readonly #host: TopologyHost;
   readonly #disposables: vscode.Disposable[];
-  /** Resolves when the page is there. */
+  /** Resolves when the page has loaded. */
   readonly shown: Promise<void>;
   #isShown = (): void => {};
-  /** The cluster is on its way to the page before that asks: VS Code keeps messages until a new page is loaded. */
+  /** True if the cluster was sent before the page's `ready`. VS Code queues messages until a new page has loaded. */
   #isSent = true;
 
   constructor(app: App, panel: vscode.WebviewPanel) {
@@ -58,14 +58,14 @@ export class TopologyPanel implements vscode.Disposable {
     this.#host.begin();
   }
 
-  /** Called when the tab was closed. */
+  /** Called when the tab closes. */
   onDispose = (): void => {};
 
   post(message: ToPage): void {
     void this.#panel.webview.postMessage(message);
   }
 
-  /** Chooses the thing with this ID in the picture, as soon as the page knows it. */
+  /** Selects the object with this ID in the topology, as soon as the page has it. */
   select(id: string): void {
     this.#host.select(id);
   }
@@ -75,13 +75,13 @@ export class TopologyPanel implements vscode.Disposable {
     this.onDispose();
   }
 
-  /** The tab tells what it shows, also when another one is before it. */
+  /** Names the displayed swarm in the tab's title, which stays visible behind other tabs. */
   #name(): void {
     const title = [t('Topology'), markText(this.#app)].filter(Boolean).join(' · ');
     if (this.#panel.title !== title) this.#panel.title = title;
   }
 
-  /** A swarm that can only be looked at is changed by no button. */
+  /** Disables the actions that would change a read-only swarm. */
   #offer(actions: readonly Action[]): readonly Action[] {
     if (!this.#app.readOnly) return actions;
     return actions.map((action) => (changesSwarm(action.id) ? { ...action, disabled: true } : action));
@@ -100,7 +100,7 @@ export class TopologyPanel implements vscode.Disposable {
         this.#name();
         if (!this.#isSent) this.#host.begin();
         this.#isSent = false;
-        await this.#app.start().catch(() => {}); // told where the start failed
+        await this.#app.start().catch(() => {}); // `start` reports its own failure.
         this.#host.soon();
         break;
       case 'run': {
@@ -130,7 +130,7 @@ export class TopologyPanel implements vscode.Disposable {
     }
   }
 
-  /** Runs a command as the menu of the thing's row would. */
+  /** Runs a command as the context menu of the object's row would. */
   async #run(command: string, key: number): Promise<void> {
     const row = this.#host.row(key);
     if (row) await vscode.commands.executeCommand(`swarmscope.${command}`, new TreeElement(row, undefined));

@@ -3,7 +3,7 @@ import { fromBase64 } from '../../sim/base64';
 import { t } from '../../views/model/l10n';
 import { notify } from '../ui/notify';
 
-/** Asks where to, and writes the picture there. `data`: SVG as text, PNG as base 64. */
+/** Prompts for a path and saves the topology there. `data` is SVG text, or a PNG in base64. */
 export async function savePicture(format: 'svg' | 'png', data: string): Promise<void> {
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
   const name = `topology.${format}`;

@@ -11,7 +11,7 @@ import { baseName } from '../stacks/files';
 import { ServicesView } from './services-view';
 import { ClusterTree } from './tree-view';
 
-/** Registers the trees. Returns a function that gives their rows as texts. */
+/** Registers the trees. Returns a function that lists a tree's rows as text. */
 export function registerTrees(app: App, { names }: StackDocuments): (view: TreeName) => RowTexts[] {
   const { context, model, session } = app;
   const fileOf = (stack: string) => {
@@ -37,7 +37,7 @@ export function registerTrees(app: App, { names }: StackDocuments): (view: TreeN
       trees.stacks.refresh();
       services.tree.refresh();
     }),
-    // For lenses, and links on pages.
+    // Code lenses and links on pages call this command.
     vscode.commands.registerCommand('swarmscope.revealRow', async ({ type, id }: Record<string, unknown>) => {
       if (!(await reveal(String(type), String(id)))) throw new Error(`${type} ${id} not found`);
     }),
@@ -47,7 +47,7 @@ export function registerTrees(app: App, { names }: StackDocuments): (view: TreeN
     {
       id: 'refresh',
       async run() {
-        // An earlier moment may have only its lists.
+        // For a past moment, only the lists may be loaded.
         await (session.glance ? model.glance() : model.refresh());
         services.tidy();
       },

@@ -10,7 +10,7 @@ import { candidates } from '../commands/command';
 
 const searchHint = (): string => t('Type a name, an image, a port or an address');
 
-/** Asks for a service, in a list that also searches images, ports and addresses. */
+/** Prompts for a service, in a list that also searches images, ports and addresses. */
 export async function searchService(app: App): Promise<RowObject | undefined> {
   const items = candidates(app, 'service').map((item) => ({
     ...item,
@@ -19,7 +19,7 @@ export async function searchService(app: App): Promise<RowObject | undefined> {
   return (await vscode.window.showQuickPick(items, { placeHolder: searchHint(), matchOnDetail: true }))?.object;
 }
 
-/** Asks for a filter, and counts its matches while the user types. Undefined when the user cancels. */
+/** Prompts for a filter, and counts its matches as the user types. Returns undefined if the user cancels. */
 export function askFilter(model: ClusterModel, current: ServiceFilter | undefined): Promise<ServiceFilter | undefined> {
   const { services } = model.objects;
   const pick = vscode.window.createQuickPick<vscode.QuickPickItem & { readonly onlySick: boolean }>();

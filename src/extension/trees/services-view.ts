@@ -10,9 +10,12 @@ import { onProgress } from '../ui/convergence';
 import { askFilter, searchService } from './service-pickers';
 import { ClusterTree } from './tree-view';
 
-/** The key of the flat list, in the workspace's state and for menus. */
+/** The workspace state key and context key that record whether services are shown as a flat list. */
 const flatKey = 'swarmscope.servicesFlat';
-/** VS Code doesn't say where the pointer is. Rows keep their order for this many milliseconds after a hover or a click. */
+/**
+ * The time for which rows keep their order after a hover or a click, in milliseconds. VS Code doesn't report the
+ * pointer's position.
+ */
 const holdTime = 8_000;
 
 /** The Services view, with its filter, its badge and the progress of changes. */
@@ -48,7 +51,7 @@ export class ServicesView implements vscode.Disposable {
       app.onWillSwitch(() => this.#setFilter(undefined)),
       {
         dispose: app.model.onDidChange(() => {
-          // Another moment of the timeline has its own sick services.
+          // Re-sort the rows, because another moment of the timeline has other sick services.
           if (app.travel.moment !== this.#moment) this.source.tidy();
           this.#moment = app.travel.moment;
           this.#showState();
@@ -75,7 +78,7 @@ export class ServicesView implements vscode.Disposable {
     ];
   }
 
-  /** Selects a service or a stack, and clears a filter that hides it. Returns false if it has gone. */
+  /** Selects a service or a stack, and clears a filter that hides it. Returns false if it no longer exists. */
   async reveal(type: 'service' | 'stack', id: string): Promise<boolean> {
     const reveal = () => this.tree.reveal(type === 'stack' ? [`stack:${id}`] : this.source.pathTo(id));
     if (await reveal()) return true;

@@ -9,14 +9,17 @@ import { markText } from '../../views/model/status';
 import type { App } from '../app';
 import { remedyButtons, remedyCommand } from '../commands/remedies';
 
-/** Rows are compared at most this often while much changes, in milliseconds. */
+/** The shortest interval between two refreshes of a tree, in milliseconds. */
 const pace = 120;
-/** VS Code takes one change after the other. Until it asks for the last one, others wait here, where they become one. */
+/**
+ * The longest wait for VS Code to fetch the last refresh, in milliseconds. It handles refreshes in sequence, so later
+ * changes are merged here meanwhile.
+ */
 const patience = 1_000;
-/** The attempts to select a row, and the milliseconds between them. VS Code collects changes for 200. */
+/** The number of attempts to select a row, and the milliseconds between them. VS Code batches changes for 200 ms. */
 const reveals = { most: 5, pause: 250 };
 
-/** One tree of the Activity Bar container: gives VS Code the rows, and names those that changed. */
+/** A tree in the Activity Bar. It supplies rows to VS Code, and reports which ones changed. */
 export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode.Disposable {
   readonly rows: RowTree;
   /** Called when the pointer rests on a row. */
@@ -30,7 +33,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   #refreshTimer: ReturnType<typeof setTimeout> | undefined;
   #refreshed = 0;
   #note = '';
-  /** Whether VS Code has asked for the rows that changed last. */
+  /** True if VS Code has fetched the rows of the last refresh. */
   #isTaken = true;
 
   constructor(
@@ -63,7 +66,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     try {
       if (!element) await this.#app.start().then(() => this.source.prepare?.());
     } catch {
-      return []; // shown where the start failed; the welcome text offers what to do
+      return []; // `start` reports its own failure, and the welcome text offers remedies.
     }
     return this.rows.children(element);
   }
@@ -90,7 +93,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
       row.icon.name,
       row.icon.color ? new vscode.ThemeColor(row.icon.color) : undefined,
     );
-    // What is read aloud is what is seen; without this it would be the tooltip once it was made.
+    // Make screen readers read the visible text. By default they read the tooltip once it is resolved.
     item.accessibilityInformation = { label: [row.label, row.description].filter(Boolean).join(' ') };
     return item;
   }
@@ -113,7 +116,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     return sicknessText(model, client, id, links.join(' &nbsp;·&nbsp; '));
   }
 
-  /** Selects the row at the end of a path of IDs from the top level. Returns false if it has gone. */
+  /** Selects the row at the end of a path of IDs from the top level. Returns false if it no longer exists. */
   async reveal(path: readonly string[]): Promise<boolean> {
     this.refresh();
     let element: TreeElement | undefined;
@@ -121,7 +124,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
       element = (await this.getChildren(element)).find(({ row }) => row.id === id);
       if (!element) return false;
     }
-    // VS Code drops a reveal that a refresh overtakes, so it is repeated until the row is selected.
+    // VS Code drops a reveal that a refresh overtakes, so retry until the row is selected.
     for (let attempt = 1; element && attempt <= reveals.most; attempt++) {
       await this.view.reveal(element, { focus: true, expand: true }).then(undefined, (error: unknown) => {
         if (attempt === reveals.most) throw error;
@@ -139,7 +142,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     if ((this.view.description ?? '') !== description) this.view.description = description;
   }
 
-  /** Compares what is shown with the present, and refreshes the rows that differ. */
+  /** Compares the displayed rows with the model, and refreshes those that differ. */
   refresh(): void {
     clearTimeout(this.#refreshTimer);
     this.#refreshTimer = undefined;
@@ -151,7 +154,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     else if (changed.length > 0) this.#changed.fire(changed);
   }
 
-  /** At once after a rest; while changes follow one another, they are taken together. A hidden tree waits to be seen. */
+  /** Refreshes at once if the tree was idle, and otherwise throttles. A hidden tree waits until it is visible. */
   #soon(): void {
     if (this.#refreshTimer || (!this.view.visible && this.#refreshed > 0)) return;
     const wait = this.#refreshed + (this.#isTaken ? pace : patience) - Date.now();
@@ -174,7 +177,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     for (const disposable of this.#disposables) disposable.dispose();
   }
 
-  /** Ages grow without anything happening: while the tree is seen, it is compared about once a minute of the cluster. */
+  /** Refreshes a visible tree about once per cluster minute, because ages change without events. */
   #keepAges(): void {
     clearTimeout(this.#ageTimer);
     if (!this.view.visible) return;

@@ -8,21 +8,24 @@ import { showError } from './errors';
 import { notify } from './notify';
 import { tellWithUndo } from './undo';
 
-/** How long a sick service is waited for, in milliseconds of the cluster. A person has its row to look at afterwards. */
+/**
+ * The time to wait for a sick service, in cluster milliseconds. A user waits less, as the service's row still shows its
+ * state.
+ */
 const patience = { person: 10_000, program: 120_000 };
 
-/** Waits for a program until services are at rest. Rejects with the reason when they can't get there. */
+/** Waits until the services have converged, for a program's call. Rejects with the reason if they can't. */
 export async function converge(app: App, ids: readonly string[]): Promise<void> {
   const client = app.session.clientForCommand();
   const follow = () => followServices(client, app.model, ids, { patience: patience.program });
   let ending = await follow();
-  // A job may take hours.
+  // Keep waiting, because a job may take hours.
   while (ending.outcome === 'unknown') ending = await follow();
   if (ending.outcome === 'removed') throw new EngineApiError(404, `service ${ids.join(', ')} not found`);
   if (ending.outcome === 'failed') throw new Error(ending.text);
 }
 
-/** The message for a change that is through, and the way to take it back. */
+/** A completed change's message, and the function that undoes it. */
 export interface Undo {
   readonly text: string;
   readonly run: () => Promise<unknown>;
@@ -30,29 +33,28 @@ export interface Undo {
 
 export interface Following {
   readonly undo?: Undo | undefined;
-  /** The user asked for a rollback, so it isn't a failure. */
+  /** True if the user requested the rollback, so that it doesn't count as a failure. */
   readonly isRollback?: boolean;
-  /** Replaces the last message, and comes as soon as all tasks run. */
+  /** Called as soon as all tasks run, in place of the final message. */
   readonly ready?: (() => void) | undefined;
 }
 
-/** The changes under way. */
+/** The changes whose progress is being shown. */
 const followed = new Set<{ readonly ids: readonly string[]; readonly abort: AbortController; text: string }>();
 let showInView = (_text: string): void => {};
 
-/** Called once by the view that shows the progress. */
+/** Sets the callback that shows progress text in the Services view. */
 export function onProgress(show: (text: string) => void): void {
   showInView = show;
 }
 
-/** Shows the progress of one service. */
 export function showConvergence(app: App, id: string, title: string, undo?: Undo): void {
   showProgress(app, [id], title, { undo });
 }
 
-/** Shows the progress of a change in the view of services and in the status bar. Only its end may bring a notification. */
+/** Shows a change's progress in the Services view and the status bar. Only its outcome may cause a notification. */
 export function showProgress(app: App, ids: readonly string[], title: string, how: Following = {}): void {
-  // A later change of the same services takes the place of an earlier one.
+  // A new change to the same services supersedes the earlier one.
   for (const other of followed) if (other.ids.every((id) => ids.includes(id))) other.abort.abort();
   const own = { ids, abort: new AbortController(), text: title };
   const { signal } = own.abort;
@@ -81,7 +83,7 @@ export function showProgress(app: App, ids: readonly string[], title: string, ho
     .then(
       (ending) => (signal.aborted ? undefined : tell(app, ending, how)),
       (error: unknown) => {
-        // The service was removed, or the editor shows another swarm.
+        // Ignore the error if the service was removed or the editor switched swarms.
         if (!signal.aborted && !(isRefusal(error) && error.status === 404)) throw error;
       },
     )

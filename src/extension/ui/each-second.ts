@@ -1,9 +1,9 @@
-/** Wall milliseconds between two calls. */
+/** The shortest interval between two calls, in wall-clock milliseconds. */
 const PACE = 1_000;
 
 /**
- * Calls `run` at once, and while much changes only once a second: VS Code asks for code lenses and inlay hints anew when
- * it has heard of no change for a moment, so news that never stop would leave old texts on the screen.
+ * Throttles `run` to once a second; the first call is immediate. VS Code requests code lenses and inlay hints only
+ * after a pause in change events, so constant events would leave stale texts on screen.
  */
 export function eachSecond(run: () => void): () => void {
   let ran = 0;

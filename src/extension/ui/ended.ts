@@ -5,7 +5,7 @@ import { notify } from './notify';
 
 let isTold = false;
 
-/** The simulation ended by itself: says so once, whoever else waited for it, and what can be done. */
+/** Reports that the simulation crashed, once for all waiting callers, and offers ways to recover. */
 export async function tellEnded(
   log: vscode.LogOutputChannel,
   { message, kept, limit }: SimulationEnded,
@@ -21,7 +21,7 @@ export async function tellEnded(
       ? t('The simulation has ended: {0}.', message)
       : t('The swarm needs more memory than its limit of {0} MB. Raise the setting swarmscope.memoryLimit.', limit);
   const text = kept ? `${why} ${t('Its history is kept.')}` : why;
-  // What did not fit does not fit the second time: the way out comes first.
+  // After running out of memory, reopening would fail again, so offer Undo first.
   const ways = !kept ? [again] : limit === undefined ? [again, undo] : [undo, again];
   const chosen = await notify('error', text, ...ways, anew);
   isTold = false;

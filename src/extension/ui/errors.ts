@@ -7,12 +7,12 @@ import { notify } from './notify';
 
 let isReal = (): boolean => false;
 
-/** Called once by the extension's entry: advice for the simulation is of no use on a real engine. */
+/** Sets the check for a real swarm, on which advice for the simulation doesn't apply. Called once at activation. */
 export function adviseOn(real: () => boolean): void {
   isReal = real;
 }
 
-/** The one place where refusals and failures are shown: Docker's own text, and what to do next. */
+/** Shows and logs an error: Docker's own message, followed by advice. All errors go through this function. */
 export async function showError(log: vscode.LogOutputChannel, error: unknown): Promise<void> {
   if (error instanceof SimulationEnded) return tellEnded(log, error);
   const message = error instanceof Error ? error.message : String(error);
@@ -20,7 +20,7 @@ export async function showError(log: vscode.LogOutputChannel, error: unknown): P
   const advice = adviceFor(message, isReal());
   const text = advice ? `${message.replace(/\.?$/, '.')} ${advice.text}` : message;
   const showLog = t('Show Log');
-  // With a button the notification is shown unfolded; a long refusal would be cut off otherwise.
+  // Always add a button, which expands the notification so that a long error isn't cut off.
   const buttons = [advice?.command?.title ?? showLog];
   const chosen = await notify('error', text, ...buttons);
   if (chosen === showLog) log.show();

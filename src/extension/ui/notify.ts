@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { plainText } from '../../views/model/markdown';
 
-/** The editor hides a notification after this time, except for an error with buttons; milliseconds. */
+/** The time after which the editor hides a notification, except an error with buttons, in milliseconds. */
 const onScreen = 20_000;
-/** A warning or an error stays at least this long. */
+/** The shortest time for which a warning or an error stays visible, in milliseconds. */
 const toRead = 4_000;
 
 const methods = {
@@ -18,7 +18,10 @@ type Progress = vscode.Progress<{ message?: string; increment?: number }>;
 let last: { readonly severity: Severity; readonly since: number } | undefined;
 let turn: Promise<unknown> = Promise.resolve();
 
-/** Shows one notification at a time, and gives the pressed button. The one before keeps its buttons behind the status bar's bell. */
+/**
+ * Shows one notification at a time, and returns the pressed button. The previous one stays usable in the notification
+ * center.
+ */
 export function notify(severity: Severity, text: string, ...buttons: string[]): Promise<string | undefined> {
   return new Promise((resolve) => {
     const show = (): void => {
@@ -33,7 +36,10 @@ export function notify(severity: Severity, text: string, ...buttons: string[]): 
   });
 }
 
-/** Shows work in a notification, in place of the one before. The work starts at once, and its signal aborts on *Cancel*. */
+/**
+ * Shows a progress notification in place of the previous notification. The work starts at once, and its signal aborts
+ * on *Cancel*.
+ */
 export function notifyProgress<T>(
   options: { readonly title: string; readonly cancellable?: boolean },
   work: (progress: Progress, signal: AbortSignal) => Promise<T>,
@@ -69,7 +75,7 @@ async function makeRoom(): Promise<void> {
   const age = Date.now() - last.since;
   if (age > onScreen && last.severity !== 'error') return;
   if (age < toRead && last.severity !== 'information') await new Promise((done) => setTimeout(done, toRead - age));
-  // An extension can't close a single notification.
+  // Hide all toasts, because an extension can't close a single notification.
   if (last) await vscode.commands.executeCommand('notifications.hideToasts');
   last = undefined;
 }

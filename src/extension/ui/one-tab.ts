@@ -1,21 +1,21 @@
 import * as vscode from 'vscode';
 import type { App } from '../app';
 
-/** What stands in a tab of its own. */
+/** The content of an editor tab. */
 export interface Tab extends vscode.Disposable {
-  /** Called when the tab was closed. */
+  /** Called when the tab closes. */
   onDispose: () => void;
 }
 
-/** A tab that a window has once, and has again after a reload. */
+/** A tab that exists at most once per window, and is restored after a reload. */
 export interface OneTab<T extends Tab> {
-  /** Brings the tab to the front; opens it if it is not there. `beside` leaves the first column to something else. */
+  /** Opens the tab or brings it to the front. With `beside`, it stays out of the first column. */
   show(beside?: boolean): T;
 }
 
 /**
- * Registers a tab. `make` puts it together; after a reload it is also given what the page had kept with `setState`, which
- * anybody may have written.
+ * Registers a single-instance tab, whose content `make` creates. After a reload, `make` also gets the page's `setState`
+ * value, which is untrusted.
  */
 export function oneTab<T extends Tab>(
   app: App,

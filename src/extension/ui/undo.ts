@@ -3,7 +3,7 @@ import { t } from '../../views/model/l10n';
 import { showError } from './errors';
 import { notify } from './notify';
 
-/** Says what was done, with a button that puts the former value back. Does not wait for an answer. */
+/** Shows a notification with an Undo button, without waiting for an answer. */
 export function tellWithUndo(
   log: vscode.LogOutputChannel,
   message: string,
@@ -21,7 +21,7 @@ export function tellWithUndo(
   });
 }
 
-/** Asks before something is lost; true when the user wants it. */
+/** Shows a modal confirmation, and returns true if the user accepts. */
 export async function confirm(question: string, button: string, detail?: string): Promise<boolean> {
   const chosen = await vscode.window.showWarningMessage(question, { modal: true, ...(detail && { detail }) }, button);
   return chosen === button;

@@ -2,8 +2,8 @@ import * as vscode from 'vscode';
 import type { PageOptions } from '../../views/page-html';
 
 /**
- * Shows one of our pages in a webview, and lets nothing else in. Its script and style stand in the page itself, because a
- * webview's first files take VS Code longer than all the rest of the page.
+ * Loads one of our pages into a webview that may load no other resources. The script and style are inlined, because VS
+ * Code takes longer to serve a webview's first files than the rest of the page.
  */
 export async function showPage(
   webview: vscode.Webview,

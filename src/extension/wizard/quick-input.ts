@@ -10,7 +10,7 @@ import type { Answer, Asking, InputAsking, PickAsking, PickItem, TypeAsking, Typ
 
 type Item = vscode.QuickPickItem & Partial<Pick<PickItem, 'value' | 'hint' | 'isFix'>>;
 
-/** Asks a wizard's questions in the editor's quick input, which stays open when the focus goes elsewhere. */
+/** Shows a wizard's questions in the editor's quick input, which stays open when it loses the focus. */
 export const quickInput: WizardUi = {
   input(asking: InputAsking): Promise<Answer<string>> {
     const box = vscode.window.createInputBox();
@@ -37,7 +37,7 @@ export const quickInput: WizardUi = {
       box.validationMessage = problem ? plainWords(problem) : offer;
       return error === undefined;
     };
-    // An empty box is not yet wrong: first it says what it wants.
+    // Don't validate an empty box yet, so that its prompt shows first.
     if (asking.value !== '' || asking.refusal) complain();
     return new Promise((resolve) => {
       const end = (answer: Answer<string>): void => {
@@ -67,7 +67,7 @@ export const quickInput: WizardUi = {
     list.items = quickItems(asking.items);
     const picked = list.items.filter(({ value }) => value !== undefined && asking.picked.includes(value));
     if (asking.many) list.selectedItems = picked;
-    // An empty list would take the focus from the first row, and Enter would do nothing.
+    // Empty `activeItems` would take the focus from the first row, and Enter would do nothing.
     else if (picked.length > 0) list.activeItems = picked;
     if (asking.refusal) showPickError(list, asking.title, plainWords(asking.refusal));
     else if (asking.command) {
@@ -95,7 +95,7 @@ export const quickInput: WizardUi = {
 
   type(asking: TypeAsking): Promise<Answer<Typed>> {
     const list = vscode.window.createQuickPick<Item>();
-    /** The row that Enter takes. The active one may still be that of an earlier text. */
+    /** Returns the row that Enter accepts. The active row may still belong to an earlier text. */
     const chosen = (rows = list.activeItems) =>
       list.items.find(({ label }) => label === rows[0]?.label) ?? list.items[0];
     const command = () => {
@@ -118,7 +118,7 @@ export const quickInput: WizardUi = {
       const items = await Promise.resolve(asking.items(text)).catch(messageOf);
       if (text !== list.value) return;
       problem = typeof items === 'string' ? items : text === asking.value ? asking.refusal : undefined;
-      // The items follow the text already: the list must not filter them once more.
+      // The items already match the text, so the list must not filter them again.
       list.items = typeof items === 'string' ? [] : quickItems(items).map((item) => ({ ...item, alwaysShow: true }));
       explain();
     };
@@ -156,7 +156,7 @@ export const quickInput: WizardUi = {
       ignoreFocusOut: true,
       prompt: t('Waiting for the engine'),
     });
-    // Shown only when the engine takes its time, so that nothing flickers.
+    // Show the box only if the engine is slow, to avoid flicker.
     const timer = setTimeout(() => box.show(), 300);
     try {
       return await work();
@@ -186,7 +186,7 @@ function hide(box: vscode.InputBox): void {
   });
 }
 
-/** Characters of a command that a form shows. The copy is whole. */
+/** The number of a command's characters that a form shows. Copying takes the whole command. */
 const mostShown = 320;
 
 function commandLine(command: DockerCommand | undefined): string {
@@ -217,7 +217,7 @@ function dress(input: Box, asking: Asking, command?: () => DockerCommand | undef
   });
 }
 
-/** The rows, with a line above each group. */
+/** Converts items to quick pick rows, with a separator above each group. */
 function quickItems(items: readonly PickItem[]): Item[] {
   return items.flatMap((item, index) => {
     const isFirst = item.group !== undefined && item.group !== items[index - 1]?.group;

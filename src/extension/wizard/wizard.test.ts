@@ -42,7 +42,7 @@ const questions: readonly WizardQuestion<Form>[] = [
 
 type Step = (asking: InputAsking | PickAsking) => Answer<string> | Answer<readonly string[]>;
 
-/** Answers in order; each answer may look at what it was asked. */
+/** A mock UI that answers with the steps in order. Each step may inspect its question. */
 function script(steps: Step[]): WizardUi & { readonly left: () => number } {
   const answer = async (asking: InputAsking | PickAsking) => {
     const step = steps.shift();

@@ -1,6 +1,6 @@
 /**
- * A form of several questions, one at a time, with a way back; what was typed is kept. Free of VS Code: the questions are
- * data, the asking is a `WizardUi`.
+ * A form that asks several questions one at a time, and keeps the input when the user goes back. It doesn't depend on
+ * VS Code: the questions are data, and a `WizardUi` shows them.
  */
 
 import type { DockerCommand } from '../forms/docker-command';
@@ -11,85 +11,85 @@ export interface PickItem {
   readonly description?: string;
   readonly detail?: string;
   readonly icon?: string;
-  /** Items of one group stand together below its name. */
+  /** The heading under which the item is grouped. */
   readonly group?: string;
-  /** In a list that follows a text: takes the place of the prompt while Enter would take this item. */
+  /** In a list that updates as the user types, this text replaces the prompt while the item is active. */
   readonly hint?: string;
-  /** The item differs from the typed text, so Enter takes it only after the list has shown it. */
+  /** True if the item differs from the typed text. Enter accepts it only after the list has shown it. */
   readonly isFix?: boolean;
 }
 
 interface Question<S> {
   readonly title: string;
   readonly prompt: string | ((state: S) => string);
-  /** Left out of the way when false. */
+  /** The question is skipped if this returns false. */
   readonly when?: (state: S) => boolean;
-  /** Words of a refusal that this question's answer caused: the wizard goes back to it. */
+  /** Matches the errors that this question's answer can cause. The wizard then returns to the question. */
   readonly blame?: RegExp;
 }
 
 interface InputQuestion<S> extends Question<S> {
   readonly kind: 'input';
-  /** Shows dots until the user asks for the text, and keeps blanks at its ends. */
+  /** True if the text is masked until the user reveals it, and isn't trimmed. */
   readonly password?: boolean;
   readonly placeholder?: string;
   readonly value: (state: S) => string;
-  /** What is wrong with the text, asked at every key. */
+  /** Returns the text's error, if any. Called on every keystroke. */
   readonly check: (text: string, state: S) => string | undefined;
   readonly correct?: Correct;
   readonly write: (text: string, state: S) => S;
 }
 
-/** The text that the user most likely means, which Enter takes in place of the typed one. */
+/** Returns the text that the user probably means, which Enter accepts in place of the typed text. */
 type Correct = (text: string) => { readonly text: string; readonly why: string } | undefined;
 
 interface PickQuestion<S> extends Question<S> {
   readonly kind: 'pick';
   readonly many?: boolean;
   readonly items: (state: S) => readonly PickItem[] | Promise<readonly PickItem[]>;
-  /** Values that are picked at the beginning. */
+  /** Returns the initially picked values. */
   readonly value: (state: S) => readonly string[];
   readonly check?: (values: readonly string[], state: S) => string | undefined;
   readonly write: (values: readonly string[], state: S) => S;
 }
 
-/** A list that follows what is typed above it. */
+/** A question whose list updates as the user types. */
 export interface TypeQuestion<S> extends Question<S> {
   readonly kind: 'type';
   readonly placeholder: string;
-  /** What stands there at the beginning. */
+  /** Returns the initial text. */
   readonly value: (state: S) => string;
-  /** Rejects with the reason why the text has no items. */
+  /** Returns the items for a text, or rejects with the reason why there are none. */
   readonly items: (text: string, state: S) => readonly PickItem[] | Promise<readonly PickItem[]>;
   readonly check: (text: string, picked: string) => string | undefined;
   readonly write: (text: string, picked: string, state: S) => S;
 }
 
-/** A list to choose actions from, again and again, until one ends it: "more settings … create". */
+/** A menu that is shown again after each action, until an item finishes it. */
 export interface MenuQuestion<S> extends Question<S> {
   readonly kind: 'menu';
   readonly items: (state: S) => readonly PickItem[];
-  /** The item that a refusal is about. */
+  /** Returns the value of the item that an error is about. */
   readonly blamed?: (refusal: string) => string | undefined;
-  /** Questions that an item leads to; none: the menu is done. */
+  /** Returns the questions that an item opens. An empty list finishes the menu. */
   readonly choose: (value: string, state: S) => readonly WizardQuestion<S>[];
 }
 
 export type WizardQuestion<S> = InputQuestion<S> | PickQuestion<S> | TypeQuestion<S> | MenuQuestion<S>;
 
-/** What a question looks like when it is asked. */
+/** A question as the `WizardUi` receives it. */
 export interface Asking {
   readonly title: string;
   readonly prompt: string;
   readonly step: number;
   readonly steps: number;
   readonly canGoBack: boolean;
-  /** What the engine said about the answers, until the answer changes. */
+  /** The engine's error for the previous answers, shown until the answer changes. */
   readonly refusal?: string;
 }
 
 interface WithCommand<T> {
-  /** The form's command if this were the answer. */
+  /** Returns the form's `docker` command for a candidate answer. */
   readonly command?: ((answer: T | undefined) => DockerCommand) | undefined;
 }
 
@@ -115,13 +115,13 @@ export interface TypeAsking extends Asking, WithCommand<Typed> {
   readonly check: (text: string, picked: string) => string | undefined;
 }
 
-/** A text, and the value that was picked for it. */
+/** A typed text, and the value of the item picked for it. */
 export interface Typed {
   readonly text: string;
   readonly picked: string;
 }
 
-/** An answer, or the way that was chosen instead; `draft` is what stood there when going back. */
+/** The user's answer, or a move back or out of the wizard. `draft` is the unfinished input when going back. */
 export type Answer<T> =
   | { readonly go: 'on'; readonly value: T }
   | { readonly go: 'back'; readonly draft?: T }
@@ -131,7 +131,7 @@ export interface WizardUi {
   input(asking: InputAsking): Promise<Answer<string>>;
   pick(asking: PickAsking): Promise<Answer<readonly string[]>>;
   type(asking: TypeAsking): Promise<Answer<Typed>>;
-  /** Runs the work of the last answer while the user waits. */
+  /** Shows a busy indicator while the wizard's final work runs. */
   busy<T>(title: string, work: () => Promise<T>): Promise<T>;
 }
 
@@ -139,13 +139,13 @@ export interface WizardOptions<S, R> {
   readonly title: string;
   readonly questions: readonly WizardQuestion<S>[];
   readonly state: S;
-  /** The docker command that does the same as the form. */
+  /** Returns the `docker` command that is equivalent to the form. */
   readonly command?: (state: S) => DockerCommand;
-  /** What the answers are for. What it throws is shown, and the wizard stays open with all that was typed. */
+  /** Acts on the answers. If it throws, the wizard shows the error and stays open with all input. */
   readonly finish: (state: S) => Promise<R>;
 }
 
-/** Asks all questions and finishes; undefined when the user went away. */
+/** Asks all questions and returns the result of `finish`, or undefined if the user cancels. */
 export async function runWizard<S, R>(ui: WizardUi, options: WizardOptions<S, R>): Promise<R | undefined> {
   const { questions } = options;
   let state = options.state;
@@ -250,7 +250,7 @@ async function ask<S>(
   return { go: 'on', state: await askBelow(ui, below, asking, state, command), done: false };
 }
 
-/** The questions of a menu's item; going back or away from the first returns to the menu. */
+/** Asks the questions of a menu's item. Going back or cancelling returns to the menu. */
 async function askBelow<S>(
   ui: WizardUi,
   questions: readonly WizardQuestion<S>[],
@@ -269,7 +269,7 @@ async function askBelow<S>(
     const { refusal: _settled, ...clean } = asking;
     for (let done = false; !done; ) {
       const answer = await ask(ui, question, clean, changed, undefined, command);
-      // A list keeps the entries that were changed in it.
+      // A submenu keeps its edits even if the user leaves it; other questions discard theirs.
       if (answer.go !== 'on') return question.kind === 'menu' ? changed : state;
       ({ state: changed, done } = answer);
     }
@@ -304,7 +304,7 @@ function previous<S>(questions: readonly WizardQuestion<S>[], state: S, from: nu
   return at;
 }
 
-/** The question whose answer a refusal is about; the last one when that is not known. */
+/** Returns the index of the question that an error is about, or the last question's if that is unknown. */
 function blamed<S>(questions: readonly WizardQuestion<S>[], state: S, refusal: string): number {
   const guilty = questions.findIndex(
     (question) => question.when?.(state) !== false && question.blame?.test(refusal) === true,

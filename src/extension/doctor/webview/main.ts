@@ -53,7 +53,7 @@ function table({ title, header, rows, legend }: PageTable): HTMLElement {
 let shown: PageReport | undefined;
 const same = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other);
 
-/** Leaves an unchanged report alone, so that progress doesn't fold its notes or drop a selection. */
+/** Renders the report only if it changed, so that progress messages don't fold its notes or drop a selection. */
 function showReport(report: PageReport | undefined): void {
   if (same(report, shown)) return;
   const before = shown;

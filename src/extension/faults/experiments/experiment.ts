@@ -2,49 +2,48 @@ import type { LabFaultRequest, Node, Service, Task } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
 import { hostname } from '../../../views/model/node-rows';
 
-/** The cluster as an experiment looks at it. */
 export interface Look {
   readonly nodes: readonly Node[];
   readonly services: readonly Service[];
   readonly tasks: readonly Task[];
 }
 
-/** What an experiment is about: chosen before anything breaks. */
+/** An experiment's node, service and task, chosen before anything breaks. */
 export interface Scene extends Look {
-  /** Host name of the node, and its ID. */
+  /** The node's host name. */
   readonly node: string;
   readonly nodeID: string;
   readonly service: Service;
-  /** A task of the service on the node. */
+  /** One of the service's tasks on the node. */
   readonly task: Task;
 }
 
-/** Something that is to be seen, and until when. */
+/** An expected effect of an experiment, with a deadline. */
 export interface Expectation {
   readonly text: string;
-  /** Virtual milliseconds from the fault on. */
+  /** The deadline, in virtual milliseconds after the fault. */
   readonly within: number;
-  /** It must hold all that time, rather than once. */
+  /** True if the condition must hold until the deadline, not just once. */
   readonly lasting?: boolean;
   readonly holds: (now: Look, scene: Scene, client: EngineClient) => boolean | Promise<boolean>;
 }
 
-/** What breaks: faults, and a change of the service if there is one. */
+/** The faults that an experiment injects, and an optional service update. */
 interface Breaking {
   readonly faults: readonly LabFaultRequest[];
-  /** An image that the service is updated to; healing rolls it back. */
+  /** The image that the service is updated to. Healing rolls the update back. */
   readonly image?: string;
 }
 
 export interface Experiment {
   readonly id: string;
   readonly title: string;
-  /** What is done, and what to watch. */
+  /** Descriptions for the user: the experiment's action, and the things to watch. */
   readonly does: string;
   readonly watch: string;
-  /** Why it cannot be made here; undefined when it can. */
+  /** Returns the reason why the experiment can't run on this cluster, if any. */
   readonly missing?: (look: Look) => string | undefined;
-  /** Which node it is about; any worker with tasks when absent. */
+  /** The node to target. The default is a worker with tasks. */
   readonly about?: 'leader';
   readonly breaks: (scene: Scene) => Breaking;
   readonly expects: readonly Expectation[];
@@ -59,7 +58,9 @@ export async function lookAt(client: EngineClient): Promise<Look> {
   return { nodes, services, tasks };
 }
 
-/** Chooses the node with most tasks that will do, and a service with a task there; undefined when there is none. */
+/**
+ * Chooses the eligible node with the most tasks, and a service with a task there. Returns undefined if there is none.
+ */
 export function sceneOf(look: Look, about?: 'leader'): Scene | undefined {
   const running = look.tasks.filter(({ Status }) => Status.State === 'running');
   const count = ({ ID }: Node) => running.filter(({ NodeID }) => NodeID === ID).length;

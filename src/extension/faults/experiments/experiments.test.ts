@@ -19,11 +19,11 @@ async function cluster(managers: number): Promise<TrialCluster> {
 describe('the guided experiments', () => {
   it.each(experiments().map(({ id }) => id))('%s: what is said to happen does', async (id) => {
     const trial = await cluster(3);
-    // The leader is the first machine: another manager tells what happens without it.
+    // Connect to another manager, because the first machine is the leader and may lose power.
     const client = trial.clientOf('swarm-2');
     const run = await ExperimentRun.start(client, experiments().find((one) => one.id === id)!);
     while (!run.decided) {
-      // Without a leader questions wait, while time goes on.
+      // Requests block while there is no leader, so keep advancing the time.
       let looked = false;
       const look = run.look().finally(() => {
         looked = true;

@@ -9,7 +9,7 @@ const minute = 60 * second;
 const nodeOf = ({ nodes }: Look, { nodeID }: Scene) => nodes.find(({ ID }) => ID === nodeID);
 const now = ({ services }: Look, { service }: Scene): Service | undefined =>
   services.find(({ ID }) => ID === service.ID);
-/** The service's own count has the tasks of lost nodes in it, which run for all that its managers know. */
+/** Counts the service's running tasks on live nodes. The service's own count includes tasks on lost nodes. */
 const runs = ({ nodes, tasks }: Look, { service }: Scene): number => {
   const down = new Set(nodes.filter(({ Status }) => Status.State === 'down').map(({ ID }) => ID));
   const running = tasks.filter(({ ServiceID, Status }) => ServiceID === service.ID && Status.State === 'running');
@@ -42,7 +42,7 @@ const elsewhere = (within: number): Expectation => ({
     !look.tasks.some((task) => task.ServiceID === scene.service.ID && task.NodeID === scene.nodeID),
 });
 
-/** The guided experiments. Texts are made when somebody looks: they are in the person's language. */
+/** Returns the guided experiments. Their texts are built on each call, in the user's language. */
 export function experiments(): readonly Experiment[] {
   return [
     {

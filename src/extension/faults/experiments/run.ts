@@ -4,16 +4,16 @@ import { t } from '../../../views/model/l10n';
 import type { Experiment, Scene } from './experiment';
 import { lookAt, sceneOf } from './experiment';
 
-/** What became of an expectation. */
+/** The result of an expectation. */
 export interface Outcome {
   readonly text: string;
   readonly state: 'waits' | 'seen' | 'missed';
-  /** When it was decided, in virtual milliseconds from the fault on. */
+  /** The time of the decision, in virtual milliseconds after the fault. */
   readonly at?: number;
   readonly within: number;
 }
 
-/** One experiment that is under way: what broke, and what has been seen of what was expected. */
+/** A running experiment: its injected faults, and the results of its expectations so far. */
 export class ExperimentRun {
   readonly #client: EngineClient;
   readonly #experiment: Experiment;
@@ -31,7 +31,7 @@ export class ExperimentRun {
     this.#outcomes = experiment.expects.map(({ text, within }) => ({ text, within, state: 'waits' }));
   }
 
-  /** Breaks what the experiment breaks. Throws why it cannot be made here. */
+  /** Injects the experiment's faults. Throws if the experiment can't run on this cluster. */
   static async start(client: EngineClient, experiment: Experiment): Promise<ExperimentRun> {
     const look = await lookAt(client);
     const missing = experiment.missing?.(look);
@@ -56,19 +56,19 @@ export class ExperimentRun {
     return this.#outcomes.every(({ state }) => state !== 'waits');
   }
 
-  /** Node and service that it is about. */
+  /** The names of the targeted node and service. */
   get about(): { readonly node: string; readonly service: string } {
     return { node: this.#scene.node, service: this.#scene.service.Spec.Name };
   }
 
-  /** Looks whether more of what was expected has come. */
+  /** Checks the undecided expectations against the cluster's current state. */
   async look(): Promise<void> {
     const now = await lookAt(this.#client).catch(() => undefined);
     const at = (await timeOf(this.#client)) - this.#began;
     for (const [index, { within, lasting, holds }] of this.#experiment.expects.entries()) {
       const before = this.#outcomes[index]!;
       if (before.state !== 'waits') continue;
-      // While the managers vote nobody answers: that decides nothing before the time is up.
+      // Requests fail during a leader election, which decides nothing before the deadline.
       const held = now ? await holds(now, this.#scene, this.#client) : lasting === true;
       const over = at >= within;
       if (lasting ? !held : !held && over) this.#outcomes[index] = { ...before, state: 'missed', at };
@@ -76,9 +76,9 @@ export class ExperimentRun {
     }
   }
 
-  /** Heals what it broke, and takes the update back. */
+  /** Removes the injected faults and rolls back the update. */
   async heal(): Promise<void> {
-    // What crashed is not healed: the swarm has replaced it.
+    // Ignore errors: a crash can't be healed, because the swarm has replaced the task.
     for (const id of this.#faults.splice(0)) await this.#client.lab.removeFault(id).catch(() => {});
     if (!this.#updated) return;
     this.#updated = false;

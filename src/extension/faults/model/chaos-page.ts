@@ -11,7 +11,7 @@ const table = (head: readonly string[], rows: readonly (readonly string[])[]): s
   rows.length === 0 ? [] : [row(head), row(head.map(() => '---')), ...rows.map(row), ''];
 const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
 
-/** What suffered in a chaos run, as a page: the verdict first, then services, names and requests, and what was broken. */
+/** Renders a chaos report as Markdown: the verdict, the services, names and requests, and the faults. */
 export function chaosPage(report: TriedChaos): string {
   const { seed, lasted, faults, updates, services, probes, violations, doubts } = report;
   const events = [
@@ -67,7 +67,7 @@ export function chaosPage(report: TriedChaos): string {
   ].join('\n');
 }
 
-/** What became of everything that worked before; where nothing was asked, nothing is praised. */
+/** Summarizes the probes that worked before the chaos. Without probes, it claims no success. */
 function askedText(probes: readonly Probe[]): string {
   const failed = probes.filter((probe) => probe.failed > 0).length;
   if (probes.length === 0)

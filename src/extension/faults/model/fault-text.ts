@@ -2,7 +2,7 @@ import type { LabFault, LabPlane } from '../../../api';
 import { moment } from '../../../views/model/age';
 import { t } from '../../../views/model/l10n';
 
-/** A plane for people, with its port: what goes over it is said by `planeDetail`. */
+/** Returns a network plane's display name, with its port. */
 export function planeLabel(plane: LabPlane | undefined): string {
   switch (plane) {
     case 'control':
@@ -18,7 +18,7 @@ export function planeLabel(plane: LabPlane | undefined): string {
   }
 }
 
-/** What stops working when the plane is cut. */
+/** Describes the effect of cutting a network plane. */
 export function planeDetail(plane: LabPlane | undefined): string {
   switch (plane) {
     case 'control':
@@ -34,7 +34,7 @@ export function planeDetail(plane: LabPlane | undefined): string {
   }
 }
 
-/** What is broken, and how: the two parts of a fault's row. */
+/** Returns the label and the detail of a fault's row. */
 export function faultText(fault: LabFault, containerName: (id: string) => string): { label: string; detail: string } {
   const plane = 'plane' in fault && fault.plane ? planeLabel(fault.plane) : '';
   switch (fault.kind) {
@@ -88,7 +88,7 @@ export function faultText(fault: LabFault, containerName: (id: string) => string
   }
 }
 
-/** A codicon for each kind. */
+/** Returns the codicon for a kind of fault. */
 export function faultIcon(kind: LabFault['kind']): string {
   switch (kind) {
     case 'node down':
@@ -119,7 +119,7 @@ export function faultIcon(kind: LabFault['kind']): string {
   }
 }
 
-/** Since when, in the cluster's time. */
+/** Returns a fault's start as text, in the cluster's time. */
 export function faultSince(fault: LabFault): string {
   return t('since {0}', moment(fault.since).slice(11));
 }

@@ -11,7 +11,7 @@ const { postMessage } = acquireVsCodeApi();
 let state: ToPage | undefined;
 let chosen = '';
 
-/** Puts a text in its place if it is another: what is read aloud is not said twice. */
+/** Sets an element's text only if it changed, so that a screen reader doesn't repeat it. */
 function put(id: string, text: string): void {
   const place = element(id);
   if (place.textContent !== text) place.textContent = text;

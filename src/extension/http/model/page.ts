@@ -8,7 +8,7 @@ import { code, escapeMarkdown } from '../../../views/model/markdown';
 
 const longestBody = 4_000;
 
-/** An HTTP request through the cluster as Markdown: the way hop by hop, how the name was looked up, and the answer. */
+/** Renders an HTTP request through the cluster as Markdown: its hops, the DNS lookup and the response. */
 export function httpPage(request: LabHttpRequest, from: string, response: LabHttpResponse, now: string): string {
   return [
     `# ${escapeMarkdown(t('HTTP request to {0}', request.url))}`,
@@ -33,7 +33,7 @@ export function httpPage(request: LabHttpRequest, from: string, response: LabHtt
 function answerText({ outcome, headers, body = '', raw }: LabHttpResponse): string {
   if (outcome !== 'answer' || raw !== undefined) return '';
   const heads = Object.entries(headers ?? {}).map(([name, value]) => `- ${code(`${name}: ${value}`)}`);
-  // Four blanks make a block of code whatever the text contains.
+  // Indenting by four spaces makes a code block, whatever the text contains.
   const text = body
     .slice(0, longestBody)
     .split(/\r?\n/)

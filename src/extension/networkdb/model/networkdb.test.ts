@@ -60,6 +60,7 @@ describe('what nodes know, side by side', () => {
     expect(text).toContain('deleted at 00\\:00\\:09, forgotten at 00\\:30\\:00');
     expect(text).toContain('swarm\\-2 considers swarm\\-1 dead since 00\\:00\\:30');
     expect(text).toContain('**≠** web\\.4');
-    expect(text).toContain('| swarm\u20111 |'); // a name in a narrow column stays whole, and is no escape
+    // A non-breaking hyphen keeps the name on one line, and needs no escape.
+    expect(text).toContain('| swarm\u20111 |');
   });
 });

@@ -5,19 +5,21 @@ import { cell, escapeMarkdown } from '../../../views/model/markdown';
 import type { ComparedEntry, ComparedNetwork, KnownEntry, NodeKnowledge } from './read';
 import { compare } from './read';
 
-/** Marks a row in which nodes differ. */
+/** The mark of a row on which the nodes disagree. */
 const DIFFERENT = '≠';
 
 const time = (micros: number): string => moment(timestamp(Math.floor(micros))).slice(11);
 
 export interface PageOptions {
   readonly title: string;
-  /** The cluster's time. */
+  /** The cluster's current time. */
   readonly now: string;
   readonly networkName: (id: string) => string;
 }
 
-/** Who knows what and since when, as Markdown: a table a network, entries as rows, nodes as columns. */
+/**
+ * Renders the nodes' NetworkDB entries as Markdown: one table per network, with entries as rows and nodes as columns.
+ */
 export function networkDbPage(nodes: readonly NodeKnowledge[], options: PageOptions): string {
   const networks = compare(nodes);
   const differing = networks.flatMap(({ entries }) => entries).filter(({ differs }) => differs).length;
@@ -59,7 +61,7 @@ function networkTable(name: string, { entries, members }: ComparedNetwork, nodes
     const cells = entry.known.map((known, index) => {
       if (nodes[index]?.off) return t('off');
       const text = knownText(known, members[index] ?? false);
-      // What differs is told by its words and its weight, not by colour.
+      // Bold text, not colour, marks a difference.
       return entry.differs ? `**${cell(text)}**` : cell(text);
     });
     return [nameOf(entry, many), cell(entry.address), cell(whole(entry.owner)), ...cells];
@@ -68,12 +70,12 @@ function networkTable(name: string, { entries, members }: ComparedNetwork, nodes
   return `## ${escapeMarkdown(t('Network {0}', name))}\n\n${table.join('\n')}`;
 }
 
-/** Narrow columns must not part a name at its hyphens. */
+/** Makes hyphens non-breaking, so that narrow columns don't split a name. */
 const whole = (text: string): string => text.replaceAll('-', '\u2011');
 
 function nameOf(entry: ComparedEntry, many: boolean): string {
   const mark = many && entry.differs ? `**${DIFFERENT}** ` : '';
-  // A task's name ends in its ID, which says nothing to people.
+  // Strip the task's ID from the name, as it means nothing to the user.
   const name = entry.name.replace(/\.[0-9a-z]{25}$/, '') || entry.key.slice(0, 12);
   const text = entry.service && !name.startsWith(`${entry.service}.`) ? `${name} (${entry.service})` : name;
   return mark + cell(whole(text));

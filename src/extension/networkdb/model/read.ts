@@ -1,22 +1,22 @@
-/** What `GET /lab/nodes/{id}/networkdb` says of one node. Times are microseconds since the epoch. */
+/** The response of `GET /lab/nodes/{id}/networkdb`. Times are microseconds since the epoch. */
 export interface NodeKnowledge {
   readonly node: string;
   readonly entries: readonly KnownEntry[];
-  /** Nodes that this one takes for dead. */
+  /** The nodes that this node considers dead. */
   readonly failed: readonly { readonly node: string; readonly since: number }[];
-  /** Without power: it knows nothing that could be asked for. */
+  /** True if the node is powered off and can't be queried. */
   readonly off?: boolean;
 }
 
 export interface KnownEntry {
   readonly network: string;
-  /** Endpoint ID. */
+  /** The endpoint's ID. */
   readonly key: string;
   readonly owner: string;
-  /** Lamport time of the version that the node has. */
+  /** The Lamport time of the node's version of the entry. */
   readonly lamport: number;
   readonly since: number;
-  /** Absent: the entry was deleted, and this is its tombstone. */
+  /** The endpoint record; absent in the tombstone of a deleted entry. */
   readonly record?: {
     readonly name: string;
     readonly serviceName: string;
@@ -27,28 +27,31 @@ export interface KnownEntry {
   readonly reapAt?: number;
 }
 
-/** One entry over all nodes: a row of the comparison. */
+/** A row of the comparison: one entry across all nodes. */
 export interface ComparedEntry {
   readonly key: string;
   readonly owner: string;
-  /** Name and address as the newest version that anybody still has them; empty for what all have deleted. */
+  /**
+   * The name, service and address come from the newest version on any node. They are empty if all nodes deleted the
+   * entry.
+   */
   readonly name: string;
   readonly service: string;
   readonly address: string;
-  /** By node, in the order of the nodes; undefined for one that does not know the entry. */
+  /** Each node's version of the entry, in node order; undefined where a node lacks it. */
   readonly known: readonly (KnownEntry | undefined)[];
-  /** Whether the nodes that are on the network differ. */
+  /** True if the network's nodes disagree about the entry. */
   readonly differs: boolean;
 }
 
 export interface ComparedNetwork {
   readonly id: string;
-  /** By node: whether it knows anything of the network. */
+  /** For each node, whether it has any entry of the network. */
   readonly members: readonly boolean[];
   readonly entries: readonly ComparedEntry[];
 }
 
-/** Puts what the nodes know side by side: networks by ID, entries by service and name. */
+/** Compares the nodes' entries. Groups them by network ID, and sorts them by service and name. */
 export function compare(nodes: readonly NodeKnowledge[]): ComparedNetwork[] {
   const networks = new Map<string, Map<string, (KnownEntry | undefined)[]>>();
   for (const [index, { entries }] of nodes.entries()) {

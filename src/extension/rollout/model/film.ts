@@ -1,30 +1,30 @@
 import type { TaskState, UpdateConfig, UpdateState } from '../../../api';
 import { compareTaskStates } from '../../../api';
 
-/** One task as it was seen. Times are milliseconds from the beginning of the update. */
+/** One task's states during an update. Times are milliseconds from the update's start. */
 export interface Course {
   readonly id: string;
   readonly slot: number | string;
   readonly image: string;
   readonly node?: string;
-  /** Made from the spec that the update brings. */
+  /** True if the task was created from the update's new spec. */
   readonly fresh: boolean;
-  /** `unseen`: it ran, and nobody knows any more from when on. */
+  /** The task's state changes. `unseen` means that the task ran, but its start time is unknown. */
   readonly states: readonly { readonly at: number; readonly state: TaskState | 'unseen' }[];
   readonly stopAt?: number;
   readonly error?: string;
 }
 
-/** An update as it was seen or tried. */
+/** The history of an observed or simulated update. */
 export interface Story {
   readonly tasks: readonly Course[];
   readonly updates: readonly { readonly at: number; readonly state: UpdateState; readonly message: string }[];
   readonly end: number;
-  /** It goes on. */
+  /** True if the update is still running. */
   readonly live: boolean;
 }
 
-/** What a task does, as people see it. */
+/** A task's phase, as the chart shows it. */
 type Phase = 'waits' | 'starts' | 'runs' | 'stops' | 'unseen';
 
 interface Span {
@@ -33,16 +33,19 @@ interface Span {
   readonly until: number;
 }
 
-/** A task in its slot's row. */
+/** A task's bar in its slot's row. */
 export interface Bar {
   readonly image: string;
   readonly node: string;
   readonly fresh: boolean;
   readonly spans: readonly Span[];
-  /** When it failed, and the engine's last word on that. */
+  /** The time at which the task failed. `error` has the engine's last message. */
   readonly failed?: number;
   readonly error: string;
-  /** Until when a failure counts against the update (ORCH-90), and until when the next one waits. */
+  /**
+   * The end of the monitor period, in which a failure counts against the update (ORCH-90). `delayed` is the end of the
+   * delay before the next task.
+   */
   readonly watched?: number;
   readonly delayed?: number;
 }
@@ -52,20 +55,20 @@ export interface Row {
   readonly bars: readonly Bar[];
 }
 
-/** An update as the page draws it. */
+/** An update, prepared for drawing. */
 export interface Film {
   readonly rows: readonly Row[];
   readonly end: number;
   readonly live: boolean;
-  /** How many tasks ran, from each time on, and how many did before. */
+  /** The number of running tasks from each time on. `before` is the number before the update. */
   readonly running: readonly (readonly [at: number, count: number])[];
   readonly before: number;
   readonly lowest: number;
-  /** Whether `lowest` is known: tasks that nobody watched may have started later than it seems. */
+  /** True if `lowest` is certain. Unobserved tasks may have started later than it seems. */
   readonly sure: boolean;
-  /** Times at which another new task had failed while it was watched. */
+  /** The times at which new tasks failed within their monitor period. */
   readonly failures: readonly number[];
-  /** So many failures are borne (ORCH-90); undefined: nobody counts. */
+  /** The number of tolerated failures (ORCH-90); undefined if the update continues regardless. */
   readonly borne?: number;
   readonly action?: 'pause' | 'rollback';
   readonly outcome: UpdateState | 'nothing';
@@ -75,7 +78,7 @@ export interface Film {
 const defaultMonitor = 5_000;
 const milliseconds = (nanoseconds: number | undefined): number => (nanoseconds ?? 0) / 1e6;
 
-/** Makes a film of a story. `config` is the update's; what is missing in it has the engine's defaults (ORCH-85). */
+/** Builds the chart of an update. Fields that `config` lacks take the engine's defaults (ORCH-85). */
 export function filmOf(story: Story, config: UpdateConfig | undefined): Film {
   const { end, live, updates } = story;
   const watch = milliseconds(config?.Monitor) || defaultMonitor;
@@ -159,7 +162,9 @@ function barOf(task: Course, end: number, watch: number, delay: number): Bar {
   };
 }
 
-/** Counts the tasks that run at each time. A task that stops serves only its open connections (DISC-110), so it doesn't count. */
+/**
+ * Counts the running tasks over time. A stopping task serves only its open connections (DISC-110), so it doesn't count.
+ */
 function runningOf(bars: readonly Bar[], end: number): [number, number][] {
   const steps = new Map<number, number>([[0, 0]]);
   const step = (at: number, by: number) => steps.set(at, (steps.get(at) ?? 0) + by);
@@ -179,7 +184,10 @@ function runningOf(bars: readonly Bar[], end: number): [number, number][] {
     });
 }
 
-/** Rows as they were replaced, one after another: of many, that is what can be seen. Slots that keep their task come last. */
+/**
+ * Sorts rows by the time of their replacement, which keeps a large chart readable. Slots that keep their task come
+ * last.
+ */
 export function byReplacement(rows: readonly Row[]): readonly Row[] {
   const first = ({ bars }: Row): number =>
     Math.min(
@@ -189,7 +197,7 @@ export function byReplacement(rows: readonly Row[]): readonly Row[] {
   return [...rows].sort((a, b) => first(a) - first(b));
 }
 
-/** How many tasks run at a time of the film, and how many failures have counted by then. */
+/** Returns the numbers of running tasks and of counted failures at a time of the chart. */
 export function countsAt(
   { running, failures }: Film,
   time: number,

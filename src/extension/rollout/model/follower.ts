@@ -6,20 +6,20 @@ import type { Course, Story } from './film';
 type Seen = { -readonly [K in keyof Course]: Course[K] } & { states: Course['states'][number][] };
 
 /**
- * Follows one update by what the Engine API lists, on any swarm: each look adds what has changed, with the engine's own
- * times. What nobody looked at meanwhile is told as unseen.
+ * Records one update from polls of the Engine API, on any swarm, with the engine's timestamps. States missed between
+ * polls are recorded as `unseen`.
  */
 export class Follower {
   readonly #begin: number;
   readonly #tasks = new Map<string, Seen>();
   readonly #updates: Story['updates'][number][] = [];
 
-  /** `started` is `UpdateStatus.StartedAt`, which names an update of a service. */
+  /** `started` is the service's `UpdateStatus.StartedAt`, which identifies the update. */
   constructor(readonly started: string) {
     this.#begin = parseTimestamp(started) / 1_000;
   }
 
-  /** Takes over what the engine says now. `nodeName` gives a node's host name. */
+  /** Records the current state of the service and its tasks. `nodeName` returns a node's host name. */
   look(service: Service, tasks: readonly Task[], nodeName: (id: string) => string): void {
     const status = service.UpdateStatus;
     if (status && this.#updates.at(-1)?.state !== status.State) this.#sawStatus(status);
@@ -30,7 +30,7 @@ export class Follower {
     }
   }
 
-  /** The update until `now`, or until shortly after its end. */
+  /** Returns the update's history up to `now`, or up to shortly after its end. */
   story(now: string): Story {
     const last = this.#updates.at(-1);
     const live = last === undefined || last.state === 'updating' || last.state === 'rollback_started';
@@ -51,7 +51,7 @@ export class Follower {
     this.#updates.push({ at, state: State, message: Message });
   }
 
-  /** The last moment that any task told of. */
+  /** The latest time of any task's state change. */
   get #latest(): number | undefined {
     const times = [...this.#tasks.values()].flatMap(({ states }) => states.at(-1)?.at ?? []);
     return times.length > 0 ? Math.max(...times) : undefined;
@@ -62,7 +62,7 @@ export class Follower {
     const at = Math.max(0, Timestamp ? this.#at(Timestamp) : created);
     let seen = this.#tasks.get(task.ID);
     if (!seen) {
-      // What had ended before the update is no part of it.
+      // Skip tasks that ended before the update began.
       const over = compareTaskStates(State, 'running') > 0;
       if (created < 0 && over && Timestamp && this.#at(Timestamp) <= 0) return;
       seen = {
@@ -76,7 +76,7 @@ export class Follower {
       if (created < 0) seen.states.push({ at: 0, state: over ? 'running' : State });
       else seen.states.push({ at: created, state: over ? 'unseen' : 'new' });
     }
-    // The spec of a service that rolls back is the old one again: its tasks are as those before the update.
+    // A rollback restores the old spec, so tasks that match the service's spec count as old.
     const back = service.UpdateStatus?.State.startsWith('rollback') === true;
     if (back && created >= 0) seen.fresh = !sameContainer(task, service);
     if (task.NodeID) seen.node = nodeName(task.NodeID);

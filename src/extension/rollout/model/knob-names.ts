@@ -1,4 +1,4 @@
-/** The settings that make an update what it is, in the order of the page. */
+/** The update settings that the page edits, in the page's order. */
 export const knobNames = [
   'image',
   'updateOrder',

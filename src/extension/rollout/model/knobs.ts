@@ -18,7 +18,7 @@ export function readKnobs(spec: ServiceSpec): Knobs {
   ) as unknown as Knobs;
 }
 
-/** What the command line would say against each text, by name; empty when all will do. */
+/** Returns the CLI's error for each invalid setting, by name. */
 export function checkKnobs(knobs: Knobs, spec: ServiceSpec): Partial<Record<KnobName, string>> {
   return Object.fromEntries(
     knobNames.flatMap((name) => {
@@ -29,7 +29,7 @@ export function checkKnobs(knobs: Knobs, spec: ServiceSpec): Partial<Record<Knob
   );
 }
 
-/** The spec with the settings in it. Only what was changed is written: an image keeps its digest. */
+/** Returns the spec with the settings applied. Only changed settings are written, so that an image keeps its digest. */
 export function applyKnobs(knobs: Knobs, spec: ServiceSpec): ServiceSpec {
   const before = readKnobs(spec);
   return knobNames.reduce(
@@ -38,7 +38,7 @@ export function applyKnobs(knobs: Knobs, spec: ServiceSpec): ServiceSpec {
   );
 }
 
-/** Whether tasks are replaced by the change itself. */
+/** Returns true if the changed spec replaces the service's tasks. */
 export function replaces(changed: ServiceSpec, spec: ServiceSpec): boolean {
   return JSON.stringify(changed.TaskTemplate) !== JSON.stringify(spec.TaskTemplate);
 }

@@ -25,7 +25,7 @@ it('ORCH-85: the history of a simulation tells an update as it was, long after i
     Array(3).fill(['false nginx:1.27', 'true nginx:1.28']),
   );
 
-  // The next one, and then the way back by hand: each can be looked at alone, with the settings that it had.
+  // A second update, then a manual rollback: each can be viewed separately, with its own settings.
   const next = { ...spec('nginx:1.29'), UpdateConfig: { Parallelism: 2, Order: 'start-first' as const } };
   await services.update(ID, (await services.inspect(ID)).Version.Index, next);
   await trial.pass(600_000);

@@ -3,7 +3,7 @@ import { compareTaskStates } from '../../../api';
 import { parseTimestamp } from '../../../sim';
 import type { Course, Story } from './film';
 
-/** When each update of a service began, the first one first. A rollback that the update itself asked for is a part of it. */
+/** Returns the start times of a service's updates, oldest first. An automatic rollback belongs to its update. */
 export function updateStarts({ updates }: LabServicePast): readonly string[] {
   const goesOn = (state: string | undefined) => state === 'updating' || state === 'rollback_started';
   return updates
@@ -11,13 +11,13 @@ export function updateStarts({ updates }: LabServicePast): readonly string[] {
     .map(({ at }) => at);
 }
 
-/** What the update that began then made of the service. */
+/** Returns the spec that the update starting at `started` applied. */
 export function specOf({ specs }: LabServicePast, started: string): ServiceSpec | undefined {
   const begin = parseTimestamp(started);
   return specs.findLast(({ at }) => parseTimestamp(at) <= begin)?.spec;
 }
 
-/** The settings by which the update that began then went. */
+/** Returns the update or rollback settings that governed the update starting at `started`. */
 export function configOf(past: LabServicePast, started: string): UpdateConfig | undefined {
   const begin = parseTimestamp(started);
   const spec = specOf(past, started);
@@ -25,11 +25,11 @@ export function configOf(past: LabServicePast, started: string): UpdateConfig | 
   return asked ? spec?.RollbackConfig : spec?.UpdateConfig;
 }
 
-/** An update of a service by the history of a simulation, which missed nothing. `started` names the update. */
+/** Reconstructs the update starting at `started` from a simulation's complete history. */
 export function pastStory(past: LabServicePast, started: string): Story | undefined {
   const begin = parseTimestamp(started) / 1_000;
   const at = (time: string): number => parseTimestamp(time) / 1_000 - begin;
-  // The first start may be the update's own, a moment after the time that names it.
+  // The update's own first entry may be slightly later than `started`.
   const own = past.updates.find((update) => at(update.at) >= 0)?.at;
   const next = updateStarts(past).find((start) => at(start) >= 0 && start !== own);
   const updates = past.updates
@@ -37,7 +37,7 @@ export function pastStory(past: LabServicePast, started: string): Story | undefi
     .map((update) => ({ at: at(update.at), state: update.state, message: update.text ?? '' }));
   const last = updates.at(-1);
   if (!last) return undefined;
-  // One that another update broke off ended with that one's beginning.
+  // An update that another one interrupted ends when that one starts.
   const broken = last.state === 'updating' || last.state === 'rollback_started';
   if (broken && next === undefined) return undefined;
   const end = broken ? at(next!) : last.at;
@@ -64,7 +64,7 @@ export function pastStory(past: LabServicePast, started: string): Story | undefi
   return { tasks, updates, end: Math.max(1, end), live: false };
 }
 
-/** Whether a task had not ended when the update began. */
+/** Returns true if the task existed and hadn't ended when the update began. */
 function alive(task: LabTaskPast, at: (time: string) => number): boolean {
   const present = task.states.findLast((step) => at(step.at) <= 0);
   return present !== undefined && compareTaskStates(present.state, 'running') <= 0;

@@ -1,4 +1,4 @@
-/** Milliseconds as Docker writes durations, short: `800ms`, `12.3s`, `2m5s`, `1h10m`. */
+/** Formats milliseconds as a short Docker duration: `800ms`, `12.3s`, `2m5s`, `1h10m`. */
 export function duration(milliseconds: number): string {
   if (milliseconds === 0) return '0s';
   if (milliseconds < 1_000) return `${Math.round(milliseconds)}ms`;
@@ -13,7 +13,7 @@ const steps = [100, 200, 500, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800,
   (step, index) => (index < 3 ? step : step * 1_000),
 );
 
-/** Round times from zero to `span`, at most so many. */
+/** Returns round tick times from zero to `span`, with at most `maxTicks` intervals. */
 export function ticks(span: number, most: number): number[] {
   const step = steps.find((one) => span / one <= Math.max(1, most)) ?? steps.at(-1)!;
   return Array.from({ length: Math.floor(span / step) + 1 }, (_, index) => index * step);

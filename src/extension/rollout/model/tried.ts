@@ -1,7 +1,10 @@
 import type { UpdateTrial } from '../../../stack/trial/try-update';
 import type { Story } from './film';
 
-/** What was tried on a copy as a story: tasks of another version than those that ran before are the new ones. */
+/**
+ * Converts a trial on a copy to an update history. A task is new if its spec version differs from those that ran
+ * before.
+ */
 export function tried({ rollout, end, ended }: UpdateTrial): Story {
   const tasks = rollout?.tasks ?? [];
   const old = new Set(

@@ -3,7 +3,7 @@ import type { Bar, Film, Row } from '../model/film';
 import { byReplacement } from '../model/film';
 import { duration, ticks } from '../model/time';
 
-/** Where time is, in pixels: both sides have the same scale, so that they can be compared. */
+/** The time axis: its width in pixels, and its duration. Both sides share one scale, so that they can be compared. */
 export interface Scale {
   readonly width: number;
   readonly span: number;
@@ -13,7 +13,7 @@ const gutter = 64;
 const margin = 14;
 const strip = 46;
 const axis = 20;
-/** Rows lower than this are no longer read one by one. */
+/** Rows with a smaller height are too thin to read individually. */
 const crowded = 12;
 
 const namespace = 'http://www.w3.org/2000/svg';
@@ -35,7 +35,7 @@ function draw<K extends keyof SVGElementTagNameMap>(
   return made;
 }
 
-/** The picture of one update: how many tasks run above, a row for each slot below, and a line where the player is. */
+/** The SVG chart of one update: the number of running tasks on top, a row for each slot below, and the playhead. */
 export class Chart {
   readonly element = document.createElement('div');
   #scale: Scale = { width: 0, span: 1 };
@@ -63,7 +63,7 @@ export class Chart {
     this.element.replaceChildren(this.#top(film), this.#rows(rows, height));
   }
 
-  /** Puts the player's line at a time; what comes later is veiled. */
+  /** Moves the playhead to a time, and dims everything after it. */
   at(time: number): void {
     const x = this.#x(time);
     for (const { line, veil } of this.#marks) {
@@ -94,7 +94,7 @@ export class Chart {
     this.#marks.push({ line, veil });
   }
 
-  /** How many tasks run, and the time. */
+  /** Draws the graph of running tasks, and the time axis. */
   #top({ running, before, end }: Film): SVGSVGElement {
     const svg = this.#svg('top', strip + axis);
     const most = Math.max(before, 1, ...running.map(([, count]) => count));
@@ -144,7 +144,7 @@ export class Chart {
     return svg;
   }
 
-  /** Tasks of a slot share its row; where two are there at once, each has its half of it. */
+  /** Draws a slot's tasks in one row. Tasks that overlap in time split its height. */
   #row(svg: SVGSVGElement, bars: readonly Bar[], y: number, height: number): void {
     const { lanes, places } = placed(bars);
     const gap = height > 12 ? 2 : 1;
@@ -188,7 +188,7 @@ export class Chart {
     }
   }
 
-  /** Image and node in a bar, as far as there is room. */
+  /** Labels a bar with its image and node, as far as they fit. */
   #name(group: SVGGElement, bar: Bar, x: number, y: number, width: number, height: number): void {
     const image = bar.image.replace(/^.*\//, '');
     const room = Math.floor((width - 10) / 6.4);
@@ -198,14 +198,14 @@ export class Chart {
   }
 }
 
-/** Each task with its line within the row of its slot: the second where two are there at once. */
+/** Assigns each task a lane in its slot's row, so that overlapping tasks get different lanes. */
 function placed(bars: readonly Bar[]): {
   readonly lanes: number;
   readonly places: readonly { readonly bar: Bar; readonly lane: number }[];
 } {
   const ends: number[] = [];
   const places = bars.map((bar) => {
-    // A new task may wait while the old one still stops: that is no reason for another line.
+    // Ignore the waiting phase: a new task that waits while the old one stops needs no extra lane.
     const from = (bar.spans.find(({ phase }) => phase !== 'waits') ?? bar.spans[0])?.from ?? 0;
     const free = ends.findIndex((end) => end <= from);
     const lane = free === -1 ? ends.length : free;

@@ -14,7 +14,7 @@ declare function acquireVsCodeApi(): {
 };
 const { postMessage, getState, setState } = acquireVsCodeApi();
 
-/** Wall milliseconds that a film takes from end to end, and that a knob rests before it is tried. */
+/** The duration of a playback, and the debounce delay before a changed setting is tried, in wall-clock milliseconds. */
 const playing = 10_000;
 const rest = 250;
 
@@ -26,12 +26,12 @@ let form = readKept(getState())?.form ?? 'picture';
 let plans: SideView[] = [];
 let past: SideView | undefined;
 let hasPast = false;
-/** The last update is still on its way. */
+/** True if the last update is still running. */
 let live = false;
 let knobs: Knobs | undefined;
 let asked = 0;
 let timers: (ReturnType<typeof setTimeout> | undefined)[] = [];
-/** Time of the player; the end as long as nobody chose another. */
+/** The playhead's time. Infinity means the end, until the user seeks. */
 let time = Number.POSITIVE_INFINITY;
 let frame = 0;
 
@@ -76,7 +76,7 @@ function compare(on: boolean): void {
   }
 }
 
-/** Puts the sides on the page that are to be seen. */
+/** Lays out the visible sides and updates the toolbar. */
 function arrange(): void {
   const sides = shown();
   for (const [index, side] of plans.entries()) side.title(plans.length > 1 ? say(index === 0 ? 'sideA' : 'sideB') : '');
@@ -107,7 +107,7 @@ function redraw(): void {
   seek();
 }
 
-/** Shows the moment of the player. */
+/** Updates the scrubber and the charts to the playhead's time. */
 function seek(): void {
   const whole = span();
   const now = Math.min(time, whole);

@@ -17,13 +17,13 @@ const choices: Partial<Record<KnobName, readonly string[]>> = {
 type Field = HTMLInputElement | HTMLSelectElement;
 
 export interface SideActions {
-  /** A setting was changed. */
+  /** Called when the user changes a setting. */
   changed(): void;
-  /** A button was pressed. */
+  /** Called when the user presses a button. */
   act(kind: 'apply' | 'keep' | 'copy' | 'rollback'): void;
 }
 
-/** One update on the page: its settings, if they can be turned, what came of it in words, and its picture or table. */
+/** One update on the page: its settings if they are editable, its verdict, and its chart or table. */
 export class SideView {
   readonly element = make('section', 'side');
   readonly #heading = make('h2');
@@ -41,11 +41,11 @@ export class SideView {
   readonly #chart = new Chart();
   #image = '';
   film: Film | undefined;
-  /** Nothing can be done about an update that another one followed. */
+  /** Hides the buttons of an update that a later one superseded. */
   set ends(ended: boolean) {
     if (ended) this.#buttons.hidden = true;
   }
-  /** Number of the last question about these settings. */
+  /** The sequence number of this side's last trial request. */
   asked = 0;
 
   constructor(
@@ -133,7 +133,7 @@ export class SideView {
     }
   }
 
-  /** Settings are being tried; what was shown stays, and pales. */
+  /** Fades the current result while new settings are being tried. */
   wait(): void {
     this.element.classList.add('waiting');
     const apply = this.#buttons.querySelector<HTMLButtonElement>('[data-act=apply]');
@@ -173,7 +173,7 @@ export class SideView {
     }
   }
 
-  /** Draws the picture or the table anew: the film, the place or the scale has changed. */
+  /** Redraws the chart or the table after its data, size or scale changed. */
   draw(form: 'picture' | 'table', span: number): void {
     if (!this.film) return;
     if (form === 'table') {
@@ -198,7 +198,7 @@ export class SideView {
     const parts: (string | HTMLElement)[] = [say('runningNow', running, film.before)];
     if (film.borne === undefined) parts.push(` · ${say('failures', failures)} · ${say('uncounted')}`);
     else {
-      // A single mark would tell nothing that the words do not.
+      // Omit the meter if it would have one mark, which adds nothing to the text.
       const marks = film.borne > 0 ? Math.min(12, film.borne + 1) : 0;
       this.#meter.replaceChildren(
         ...Array.from({ length: marks }, (_, index) =>
@@ -215,7 +215,7 @@ export class SideView {
   }
 }
 
-/** What came of an update, in a line. */
+/** Summarizes an update's outcome in one line. */
 function verdict(film: Film, planned: boolean): (HTMLElement | string)[] {
   const { outcome, end, live, before, lowest, sure, message } = film;
   const names: Record<string, readonly [text: string, tone: string]> = {

@@ -2,11 +2,11 @@ import { make, say } from '../../../views/webview/dom';
 import type { Film } from '../model/film';
 import { duration } from '../model/time';
 
-/** The same as the picture, as text: a line for each task. */
+/** Renders the chart's data as a table, with a row for each task. */
 export function filmTable({ rows }: Film): HTMLElement {
   const region = make('div', 'table');
   region.tabIndex = 0;
-  region.setAttribute('role', 'group'); // two of them are side by side: no landmarks
+  region.setAttribute('role', 'group'); // Not a landmark: two tables may stand side by side.
   region.setAttribute('aria-label', say('table'));
   const table = make('table');
   const head = make('tr');

@@ -1,11 +1,11 @@
 import type { Diagnostic } from '../../../stack/checks';
 
-/** Codes of clashes with what runs already: the deployment would fail. */
+/** The codes of conflicts with running objects, which would make the deployment fail. */
 const refused = new Set(['port-conflict', 'fixed-contents']);
 
 /**
- * How severe a message is in the editor. The file may be for another cluster than the simulated one: what is only about that is
- * no mistake, unless the deployment would fail there.
+ * Returns a finding's severity in the editor. A finding about the simulated cluster is only information, as the file
+ * may be for another one, unless the deployment would fail.
  */
 export function severityOf(
   { isAboutCluster, severity, code }: Diagnostic,

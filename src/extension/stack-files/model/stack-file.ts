@@ -1,13 +1,13 @@
-/** A key of a block or of a flow mapping, with the start of its value. */
+/** Builds a pattern for a key of a block or flow mapping, and the start of its value. */
 const key = (names: string, value = ''): RegExp =>
   new RegExp(String.raw`(?:^|[{,])[ \t]*["']?(?:${names})["']?[ \t]*:[ \t]*["']?${value}`, 'm');
 
-/** Settings below `deploy:` that only a swarm follows. */
+/** Settings under `deploy:` that only a swarm honours. */
 const swarmOnly = [
   key('placement|update_config|rollback_config|endpoint_mode'),
   key('mode', '(?:global|replicated-job)'),
 ];
-/** Settings below `deploy:` that Compose follows too, but that its users seldom write. */
+/** Settings under `deploy:` that Compose honours too, but that its users rarely write. */
 const usualInSwarms = [key('replicas|restart_policy'), key('mode', 'replicated'), /deploy:\s+labels:/];
 /** Settings that a swarm refuses or ignores. */
 const composeOnly = [
@@ -19,11 +19,14 @@ const gpus = key('capabilities|gpus');
 
 const isKubernetes = (text: string): boolean => /^apiVersion[ \t]*:/m.test(text);
 
-/** Whether there is good evidence that a YAML file is meant for a swarm. `deploy:` alone is none: Compose reads it too. */
+/**
+ * Returns true if there is good evidence that a YAML file is for a swarm. `deploy:` alone isn't enough, as Compose
+ * reads it too.
+ */
 export function isStackFile(name: string, source: string): boolean {
   const text = source.replace(/(?:^|[ \t])#.*/gm, '');
   const has = (pattern: RegExp) => pattern.test(text);
-  // Kubernetes has its own header, and CI systems list their services.
+  // Rule out Kubernetes by its header, and CI files by their `services` being a list.
   if (!has(/^["']?services["']?[ \t]*:(?!\s*[-[])/m) || isKubernetes(text)) return false;
   const deploys = has(key('deploy'));
   if (/^(?:docker-)?stack\b|swarm/i.test(name) || /\bdocker stack deploy\b/.test(source)) return true;

@@ -1,4 +1,4 @@
-/** Text that is only text, in elements and in attributes. */
+/** Escapes text for HTML elements and attributes. */
 export function htmlText(text: string): string {
   return text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }

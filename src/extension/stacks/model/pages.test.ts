@@ -71,7 +71,7 @@ describe('the page of a plan', () => {
       options,
     );
     const bars = [...page.matchAll(/<rect class="(running|stopping)" x="([\d.]+)%" y="30" width="([\d.]+)%"/g)];
-    // 8 percent are the names of the slots; the rest is ten seconds and a quarter more.
+    // Slot names take 8 percent of the width; the rest spans 12.5 seconds.
     expect(bars.map(([, kind, x, width]) => [kind, Number(x), Number(width)])).toEqual([
       ['running', 8, 7.36],
       ['stopping', 15.36, 7.36],

@@ -19,22 +19,22 @@ import { planStyle } from './plan-style';
 import { durationText, timelineSvg } from './timeline-svg';
 
 export interface PageOptions {
-  /** Name of the stack's file. */
+  /** The stack file's name. */
   readonly file: string;
-  /** The cluster that it was tried against. */
+  /** The name of the cluster that the plan was tested against. */
   readonly cluster: string;
-  /** Names the source of the variables, if the file uses some. */
+  /** The label of the variables' source, if the file uses variables. */
   readonly variables?: string;
   readonly nonce: string;
-  /** Whether a deployment would go to that cluster: it goes to the one on show. */
+  /** True if the plan's cluster is the active one, to which Deploy would go. */
   readonly deploys?: boolean;
-  /** The address of a command for this stack. */
+  /** Returns the URI of a command for this stack. */
   readonly link: (
     command: 'deployStack' | 'planStack' | 'choosePlanCluster' | 'choosePlanVariables' | 'openStackFile',
   ) => string;
 }
 
-/** What a deployment would do, as a page without scripts. All texts of files and clusters are escaped. */
+/** Renders a plan as an HTML page without scripts. All text from files and clusters is escaped. */
 export function planPage(plan: Plan, { file, cluster, nonce, link, variables, deploys = true }: PageOptions): string {
   const { stack, refusal, rollouts, lostNames, doubts } = plan;
   const { assumedImages = [], failures = [], refusalNotes = [], leftData = [] } = plan;
@@ -56,14 +56,14 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, variables, de
           )
         : t('{0} is down for about {1}.', service, durationText(milliseconds)),
   );
-  // A job runs again, and an update goes on, with the same spec.
+  // Also list services whose tasks are replaced with an unchanged spec: rerun jobs and resumed updates.
   const changed = new Set(plan.objects.map(({ name }) => name));
   const again = (plan.services ?? []).filter(({ service, change }) => change === 'replace' && !changed.has(service));
   const objects = [
     ...plan.objects,
     ...again.map(({ service }): ObjectChange => ({ kind: 'service', name: service, change: 'update' })),
   ];
-  // Some time after the last event, for what began then is to be seen.
+  // Extend the axis past the last event, so that bars starting then are visible.
   const end = Math.max(plan.settledAt ?? 0, ...rollouts.map(lastEvent), 1_000) * 1.25;
   const parts = [
     `<h1>${htmlText(t('Plan of {0}', stack))}</h1>`,
@@ -148,7 +148,7 @@ function changeRow({ kind, name, change, fields = [] }: ObjectChange, { services
   return `<tr class="${change}"><td aria-hidden="true">${marks[change]}</td><td>${htmlText(word)}</td><td>${kind}</td><td><code>${htmlText(name)}</code></td><td class="quiet">${parts.map(htmlText).join('<br>')}</td></tr>`;
 }
 
-/** A value of the stack file before and after; a dash stands for none. */
+/** Formats a changed stack file value as `before → after`. A dash means no value. */
 function valueText({ path, old, new: now }: FieldChange): string {
   const [before, after] = [old, now].map((value) =>
     value === undefined ? '–' : writtenValue(path, value) || path.at(-1),

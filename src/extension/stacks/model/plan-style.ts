@@ -1,4 +1,4 @@
-/** How a plan looks: the editor's own colours, light, dark and of high contrast. */
+/** The plan page's CSS, in the colours of the editor's light, dark or high-contrast theme. */
 export const planStyle = `
 body { padding: 0 20px 40px; color: var(--vscode-foreground); background: var(--vscode-editor-background); font-family: var(--vscode-font-family); font-size: var(--vscode-font-size); }
 main { max-width: 1100px; margin: 0 auto; }

@@ -4,20 +4,19 @@ import type { TaskCourse } from '../../../stack/trial/rollout';
 import { t } from '../../../views/model/l10n';
 import { htmlText } from './html';
 
-/** Heights in pixels. */
+/** The heights of a slot's row, the capacity graph and the time axis, in pixels. */
 const row = 20;
 const capacityHeight = 28;
 const axis = 18;
-/** Slots that are drawn. */
 const most = 40;
-/** Left of the bars, in percent. */
+/** The margin left of the bars, in percent. */
 const left = 8;
-/** Letters of a text on a bar: a narrow page has room for them beside the slot's number. */
+/** The longest label on a bar that fits beside the slot's number on a narrow page. */
 const longest = 36;
 
 /**
- * One service's way through a deployment: how many tasks run at each time, and below a line for each slot with its tasks one
- * after the other. `end` is the time at the right, in milliseconds.
+ * Draws a service's rollout as SVG: the number of running tasks over time, then a row of tasks for each slot. `end` is
+ * the time at the right edge, in milliseconds.
  */
 export function timelineSvg({ service, tasks, capacity }: PlannedRollout, end: number): string {
   const slots = [...new Set(tasks.map(({ slot }) => slot))];
@@ -44,7 +43,7 @@ export function timelineSvg({ service, tasks, capacity }: PlannedRollout, end: n
       }),
       ...bars.map(({ from, until, text }) => {
         if (text === '' || at(until) - at(from) < 5) return '';
-        // Near the right edge a text ends with its bar, and may begin before it.
+        // In the right half, align a label with its bar's end, so that it overflows to the left.
         const isLate = at(from) > 50;
         const place = isLate ? `x="${percent(at(until) - 0.8)}" text-anchor="end"` : `x="${percent(at(from) + 0.8)}"`;
         return `<text ${place} y="${y + 14}">${htmlText(ellipsis(text, longest))}</text>`;
@@ -71,10 +70,10 @@ interface Bar {
   readonly tip: string;
 }
 
-/** The end of an image's name, with its tag: the node must have room beside it. */
+/** Shortens an image to its last path part and tag, leaving room for the node's name. */
 const shortImage = (image: string): string => ellipsis(image.replace(/@.*$/, '').replace(/^.*\//, ''), 24);
 
-/** A task is on its way, runs, and is on its way out. */
+/** Returns a task's bars: waiting, running, and stopping or failed. */
 function barsOf({ states, image, node, stopAt, error }: TaskCourse, end: number): Bar[] {
   const first = states[0]!.at;
   const ran = states.find(({ state }) => state === 'running')?.at;
@@ -100,7 +99,7 @@ function barsOf({ states, image, node, stopAt, error }: TaskCourse, end: number)
   return bars;
 }
 
-/** Milliseconds as people say them: `3.1 s`, `2 min`. */
+/** Formats milliseconds as `3.1 s` or `2 min`. */
 export function durationText(milliseconds: number): string {
   const seconds = milliseconds / 1_000;
   if (seconds < 60) return `${Number(seconds.toFixed(1))} s`;

@@ -17,7 +17,7 @@ const body = `<main><form id="form">
 
 let open: vscode.WebviewPanel | undefined;
 
-/** Asks in one form, in a tab of its own; undefined when the user turns back. */
+/** Shows the form in its own tab and returns the answer, or undefined if the user cancels. */
 export function askInForm(extension: vscode.Uri, form: Form): Promise<Answer | undefined> {
   open?.dispose();
   const panel = vscode.window.createWebviewPanel('swarmscope.runForm', form.title, vscode.ViewColumn.Active);

@@ -1,22 +1,22 @@
-/** Messages between the form of *Run It Here* and the extension. What comes from the page is read by a function that checks it. */
+/** Messages between the *Run It Here* form and the extension. `readFromPage` validates the page's messages. */
 
 export interface Field {
   readonly name: string;
   readonly value: string;
   readonly isRequired: boolean;
-  /** The user typed it before, and nobody should read it on the screen. */
+  /** True if the input is masked, because it holds a secret that the user typed earlier. */
   readonly isHidden: boolean;
 }
 
-/** All that is to be decided before a stack file can run. */
+/** The decisions that the user must make before a stack file can run. */
 export interface Form {
   readonly title: string;
-  /** The stack's name, where the user may change it. */
+  /** The stack's name, if the user may change it. */
   readonly stack?: string;
   readonly fields: readonly Field[];
-  /** Files that are not there. */
+  /** The files that the stack refers to but that don't exist. */
   readonly files: readonly string[];
-  /** What the swarm gets, as commands that do the same on a real one. */
+  /** The additions to the swarm, as the commands that would make them on a real one. */
   readonly commands: readonly string[];
 }
 
@@ -31,10 +31,10 @@ export interface Answer {
 
 export type FromPage = { readonly kind: 'ready' | 'cancel' } | ({ readonly kind: 'run' } & Answer);
 
-/** The names of services begin with the stack's name (API-26). */
+/** A valid stack name must be able to start a service's name (API-26). */
 export const stackNamePattern = /^[a-zA-Z0-9](?:[-\w]*[a-zA-Z0-9])?$/;
 
-/** Reads a message of the page; undefined for anything that is not one. */
+/** Validates a message from the page. Returns undefined if it is invalid. */
 export function readFromPage(message: unknown): FromPage | undefined {
   if (typeof message !== 'object' || message === null) return undefined;
   const { kind, stack, values } = message as Record<string, unknown>;

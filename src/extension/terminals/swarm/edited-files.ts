@@ -5,7 +5,7 @@ import { t } from '../../../views/model/l10n';
 
 const SCHEME = 'swarmscope-edit';
 
-/** The files that commands edit now, with their last content, by the queries of their URIs. */
+/** The files that terminal commands are editing, with their last content, keyed by URI query. */
 const edited = new Map<string, { readonly file: EditedFile; content: Uint8Array; mtime: number }>();
 let count = 0;
 
@@ -20,7 +20,7 @@ const tabsOf = (uri: vscode.Uri): vscode.Tab[] =>
     .flatMap(({ tabs }) => tabs)
     .filter(({ input }) => input instanceof vscode.TabInputText && String(input.uri) === String(uri));
 
-/** Opens a file of a Swarm terminal in a tab, as `nano` and `vi`. It may be on a simulated machine, so the shell saves it. */
+/** Implements `nano` and `vi` with an editor tab. The shell saves the file, as it may be on a simulated machine. */
 export const editInTab: Edit = async (file, signal) => {
   const uri = vscode.Uri.from({ scheme: SCHEME, path: file.path, query: `${Date.now()}-${++count}` });
   edited.set(uri.query, { file, content: file.content, mtime: Date.now() });
@@ -38,7 +38,7 @@ export const editInTab: Edit = async (file, signal) => {
     });
   } finally {
     listening?.dispose();
-    // The terminal may go on with a real swarm, and the same path would mean a real file.
+    // Forget the file: the terminal may switch to a real swarm, where the same path is a real file.
     edited.delete(uri.query);
   }
   // A tab with unsaved text stays, so that the user can copy it.
@@ -67,7 +67,7 @@ export function registerEditedFiles(): vscode.Disposable {
       Object.assign(entry, { content, mtime: Date.now() });
     },
     readDirectory: () => [],
-    // The editor makes a file's folders before it writes to a file that is gone.
+    // Must not fail: the editor creates a file's folders before it writes a file that no longer exists.
     createDirectory: () => {},
     delete: refuse,
     rename: refuse,

@@ -1,2 +1,2 @@
-/** Brings the saved files of the opened folders to where the shell looks for them. On a machine they are there. */
+/** Copies the workspace's saved files to the shell's file system. On a desktop there is nothing to copy. */
 export const bringFiles = async (): Promise<void> => {};

@@ -2,16 +2,19 @@ import * as vscode from 'vscode';
 import { disk } from '../../../client/node/disk';
 import { contentOf } from '../../../formats/octets';
 
-/** What is brought: folders behind a network are large, and a stack needs little of them. */
+/**
+ * The limits on the number of copied files and the size of each. Remote folders are large, and a stack needs little of
+ * them.
+ */
 const most = { files: 500, bytes: 2 ** 18 };
 const passedOver = /^(?:\.git|node_modules)$/;
 
-/** The time at which each file was changed that the shell has. */
+/** The modification time of each file that was copied to the shell. */
 const known = new Map<string, number>();
 
 let last = Promise.resolve();
 
-/** Copies what is new in the opened folders. What the shell writes stays with it. */
+/** Copies new and changed workspace files to the shell's file system. The shell's writes aren't copied back. */
 export function bringFiles(): Promise<void> {
   last = last.then(bringAll);
   return last;
@@ -25,7 +28,7 @@ async function bringAll(): Promise<void> {
 async function bringFolder(folder: vscode.Uri, left: { files: number }): Promise<void> {
   const { fs } = vscode.workspace;
   const entries = await Promise.resolve(fs.readDirectory(folder)).catch(() => []);
-  // Files first: those near the top are asked for most.
+  // Copy files before subfolders: files near the root are needed most.
   for (const [name, type] of entries.sort(([, a], [, b]) => a - b)) {
     const uri = vscode.Uri.joinPath(folder, name);
     if (type === vscode.FileType.Directory && !passedOver.test(name)) await bringFolder(uri, left);
@@ -38,7 +41,7 @@ async function bringFolder(folder: vscode.Uri, left: { files: number }): Promise
       disk.write(uri.path, contentOf(await fs.readFile(uri)));
       known.set(uri.path, mtime);
     } catch {
-      // It has gone meanwhile, or can't be read: the shell doesn't have it then.
+      // Skip a file that has vanished or can't be read.
     }
   }
 }

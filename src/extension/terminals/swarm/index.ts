@@ -14,11 +14,11 @@ import { endContainerRun } from './write-files';
 
 const HISTORY = 'swarmscope.history';
 
-/** Swarm terminals: a shell with docker and its neighbours, for which nothing must be installed. */
+/** Creates Swarm terminals: shells with `docker` and related programs that need no installation. */
 export class SwarmTerminals {
   readonly #app: App;
 
-  /** One for all terminals of the window, kept over sessions. */
+  /** The command history, shared by the window's terminals and kept across sessions. */
   readonly #history: History;
 
   constructor(app: App) {
@@ -30,12 +30,12 @@ export class SwarmTerminals {
     });
   }
 
-  /** The node that a terminal is for when nobody names one. */
+  /** Returns the default node of a new terminal. */
   async firstNode(): Promise<string> {
     return (await this.#app.session.simulation()).nodeNames()[0] ?? 'swarm-1';
   }
 
-  /** Options of a new terminal whose docker speaks with a node. */
+  /** Returns the options of a new terminal whose `docker` connects to `node`. */
   options(node: string): vscode.ExtensionTerminalOptions & { readonly pty: SwarmTerminal } {
     const folder = vscode.workspace.workspaceFolders?.find(({ uri }) => uri.scheme === 'file' || !hasMachine);
     const pty = new SwarmTerminal({
@@ -52,17 +52,16 @@ export class SwarmTerminals {
     return { name: t('Swarm'), pty, iconPath: new vscode.ThemeIcon('type-hierarchy-sub') };
   }
 
-  /** Opens a terminal and shows it. */
   open(node: string): SwarmTerminal {
     const options = this.options(node);
     const terminal = vscode.window.createTerminal(options);
     terminal.show();
-    // The first terminal of a window comes up after a panel that has the focus, and would not get it.
+    // Focus explicitly: a window's first terminal appears after its panel got the focus, and wouldn't get it.
     void options.pty.opened.then(() => vscode.commands.executeCommand('workbench.action.terminal.focus'));
     return options.pty;
   }
 
-  /** The last used terminal of the current swarm, or a new one; it is shown, and the keyboard stays where it is. */
+  /** Shows the current swarm's last used terminal, or a new one, without taking the focus. */
   async latest(): Promise<SwarmTerminal> {
     const known = vscode.window.terminals.filter((terminal) => {
       const pty = ptyOf(terminal);
@@ -79,13 +78,13 @@ export class SwarmTerminals {
   }
 }
 
-/** Our side of a terminal, if it is one of ours that still runs. */
+/** Returns a terminal's pseudoterminal if it is a running Swarm terminal. */
 function ptyOf(terminal: vscode.Terminal): SwarmTerminal | undefined {
   const { pty } = terminal.creationOptions as Partial<vscode.ExtensionTerminalOptions>;
   return pty instanceof SwarmTerminal && terminal.exitStatus === undefined ? pty : undefined;
 }
 
-/** Registers the terminal's command and profile. */
+/** Registers the Swarm terminal's commands and profile. */
 export function registerSwarmTerminals(app: App): SwarmTerminals {
   const terminals = new SwarmTerminals(app);
   registerAll(app, [

@@ -18,15 +18,18 @@ import { endContainerRun, writeBackOf } from './write-files';
 
 /** The user's machine for the shell of a Swarm terminal. */
 export interface TerminalMachine extends ShellMachine {
-  /** What the shell's programs may want to know of the user. */
+  /** The environment variables of the shell's programs. */
   readonly env: Readonly<Record<string, string>>;
-  /** Name of the cluster that docker speaks with from now on, for a prompt. */
+  /** Returns the name of the swarm, node or context that `docker` currently uses, for the prompt. */
   place(): string;
-  /** Ends a run that *Restore Files…* can undo. Gives a remark where it has changed existing files. */
+  /** Ends a run that *Restore Files…* can undo. Returns a notice if the run changed existing files. */
   endRun(): readonly string[];
 }
 
-/** Terminals of the same machine and folders share their copies, so each brings its changes to the mounts of the others. */
+/**
+ * Terminals with the same machine and folder share their file copies, so that each one's changes reach the others'
+ * mounts.
+ */
 const mounts = new WeakMap<App, Map<string, ReturnType<typeof userFilesFor>>>();
 
 function mountsOf(app: App, machine: string, folder: string | undefined) {
@@ -39,8 +42,8 @@ function mountsOf(app: App, machine: string, folder: string | undefined) {
 }
 
 /**
- * Gives a shell the real files and the engines of one swarm: the real one that `real` names, or else the simulated one. Containers may
- * change real files only if a terminal passes its `folder`.
+ * Gives a shell the real files and one swarm's engines: the real swarm named `real`, or else the simulation. Containers
+ * may change real files only if a terminal passes its `folder`.
  */
 export async function machineFor(app: App, node: string, folder?: string, real?: string): Promise<TerminalMachine> {
   const clock = real ? wallTime : app.session.clock;
@@ -60,9 +63,10 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
     simulation: () => (real ? undefined : app.session.client(undefined, { present: true, simulated: true }).lab),
     now: () => clock.now(),
   });
-  // All terminals and windows share the settings. A context that is stored there would override each swarm that they connect to.
+  // Keep the chosen context in memory: all terminals and windows share Docker's settings, so a stored one would
+  // override their swarms.
   const context = { folder: env.DOCKER_CONFIG!, name: 'default' };
-  // A terminal whose swarm the editor has left can't change it either.
+  // A terminal becomes read only once the editor leaves its real swarm.
   const access = {
     get readOnly() {
       return app.readOnly || (real !== undefined && app.real !== real);
@@ -125,8 +129,8 @@ export const disconnectedText = (real: string): string =>
   );
 
 /**
- * The editor's own variables are nobody's business. Docker has settings of its own here: the context that the user works with
- * elsewhere may lead to a real engine, and what is typed here is not meant for that.
+ * Builds the shell's environment without the editor's variables. Docker gets its own settings folder, because the
+ * user's usual context may point to a real engine.
  */
 function plainEnvironment(dockerSettings: string): Record<string, string> {
   return {

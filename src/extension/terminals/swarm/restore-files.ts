@@ -13,7 +13,7 @@ import type { Input } from '../../commands/command';
 import { notify } from '../../ui/notify';
 import { confirm } from '../../ui/undo';
 
-/** The real files for a terminal in a folder, whose originals are kept. */
+/** Wraps a terminal's access to real files, so that their originals are backed up. */
 export const backupIn = (folder: string, name: string): Pick<Backup, 'files' | 'end'> =>
   new Backup(shownPath(folder), name);
 
@@ -46,7 +46,7 @@ async function pick(runs: readonly Run[]): Promise<Run | undefined> {
   return (await confirm(t('Undo these changes to your files?'), t('Restore Files'), detail)) ? run : undefined;
 }
 
-/** Lists the files that stayed, and compares the chosen one with its original. */
+/** Lists the files that weren't restored, and compares the chosen one with its original. */
 async function showLeft({ folder }: Run, left: readonly LeftFile[]): Promise<void> {
   const items = left.map((file) => ({
     label: pathFrom(folder, file.path),
@@ -75,7 +75,7 @@ async function report(run: Run, { restored, removed, left }: Restored): Promise<
     await showLeft(run, left);
 }
 
-/** *Restore Files…* undoes a run that began in the workspace. A program gets the last one. */
+/** Runs *Restore Files…*, which undoes a run that began in the workspace. For a program, it undoes the last one. */
 export async function restoreFiles(input: Input): Promise<Restored | undefined> {
   const open = vscode.workspace.workspaceFolders?.filter(({ uri }) => uri.scheme === 'file') ?? [];
   const folders = open.length > 0 ? open.map(({ uri }) => uri.fsPath) : [homeFolder()];

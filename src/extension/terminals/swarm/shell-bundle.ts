@@ -1,4 +1,5 @@
-// What the editor needs of the command line: a bundle of its own, which is loaded with the first terminal or shell script.
+// The parts of the CLI that the editor needs. They form a separate bundle, which loads with the first terminal or shell
+// script.
 
 import '../../../guests/install';
 

@@ -1,4 +1,4 @@
-// A person types into the Swarm terminal. The editor is the few functions that a terminal needs.
+// Tests typing into the Swarm terminal, with a minimal mock of the editor.
 
 import fs from 'node:fs';
 import os from 'node:os';
@@ -105,7 +105,7 @@ afterAll(async () => {
   fs.rmSync(storage, { recursive: true });
 });
 
-/** Types, and waits until the screen shows something after it. */
+/** Types text, and waits until the following output matches `answer`. */
 async function type(text: string, answer: RegExp): Promise<string> {
   shown = '';
   terminal.handleInput(text);
@@ -135,7 +135,7 @@ it.each([
   ['an alias of it', 'drit web sh\r'],
   ['docker attach', 'docker attach box\r'],
 ])('API-60: ctrl-p ctrl-q leaves %s, and what was started goes on', async (_, command) => {
-  // A shell that was left says nothing by itself.
+  // Attaching to a shell again prints no prompt.
   await type(command, command.includes('attach') ? /attach box\r\n$/ : /\/ # $|# $/);
   await type('\x10\x11', prompt);
   expect(await type('docker ps --format "{{.Names}}" | sort | xargs\r', /\n[\s\S]*\$ $/)).toContain('box web');
@@ -441,7 +441,7 @@ it("a real swarm's terminal has its own context, and no other engine gets past r
   await type('docker context show\r', /default\r\n[\s\S]*prod.*\$ $/);
   await terminal.run('docker context create far --docker host=unix://$DOCKER_CONFIG/none.sock');
   await type('docker context use far; echo "<$(docker context show)>"\r', /<far>\r\n[\s\S]*far.*\$ $/);
-  // Other settings keep their own context.
+  // Another `--config` folder has its own current context.
   await type('echo "<$(docker --config $DOCKER_CONFIG/other context show)>"\r', /<default>[\s\S]*\$ $/);
   expect(await output('docker rm meant')).toContain('is read only');
   await terminal.run('docker context use default');

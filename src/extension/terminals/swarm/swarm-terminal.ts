@@ -10,19 +10,19 @@ import { disconnectedText, machineFor } from './machine';
 
 export interface SwarmTerminalOptions {
   readonly app: App;
-  /** The node that docker speaks with. */
+  /** The node that `docker` connects to. */
   readonly node: string;
   readonly cwd: string;
   readonly history: History;
   aliases(): Readonly<Record<string, string>>;
 }
 
-/** How long output is gathered before the terminal gets it, in milliseconds: a flood of lines is a few messages. */
+/** The time for which output is buffered, in milliseconds, so that a flood of lines takes few messages. */
 const gathering = 8;
 
-/** The editor's side of a terminal whose shell lives in this process. */
+/** The pseudoterminal of a Swarm terminal, whose shell runs in this process. */
 export class SwarmTerminal implements vscode.Pseudoterminal {
-  /** The real swarm that the terminal was opened for; undefined for the simulated one. It stays with that swarm. */
+  /** The real swarm that the terminal is permanently bound to; undefined for the simulation. */
   readonly real: string | undefined;
   readonly #options: SwarmTerminalOptions;
   readonly #write = new vscode.EventEmitter<string>();
@@ -33,7 +33,7 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #size: vscode.TerminalDimensions | undefined;
   #session: Session | undefined;
-  /** What was typed before there was a shell. */
+  /** The input that was typed before the shell started. */
   #typed = '';
   #closed = false;
   #listening: readonly vscode.Disposable[] = [];
@@ -59,18 +59,18 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
     const place = this.real ? t('the real swarm {0}', this.real) : t('{0} of the simulated swarm', node);
     this.#show(`\x1b[2m${t('docker is connected to {0}. Type help for a list of commands.', place)}\x1b[0m\r\n`);
     this.#begin().catch((error: unknown) => showError(app.log, error));
-    // The cluster is opened while the first command is typed.
+    // Open the cluster while the user types the first command.
     app.start(true).catch((error: unknown) => showError(app.log, error));
   }
 
-  /** Starts the shell, whose program is loaded with the first terminal. */
+  /** Starts the shell. The first terminal also loads its bundle. */
   async #begin(): Promise<void> {
     const { app, node, cwd, history, aliases } = this.#options;
     const [{ complete, loadShellLibrary, Session }, machine] = await Promise.all([
       import('./shell-bundle'),
       machineFor(app, node, cwd, this.real),
     ]);
-    // The machine's disk has its name. The first prompt doesn't wait for a swarm that isn't open yet.
+    // The prompt's host name is on the machine's disk, so sync first, but don't wait for a swarm that isn't open yet.
     if (app.session.isOpen && !this.real) await machine.syncAtPrompt?.().catch(() => {});
     if (this.#closed) return;
     const library = loadShellLibrary();
@@ -93,9 +93,9 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
     });
     this.#session = session;
     const note = (text: string): void => this.#show(`\r\n\x1b[2m${text}\x1b[0m`);
-    // Ctrl-C brings a new prompt.
+    // Sends Ctrl-C to get a new prompt.
     const prompt = (): void => queueMicrotask(() => session.type('\x03'));
-    // A job that went on would start to change the real swarm again with the next connection.
+    // Ends the commands on a disconnect: a surviving job would change the real swarm again after a reconnect.
     const leave = (): void => {
       if (this.real === undefined || app.real !== this.real) return;
       session.endCommands();
@@ -130,14 +130,14 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
     clearTimeout(this.#timer);
   }
 
-  /** Runs a command as if it were typed, once the shell is free; gives its exit status. */
+  /** Runs a command as if it were typed, once the shell is idle, and returns its exit status. */
   async run(command: string): Promise<number> {
     return (await this.#ready).run(command);
   }
 
   #show(text: string): void {
     this.#text += text;
-    // An answer to a key is shown at once, a flood is not.
+    // Flush the first output at once, so that keys echo without delay, and batch what follows.
     if (this.#timer) return;
     this.#flush();
     this.#timer = setTimeout(() => {

@@ -12,10 +12,12 @@ const known = new WeakMap<OpenCluster, WriteBack>();
 
 let backup: ReturnType<typeof backupIn> | undefined;
 
-/** Ends the run that has the changes of containers. Gives the number of existing files that they have changed. */
+/** Ends the backup run of the containers' writes, and returns the number of existing files that they changed. */
 export const endContainerRun = (): number => backup?.end() ?? 0;
 
-/** The folders that containers of a swarm may change. A window that only looks at another's swarm changes none. */
+/**
+ * Returns the folders that a swarm's containers may change. A window that follows another window's swarm allows none.
+ */
 function writable(swarm: OpenCluster): readonly string[] {
   const { isTrusted, workspaceFolders = [] } = vscode.workspace;
   if (!isTrusted || swarm.guest || !setting('writeFiles')) return [];
@@ -23,7 +25,10 @@ function writable(swarm: OpenCluster): readonly string[] {
   return folders.filter((folder) => !isSharedFolder(folder));
 }
 
-/** Applies the setting `writeFiles` to a swarm. All terminals share the result, which reads the present even while views show the past. */
+/**
+ * Returns a swarm's writer to real files, which obeys the setting `writeFiles`. All terminals share it, and it reads
+ * the present even while views show the past.
+ */
 export function writeBackOf(swarm: OpenCluster): WriteBack {
   const writeBack =
     known.get(swarm) ??
