@@ -1,20 +1,20 @@
-/** Small helpers on textual addresses. IPv6 addresses are recognised by their colons. */
+/** Helpers for IP addresses in text form. IPv6 addresses are recognised by their colons. */
 
-/** The address of a CIDR, without its prefix length; other texts unchanged. */
+/** Strips the prefix length, if any, from a CIDR address. */
 export function hostOf(cidr: string): string {
   const slash = cidr.indexOf('/');
   return slash < 0 ? cidr : cidr.slice(0, slash);
 }
 
-/** The family of an address as the DNS type that asks for it. */
+/** Returns the DNS record type for an address. */
 export function familyOf(address: string): 'A' | 'AAAA' {
   return address.includes(':') ? 'AAAA' : 'A';
 }
 
-/** Bytes as two hexadecimal digits: each container's start needs some. */
+/** A byte-to-hex lookup table, because every container start formats a MAC address. */
 const hexBytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
-/** The MAC that libnetwork derives from an IPv4 address: `02:42` and the four bytes. `fallback` is hexadecimal. */
+/** Derives a MAC as libnetwork does: `02:42` and the IPv4 bytes. For IPv6 it uses the hex digits of `fallback`. */
 export function macOf(address: string, fallback: string): string {
   if (familyOf(address) === 'A')
     return address.split('.').reduce((mac, byte) => `${mac}:${hexBytes[Number(byte)]}`, '02:42');
@@ -24,12 +24,12 @@ export function macOf(address: string, fallback: string): string {
 const suffix4 = '.in-addr.arpa.';
 const suffix6 = '.ip6.arpa.';
 
-/** Whether a question name ends exactly like a reverse name (DISC-15): lower case only. */
+/** True if the name ends in a reverse-lookup suffix, in lower case only (DISC-15). */
 export function isReverseName(name: string): boolean {
   return name.endsWith(suffix4) || name.endsWith(suffix6);
 }
 
-/** The address behind a reverse name with its final dot; undefined when the labels are none. */
+/** Parses a reverse name, with its final dot, into an address. Returns undefined if it is malformed. */
 export function addressOfReverse(name: string): string | undefined {
   if (name.endsWith(suffix4)) {
     const bytes = name.slice(0, -suffix4.length).split('.').reverse();
@@ -43,7 +43,7 @@ export function addressOfReverse(name: string): string | undefined {
   return undefined;
 }
 
-/** 32 hexadecimal digits as an IPv6 address, its longest run of zeros shortened. */
+/** Formats 32 hex digits as an IPv6 address, with the longest run of zeros compressed. */
 function shortest(digits: string): string {
   const groups = (digits.match(/.{4}/g) ?? []).map((group) => group.replace(/^0{1,3}/, ''));
   const text = groups.join(':');

@@ -13,7 +13,7 @@ export class Connections {
     return kept && kept.idle < idleLimit ? kept : undefined;
   }
 
-  /** Notes an exchange with the task at `backend`. Without one, the connection is closed. */
+  /** Records an exchange with the task at `backend`, or closes the connection if `backend` is undefined. */
   used(address: string, port: number, now: Micros, backend: string | undefined): void {
     if (backend === undefined) this.#open.delete(`${address}:${port}`);
     else this.#open.set(`${address}:${port}`, { backend, usedAt: now });

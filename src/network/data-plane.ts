@@ -3,17 +3,17 @@ import { ipvsTimeout, vxlanPort } from '../api';
 import { Links } from './gossip/links';
 import { Loss } from './gossip/loss';
 
-/** The machines below the overlays, by their names. */
+/** The physical network below the overlays. Machines are identified by name. */
 export interface Underlay {
-  /** Whether two machines reach each other's own address, or each other on a plane. */
+  /** True if two machines reach each other's own address, or reach each other on `plane` if it is specified. */
   areConnected(a: string, b: string, plane?: LabPlane): boolean;
   cardOf(node: string): NetworkCard;
   dataPathPortOf(node: string): number;
-  /** Seconds after which the balancer in a namespace forgets an idle connection. */
+  /** Returns the seconds after which the balancer in a namespace forgets an idle connection. */
   idleLimitOf(node: string, namespace: string): number;
 }
 
-/** The ways that packets between containers of different nodes take: VXLAN, and for encrypted networks ESP around it. */
+/** The paths of container traffic between nodes: VXLAN, wrapped in ESP on encrypted networks. */
 export class DataPlane {
   readonly vxlan = new Links();
   readonly esp = new Links();

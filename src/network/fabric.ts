@@ -20,43 +20,45 @@ import type { HostResolvConf } from './resolver/resolv-conf';
 import type { StoredUpstream } from './resolver/upstream';
 import { Upstream } from './resolver/upstream';
 
-/** A node as the fabric stores it; its place in the list is its number. */
+/** The stored form of a node. Its index in the list is its number. */
 interface StoredFabricNode extends Omit<FabricNode, 'number'> {
-  /** Its machine is gone for good. */
+  /** True if the machine was removed permanently. */
   readonly removed?: boolean;
 }
 
-/** What all nodes' libnetworks share, as it is stored. */
 export interface StoredFabric {
-  /** What all chance of the gossip follows from. */
+  /** The seed of all randomness in the gossip. */
   readonly seed: number;
   readonly nodes: readonly StoredFabricNode[];
-  /** When links or lives changed, if that was not worked out yet. */
+  /** The time of a change to links or node liveness that isn't applied yet. */
   readonly changedAt?: number;
   readonly membership: StoredMembership;
   readonly networks: readonly NotedNetworkNames[];
   readonly lamport: readonly number[];
-  /** Packets that containers lost. */
+  /** The packet loss of container traffic. */
   readonly loss: readonly StoredLoss[];
   readonly upstream: StoredUpstream;
   readonly old?: StoredOldDiscovery;
 }
 
 /**
- * What a fault touches: the gossip between nodes (port 7946), the packets between containers (VXLAN on port 4789), those
- * of encrypted networks alone (ESP), or all of them.
+ * The traffic that a fault affects: gossip (port 7946), container packets (VXLAN, port 4789), only encrypted packets
+ * (ESP), or all.
  */
 export type Plane = 'gossip' | 'data' | 'esp' | 'both';
 
-/** An entry of NetworkDB as one node has it, with names in place of numbers. */
+/** A NetworkDB entry as one node sees it, with the owner's name in place of its number. */
 export type NetworkDbRow = Omit<NetworkDbEntry, 'owner'> & { readonly owner: string };
 
-/** What all nodes' libnetworks share, with the faults that can be put between them. Nodes go by their names. */
+/**
+ * The network shared by all nodes' libnetworks, with the faults that can be injected between them. Nodes are identified
+ * by name.
+ */
 export class NetworkFabric {
   readonly upstream: Upstream;
-  /** What machines of an era before swarm mode share. */
+  /** The service discovery of engines before swarm mode. */
   readonly old: OldDiscovery | undefined;
-  /** Asks for all that a node has: it may have been stored, and not be looked at yet. */
+  /** Loads a node's full state, which may still be waiting for a lazy restore. */
   wake: (node: string) => void = () => {};
   readonly #sim: Simulation;
   readonly #random: Random;
@@ -67,7 +69,7 @@ export class NetworkFabric {
   readonly #db: NetworkDb;
   readonly #dataPlane = new DataPlane();
   readonly #surroundings: Surroundings;
-  /** When links or lives changed, if that is not worked out yet. */
+  /** The time of a change to links or node liveness that isn't applied yet. */
   #changedAt: number | undefined;
 
   constructor(options: FabricOptions) {
@@ -119,7 +121,7 @@ export class NetworkFabric {
     };
   }
 
-  /** The nodes' libnetworks as they were stored, in a new fabric. */
+  /** Recreates the stored nodes and their controllers in a new fabric. */
   restoreNodes({ nodes, old, membership }: StoredFabric): void {
     if (old) this.old?.restore(old);
     for (const { removed, ...rest } of nodes) {
@@ -132,12 +134,12 @@ export class NetworkFabric {
     this.#membership.restore(membership);
   }
 
-  /** The names of one network, which are made when somebody looks at them. */
+  /** Registers a network's stored endpoint table, which is restored on first use. */
   restoreNames(networkID: string, make: () => StoredNetworkNames): void {
     this.#db.restoreLater(networkID, make);
   }
 
-  /** The last step: all faults are there. */
+  /** Completes the restore, after all faults are in place. */
   finishRestoring({ lamport, loss, upstream, changedAt }: StoredFabric): void {
     this.#db.restoreLamport(lamport);
     this.#dataPlane.loss.restore(loss);
@@ -145,12 +147,12 @@ export class NetworkFabric {
     this.#changedAt = changedAt;
   }
 
-  /** The nodes with an address on one of these networks, or on any, as far as names tell. */
+  /** Yields the nodes that have an address according to the endpoint tables, of all networks by default. */
   *nodesWith(address: string, networkIDs = this.#db.networkIDs): Generator<string> {
     for (const id of networkIDs) for (const node of this.#db.ownersOf(id, address)) yield this.#nodes[node]!.name;
   }
 
-  /** A new machine. Its name is its identity for all faults; throws an Error when there is one of that name. */
+  /** Adds a machine. Faults identify it by name, so a duplicate name throws. */
   addNode(name: string, address: string, interfaces: readonly string[] = ['eth0']): NetworkController {
     if (this.#byName.has(name)) throw new Error(`there is a node ${name} already`);
     this.#beforeChange();
@@ -169,7 +171,7 @@ export class NetworkFabric {
     return controller;
   }
 
-  /** Remembers the chance that resolvers draw from; the result undoes what was drawn since, as if nobody had asked. */
+  /** Saves the resolvers' random state. The returned function restores it, as if no query had been made. */
   markQuestions(): () => void {
     return this.#surroundings.dnsRandom.mark();
   }
@@ -178,12 +180,12 @@ export class NetworkFabric {
     return this.#known(name).controller;
   }
 
-  /** A machine has got another address. */
+  /** Changes a machine's address. */
   moveNode(name: string, address: string): void {
     this.#known(name).node.address = address;
   }
 
-  /** The machine is gone for good; the others drop what it wrote (DISC-90). */
+  /** Removes a machine permanently. The other nodes drop its entries (DISC-90). */
   removeNode(name: string): void {
     const { node, controller } = this.#known(name);
     this.#applyFaults();
@@ -196,8 +198,8 @@ export class NetworkFabric {
   }
 
   /**
-   * Power cut: its sandboxes and overlays are gone at once; the others find out by and by (DISC-100 … DISC-103), or at once
-   * when it took its leave (DISC-90).
+   * Cuts a node's power, which drops its sandboxes and overlays. Other nodes detect that gradually (DISC-100 …
+   * DISC-103), or at once if `leaves` is true (DISC-90).
    */
   kill(name: string, leaves = false): void {
     const { node, controller } = this.#known(name);
@@ -209,7 +211,7 @@ export class NetworkFabric {
     this.#partsChanged();
   }
 
-  /** The machine is back, with nothing but its local networks; its old entries are void (DISC-88). */
+  /** Powers a machine on again, with only its local networks. Its old entries are discarded (DISC-88). */
   revive(name: string): void {
     const { node } = this.#known(name);
     if (this.#membership.isAlive(node.number)) return;
@@ -221,7 +223,7 @@ export class NetworkFabric {
     this.#applyFaults();
   }
 
-  /** Breaks or mends what two nodes say to each other directly. */
+  /** Breaks or restores the direct link between two nodes. */
   setReachable(a: string, b: string, reachable: boolean, plane: Plane = 'both'): void {
     this.#fault(plane, (links) => links.setReachable(this.#number(a), this.#number(b), reachable));
   }
@@ -231,7 +233,7 @@ export class NetworkFabric {
     this.#fault(plane, (links) => links.setCut(this.#number(name), true));
   }
 
-  /** Takes one cut back; partitions stay. */
+  /** Undoes one `cut` of a node. Partitions stay. */
   mend(name: string, plane: Plane = 'both'): void {
     this.#fault(plane, (links) => links.setCut(this.#number(name), false));
   }
@@ -242,13 +244,13 @@ export class NetworkFabric {
     this.#fault(plane, (links) => links.partition(numbers));
   }
 
-  /** Takes every cut, partition and broken link back; dead machines stay dead. */
+  /** Undoes every cut, partition and broken link. Dead machines stay dead. */
   heal(plane: Plane = 'both'): void {
     this.#fault(plane, (links) => links.heal());
     if (plane === 'both') this.#dataPlane.esp.heal();
   }
 
-  /** From now on a share of the packets gets lost: of the gossip, or of what containers send. Shares from 0 to 1. */
+  /** Sets the packet loss of gossip or container traffic from now on. Rates are from 0 to 1. */
   lose(plane: 'gossip' | 'data', everywhere: number, nodes: ReadonlyMap<string, number> = new Map()): void {
     const rates: LossRates = {
       everywhere,
@@ -259,22 +261,22 @@ export class NetworkFabric {
     loss.set(this.#sim.now, rates);
   }
 
-  /** Starts or stops the key-value store of an era before swarm mode; the nodes of `cut` have no way to it. */
+  /** Starts or stops the key-value store used before swarm mode. The nodes in `cut` can't reach it. */
   setStore(running: boolean, cut: readonly string[]): void {
     this.old?.store.change(running, new Set(cut.map((name) => this.#number(name))));
   }
 
-  /** Whether packets between containers get from one node to another, on an encrypted network or on another. */
+  /** True if container packets get from one node to another, on a plain or encrypted network. */
   reaches(a: string, b: string, encrypted = false): boolean {
     return this.#dataPlane.reaches(this.#number(a), this.#number(b), encrypted);
   }
 
-  /** The machines below the overlays, and their faults that stop only some packets. */
+  /** Sets the physical network, and its faults that drop only some packets. */
   setUnderlay(given: Pick<DataPlane, 'underlay' | 'limits' | 'badCards' | 'withoutIpvs'>): void {
     Object.assign(this.#dataPlane, given);
   }
 
-  /** The link of an overlay from one of its nodes to another node. */
+  /** Returns an overlay's tunnel between two different nodes. */
   tunnel(networkID: string, from: string, to: string): Tunnel | undefined {
     this.#applyFaults();
     const { node, controller } = this.#known(from);
@@ -283,14 +285,17 @@ export class NetworkFabric {
     return new OverlayTunnel(this.#surroundings, network, node, this.#known(to).node);
   }
 
-  /** The nodes that have a container of this name on an overlay. */
+  /** Returns the nodes that have a container of this name on an overlay. */
   nodesNaming(networkID: string, name: string): readonly string[] {
     if (!this.#db.networkIDs.includes(networkID)) return [];
     const entries = [...this.#db.table(networkID).index.containers(name.toLowerCase())];
     return entries.flatMap(({ head, owner }) => (head.record ? this.#nodes[owner]!.name : []));
   }
 
-  /** Lets a node, or all nodes, miss the end of a container. False where none of them knows it. */
+  /**
+   * Makes one node, or all nodes, miss a container's removal and keep its record. Returns false if none knows the
+   * container.
+   */
   keepStale(containerID: string, node?: string): boolean {
     return this.#db.keepStale(containerID, node === undefined ? undefined : this.#number(node));
   }
@@ -299,7 +304,7 @@ export class NetworkFabric {
     return this.#db;
   }
 
-  /** The ended tasks of a service that a node still has on an overlay. */
+  /** Returns the records of a service's ended tasks that a node still holds on an overlay. */
   staleRecords(node: string, networkID: string, serviceID: string): readonly Trouble[] {
     const number = this.#number(node);
     if (!this.#db.isMember(networkID, number)) return [];
@@ -308,22 +313,23 @@ export class NetworkFabric {
       .map(({ record }) => ({ kind: 'stale-record', node, service: record.serviceName, address: record.endpointIP }));
   }
 
-  /** A node's name in the gossip. */
   gossipName(name: string): string {
     return this.#known(name).node.gossipName;
   }
 
-  /** The share of packets between containers that gets lost on the way from one node to another. */
+  /** Returns the loss rate of container packets from one node to another. */
   lost(a: string, b: string): number {
     return a === b ? 0 : this.#dataPlane.loss.between(this.#number(a), this.#number(b), this.#sim.now);
   }
 
-  /** Everything that a node's NetworkDB holds now (TALK-12). */
+  /** Returns the current contents of a node's NetworkDB (TALK-12). */
   networkdb(name: string): readonly NetworkDbRow[] {
     return this.#db.dump(this.#number(name)).map((entry) => ({ ...entry, owner: this.#nodes[entry.owner]!.name }));
   }
 
-  /** Nodes that a node takes for dead, with the time since when; those that it has forgotten are not told of (DISC-87). */
+  /**
+   * Returns the nodes that a node considers dead, and since when. Nodes that it has forgotten are omitted (DISC-87).
+   */
   failed(name: string): readonly { readonly node: string; readonly since: number }[] {
     this.#applyFaults();
     const observer = this.#number(name);
@@ -352,7 +358,10 @@ export class NetworkFabric {
     this.#partsChanged();
   }
 
-  /** Changes of one moment count as one: what is healed and cut again at once was never mended. */
+  /**
+   * Applies pending changes from an earlier instant. Changes at the same instant are merged, so a heal followed at once
+   * by a cut has no effect.
+   */
   #beforeChange(): void {
     if (this.#changedAt !== undefined && this.#changedAt < this.#sim.now) this.#applyFaults();
   }
@@ -392,14 +401,14 @@ export class NetworkFabric {
 
 export interface FabricOptions {
   readonly sim: Simulation;
-  /** Streams are taken from it; it is not drawn from. */
+  /** The source of named random streams. The fabric never draws from it directly. */
   readonly random: Random;
   readonly profile: Profile;
   readonly upstream?: Upstream;
   readonly hostResolvConf?: HostResolvConf;
-  /** Swarm mode (1.12) when absent. */
+  /** Defaults to swarm mode (1.12). */
   readonly era?: Era;
-  /** What it was, where it is made anew. */
+  /** The stored state, if the fabric is being restored. */
   readonly stored?: StoredFabric;
 }
 

@@ -1,4 +1,7 @@
-/** libnetwork for all nodes: endpoints, gossip, names, virtual servers, the routing mesh. Knows no services but by their endpoints. */
+/**
+ * libnetwork for all nodes: endpoints, gossip, DNS, virtual servers and the routing mesh. It knows services only by
+ * their endpoints.
+ */
 export { type Era, eras, isEra } from './eras/era';
 export { createNetworkFabric, NetworkFabric, type StoredFabric } from './fabric';
 export type { StoredNetworkNames } from './gossip/networkdb';

@@ -1,6 +1,6 @@
 /**
- * What a node's engine asks of its libnetwork. One `NetworkController` per node; all of them share one gossip fabric.
- * Implemented in this folder; used by the daemon (containers) and the engine (network routes, DNS).
+ * The interface between a node's engine and its libnetwork. Each node has one `NetworkController`, and all share one
+ * gossip fabric. The daemon uses it for containers, and the engine for network routes and DNS.
  */
 import type {
   DnsHop,
@@ -22,23 +22,23 @@ import type { StoredMarks } from './loadbalancer/firewall-marks';
 
 export type { StoredController, StoredSandbox };
 
-/** What a creator of a network may ask of one subnet. */
+/** The settings that a network's creator may request for one subnet. */
 export interface WantedSubnet {
   readonly subnet?: string;
-  /** Without a subnet: one of IPv6 is to be chosen. */
+  /** True to choose an IPv6 subnet when `subnet` is absent. */
   readonly ipv6?: true;
   readonly gateway?: string;
   readonly range?: string;
-  /** Addresses that nobody gets, by the names of what has them. */
+  /** Reserved addresses, by the name of the device that uses each. */
   readonly auxiliary?: Readonly<Record<string, string>>;
 }
 
 export interface LocalSubnet extends WantedSubnet {
   readonly subnet: string;
   readonly gateway: string;
-  /** The creator named the subnet, but left the gateway to the node. */
+  /** True if the creator specified the subnet but the node chose the gateway. */
   readonly gatewayChosen?: boolean;
-  /** The node took it from its own pools. */
+  /** True if the node chose the subnet from its default pools. */
   readonly subnetChosen?: boolean;
 }
 
@@ -47,29 +47,32 @@ export interface LocalNetwork {
   readonly id: string;
   readonly name: string;
   readonly driver: 'bridge' | 'host' | 'null' | 'overlay' | 'macvlan' | 'ipvlan' | string;
-  /** `global`: of an era before swarm mode, kept in a key-value store. */
+  /** `global` networks predate swarm mode, and live in a key-value store. */
   readonly scope: 'local' | 'swarm' | 'global';
   readonly internal: boolean;
   readonly attachable: boolean;
   readonly ingress: boolean;
   readonly ipv6: boolean;
-  /** It has addresses of IPv6 alone. */
+  /** True if the network has only IPv6 addresses. */
   readonly withoutIPv4?: true;
   readonly encrypted: boolean;
   readonly subnets: readonly LocalSubnet[];
-  /** Only a set of subnets that other networks are made with; nothing is connected to it. */
+  /** True if the network only holds subnets for other networks to use. Containers can't connect to it. */
   readonly configOnly?: boolean;
-  /** Name of the network whose subnets it was made with. */
+  /** The name of the config-only network that supplied the subnets. */
   readonly configFrom?: string;
   readonly options: Readonly<Record<string, string>>;
-  /** As the creator of the network gave them to the address manager; absent: none were given. */
+  /** The IPAM options that the network's creator passed, if any. */
   readonly ipamOptions?: Readonly<Record<string, string>>;
   readonly labels: Readonly<Record<string, string>>;
-  /** RFC 3339. */
+  /** The creation time in RFC 3339. */
   readonly created: string;
 }
 
-/** Whether each node has a network of its own under this name: local ones, and the swarm's with a driver of one node (ALLOC-12). */
+/**
+ * True if each node has its own separate instance of the network: local networks, and swarm networks with a single-host
+ * driver (ALLOC-12).
+ */
 export function isOfOneNode({ scope, driver }: LocalNetwork): boolean {
   return scope === 'local' || (scope === 'swarm' && !spansNodes(driver));
 }
@@ -78,29 +81,29 @@ export function isOfOneNode({ scope, driver }: LocalNetwork): boolean {
 export interface ServiceBinding {
   readonly serviceID: string;
   readonly serviceName: string;
-  /** Per network ID: the VIP's address without prefix, absent in dnsrr mode, and the service aliases there (DISC-52). */
+  /** The service's virtual IP (without prefix length; absent in dnsrr mode) and aliases, by network ID (DISC-52). */
   readonly networks: Readonly<Record<string, { readonly virtualIP?: string; readonly aliases: readonly string[] }>>;
   readonly ingressPorts: readonly PortConfig[];
 }
 
 export interface EndpointOptions {
   readonly networkID: string;
-  /** CIDR given by the swarm allocator or by `--ip`; absent: the node's own IPAM chooses (bridge networks). */
+  /** The CIDR address from the swarm allocator or `--ip`. If absent, the node's IPAM chooses, as on bridge networks. */
   readonly address?: string;
-  /** An address of IPv6 without prefix length; absent: the node's own IPAM chooses. */
+  /** An IPv6 address without prefix length. If absent, the node's IPAM chooses. */
   readonly address6?: string;
-  /** Absent: it follows from the address. */
+  /** Defaults to a MAC derived from the IP address. */
   readonly macAddress?: string;
-  /** `--network-alias`es of this container on this network. */
+  /** The container's `--network-alias` names on this network. */
   readonly aliases?: readonly string[];
-  /** `--link other:alias`: local alias -> real name, visible in this sandbox only (DISC-36). */
+  /** Maps each alias of `--link other:alias` to the real name. Only this sandbox sees the aliases (DISC-36). */
   readonly links?: Readonly<Record<string, string>>;
   readonly priority?: number;
 }
 
 export interface SandboxOptions {
   readonly containerID: string;
-  /** Without slash, e.g. `web.1.<taskID>`. */
+  /** The name without a leading slash, such as `web.1.<taskID>`. */
   readonly containerName: string;
   readonly hostname: string;
   readonly domainname?: string;
@@ -117,146 +120,147 @@ export interface SandboxEndpoint {
   readonly id: string;
   readonly networkID: string;
   readonly networkName: string;
-  /** The kernel's number of the interface, which lists of interfaces are sorted by; 0 without one. */
+  /** The kernel's interface index, by which interfaces are listed. 0 if the endpoint has no interface. */
   readonly interfaceIndex: number;
-  /** eth0, eth1, ... */
   readonly interfaceName: string;
-  /** Bytes of its largest packet. */
   readonly mtu: number;
-  /** CIDR; empty on host and null networks. Of IPv6 where the network has nothing else. */
+  /** The CIDR address, which is IPv6 on an IPv6-only network. Empty on host and null networks. */
   readonly address: string;
   readonly gateway: string;
-  /** The address of IPv6 beside the other one. */
+  /** The additional IPv6 address on a dual-stack network. */
   readonly address6?: string;
   readonly gateway6?: string;
   readonly macAddress: string;
   readonly aliases: readonly string[];
-  /** Names under which other containers find it (DISC-50). */
+  /** The names under which other containers find this container (DISC-50). */
   readonly dnsNames: readonly string[];
 }
 
-/** The parts of a new endpoint that cost nothing to show. */
+/** The fields of a new endpoint that are cheap to compute. */
 export type Connected = Pick<SandboxEndpoint, 'id' | 'networkID' | 'networkName' | 'address' | 'interfaceName'>;
 
 export interface QueryOptions {
   readonly id?: number;
   readonly recursionDesired?: boolean;
   readonly transport?: 'udp' | 'tcp';
-  /** EDNS0 payload size of the question, if it had one (DISC-18). */
+  /** The query's EDNS0 payload size, if it has one (DISC-18). */
   readonly ednsSize?: number;
 }
 
-/** How often-asked questions are put: the order of answers is the asker's business, and so is the waiting. */
+/** Options for high-volume lookups, whose caller shuffles the answers and simulates the delay. */
 export interface LookupOptions {
   readonly transport?: 'udp' | 'tcp';
   readonly edns?: boolean;
-  /** Only this one of the sandbox's networks is looked in. */
+  /** Restricts the lookup to the sandbox's network of this name. */
   readonly network?: string;
-  /** As a program's C library asks: /etc/hosts comes first. Only in eras before swarm mode. */
+  /** True to check /etc/hosts first, as the C library does. Applies only to engines before swarm mode. */
   readonly hosts?: boolean;
 }
 
-/** What a sandbox's resolver finds, as data for a message on the wire. */
+/** The result of a sandbox's DNS lookup, ready to be encoded as a message. */
 export interface Lookup {
   readonly rcode: DnsRcode | 'silence';
-  /** Local addresses in no particular order: they are to be shuffled for every answer (DISC-12). */
+  /** The answer records. The caller must shuffle local addresses for every reply (DISC-12). */
   readonly answers: readonly DnsRecord[];
   readonly authority: readonly DnsRecord[];
-  /** Answered by an upstream, not by this node. */
+  /** True if an upstream server answered. */
   readonly forwarded: boolean;
   readonly authoritative?: boolean;
-  /** Virtual time that the client waits for it. */
+  /** The virtual time that the client waits for the answer. */
   readonly took: Micros;
 }
 
 /** The link of an overlay from one node to another. */
 export interface Tunnel {
-  /** The faults that stop all of its packets, or its gossip. */
+  /** The faults that block all of the tunnel's packets, or gossip between its nodes. */
   readonly blocks: readonly Trouble[];
-  /** The fault that stops TCP and UDP, and lets pings pass. */
+  /** The checksum fault, if any, which blocks TCP and UDP but lets pings pass. */
   readonly badChecksum: Trouble | undefined;
-  /** The fault that stops so many bytes of IP. */
+  /** Returns the fault, if any, that drops an IP packet of this size. */
   drops(way: 'there' | 'back', bytes: () => number): Trouble | undefined;
 }
 
-/** A connection stays with the backend at this address while that one exists. True stands for the last one that was chosen. */
+/**
+ * The address of the backend that a connection keeps while that backend exists. `true` means the last chosen backend.
+ */
 export type Stay = boolean | string;
 
-/** The `Stay` of an open connection whose backend isn't known. */
+/** The affinity of an open connection whose backend isn't known. */
 export const openEarlier = 'open';
 
-/** Where a connection goes, and how it gets there. */
+/** A connection's destination, and the hops that lead there. */
 export interface Route {
-  /** Address of the container that is chosen, without prefix. */
+  /** The chosen container's address, without prefix length. */
   readonly containerAddress: string;
-  /** Port inside, where a published port was asked for. */
+  /** The container's port, for a connection to a published port. */
   readonly targetPort?: number;
-  /** False when the chosen node is dead or cut off: the connection hangs. */
+  /** False if the chosen node is dead or cut off, so that the connection hangs. */
   readonly reached: boolean;
-  /** The node finds no container with the address, which the client learns after a few seconds. */
+  /** True if no container has the address, which the client learns after a few seconds. */
   readonly isAbsent?: boolean;
-  /** The node's balancer has no backend for the connection, and the client learns that after this time. */
+  /** The delay until the client is refused, if the node's balancer has no backend. */
   readonly refusedAfter?: Micros;
   /** The service whose virtual server chose the container. */
   readonly service?: string;
-  /** Seconds after which that server forgets an idle connection. */
+  /** Returns the seconds after which the virtual server forgets an idle connection. */
   readonly idleLimit?: () => number;
-  /** That server has other backends too. */
+  /** True if the virtual server has other backends too. */
   readonly hasOthers?: boolean;
   readonly isOnOverlay?: boolean;
-  /** Absent where the container is on the same node. */
+  /** The overlay's tunnel, unless the container is on the same node. */
   readonly tunnel?: Tunnel;
   readonly hops: readonly string[];
 }
 
 /** The network namespace of one container, with its embedded resolver. */
 export interface Sandbox {
-  /** What is to be stored of it. */
   readonly state: StoredSandbox;
   readonly id: string;
   readonly containerID: string;
-  /** What `connect` made, in the order of DISC-38; without the endpoint on docker_gwbridge. */
+  /** The endpoints that `connect` created, in the order of DISC-38. The endpoint on docker_gwbridge is excluded. */
   readonly endpoints: readonly SandboxEndpoint[];
-  /** Its networks, in the order in which the resolver searches them. */
+  /** The sandbox's networks, in the order in which the resolver searches them. */
   readonly networks: readonly LocalNetwork[];
-  /** The endpoint on docker_gwbridge, while the sandbox needs one for its way out. */
+  /** The endpoint on docker_gwbridge, while the sandbox needs it for external access. */
   readonly gatewayEndpoint: SandboxEndpoint | undefined;
-  /** Its resolver points to names that an answer has already, where the answer is too long otherwise (DISC-18). */
+  /** True if the resolver uses name compression for answers that would otherwise be too long (DISC-18). */
   readonly compresses?: boolean;
   /** The endpoint through which the default route goes. */
   readonly defaultRoute: SandboxEndpoint | undefined;
   /**
-   * The container's process exists: interfaces get their final names. Endpoints connected before are named by network
-   * name, later ones get the next free name. `activate` implies it.
+   * Marks the container's process as started, which fixes the interface names. Earlier endpoints are named in order of
+   * network name, and later ones get the next free name. `activate` implies `start`.
    */
   start(): void;
-  /** `docker rename`: names and entries follow. Throws NetworkError where the imitated engine cannot. */
+  /** Applies `docker rename` to the DNS names and table entries. Throws NetworkError where the real engine fails. */
   rename(containerName: string): void;
-  /** Throws NetworkError (no address left, already connected, unknown network). */
+  /** Connects to a network. Throws NetworkError if it is unknown, already connected or out of addresses. */
   connect(options: EndpointOptions): Connected;
   disconnect(networkID: string): void;
-  /** Names and virtual servers get this container: at running, or first healthy (DISC-60). For plain containers: at start. */
+  /**
+   * Adds the container to DNS and load balancing: a task once it runs or is first healthy (DISC-60), a plain container
+   * at start.
+   */
   activate(): void;
-  /** Taken from names and virtual servers before it stops; VIP names stay (DISC-61). */
+  /** Removes the container from DNS and load balancing before it stops. Names of virtual IPs stay (DISC-61). */
   deactivate(): void;
-  /** Leaves all networks: entries are deleted (DISC-62); the sandbox is gone. */
+  /** Leaves all networks, deletes the table entries (DISC-62) and removes the sandbox. */
   close(): void;
   resolve(
     name: string,
     type: string,
     options?: QueryOptions,
   ): { readonly reply: DnsReply; readonly trace: readonly DnsHop[] };
-  /** As `resolve`; in eras before swarm mode as a program's C library asks: /etc/hosts comes first (TALK-3, TALK-4). */
+  /** Like `resolve`, but engines before swarm mode check /etc/hosts first, as the C library does (TALK-3, TALK-4). */
   ask(name: string, type: string): { readonly reply: DnsReply; readonly trace: readonly DnsHop[] };
   /**
-   * As `resolve`, but without telling how, and without drawing any chance or remembering anything: asking so leaves no
-   * mark on the simulation. `question` ends in a dot.
+   * Like `resolve`, but without a trace, random draws or any other effect on the simulation. `question` ends in a dot.
    */
   lookup(question: string, type: string, options?: LookupOptions): Lookup;
-  /** Until when local answers stay as they are, if no event runs and no request changes anything: infinite mostly. */
+  /** Returns the time until which local answers stay unchanged, barring events and writes. Usually infinity. */
   steadyUntil(): Micros;
   readonly arp: NeighbourCache;
-  /** Text of /etc/resolv.conf and /etc/hosts inside (DISC-2, DISC-3, DISC-6). */
+  /** Return the text of the container's /etc/resolv.conf and /etc/hosts (DISC-2, DISC-3, DISC-6). */
   resolvConf(): string;
   hosts(): string;
 }
@@ -274,20 +278,23 @@ export class NetworkError extends Error {
 /** The libnetwork of one node. */
 export interface NetworkController {
   readonly nodeName: string;
-  /** Networks that exist on this node now, by name order. */
+  /** Returns this node's networks, sorted by name. */
   list(): readonly LocalNetwork[];
-  /** By full ID, exact name, or ID prefix (API-35). */
+  /** Finds a network by full ID, exact name or ID prefix (API-35). */
   find(idOrName: string): LocalNetwork | undefined;
-  /** By full ID alone: a node may have many networks, and this looks at one. */
+  /** Finds a network by full ID only, without scanning all networks. */
   findNetwork(id: string): LocalNetwork | undefined;
-  /** A user's local network (`docker network create br`); throws NetworkError. Returns it with subnet and gateway chosen. */
+  /**
+   * Creates a local network (`docker network create br`), and returns it with its subnet and gateway. Throws
+   * NetworkError.
+   */
   create(request: {
     readonly name: string;
     readonly driver: string;
     readonly subnets: readonly WantedSubnet[];
     readonly configOnly?: boolean;
     readonly configFrom?: string;
-    /** Another network of this node may have the name already. */
+    /** True to allow a name that another network on this node already has. */
     readonly sameName?: boolean;
     readonly internal: boolean;
     readonly attachable: boolean;
@@ -298,50 +305,53 @@ export interface NetworkController {
   }): LocalNetwork;
   remove(id: string): void;
   /**
-   * A swarm overlay comes to this node with the first task that needs it: the node joins its gossip (DISC-84).
-   * `loadBalancer` is the node's address there, CIDR (ALLOC-42). Repeated calls refresh the address. Of a network of another
-   * driver the node makes a copy of its own, with addresses of its own. Throws NetworkError, as when the subnet is taken here.
+   * Adds a swarm overlay for the node's first task on it, and joins its gossip (DISC-84). `loadBalancer` is the node's
+   * CIDR address there (ALLOC-42), which repeated calls update. For other drivers the node creates its own copy, with
+   * its own addresses. Throws NetworkError, for example if the subnet is in use here.
    */
   joinOverlay(network: LocalNetwork, loadBalancer: string): void;
-  /** The last task is gone: entries are dropped, the overlay leaves the node (ALLOC-46). No-op while endpoints use it. */
+  /**
+   * Removes an overlay and its entries from the node after the last task (ALLOC-46). Does nothing while endpoints use
+   * it.
+   */
   leaveOverlay(networkID: string): void;
   createSandbox(options: SandboxOptions): Sandbox;
-  /** A sandbox as it was stored, once the node's networks are there. */
+  /** Restores a stored sandbox. Call it after the node's networks are restored. */
   restoreSandbox(stored: StoredSandbox): Sandbox;
-  /** The numbers of services, which count what the tables of names have at this moment. */
+  /** The services' firewall marks, which must be read at the same moment as the endpoint tables. */
   readonly marks: StoredMarks;
-  /** What is to be stored, with the numbers of the moment that is stored. */
+  /** Returns the state to store, with the firewall marks read at the moment of the snapshot. */
   stateWith(marks: StoredMarks): StoredController;
-  /** Takes over what was stored; the sandboxes come afterwards. */
+  /** Restores the stored state. Call it before restoring the sandboxes. */
   restore(stored: StoredController): void;
-  /** The last step: all sandboxes are there. */
+  /** Completes the restore, after all sandboxes are restored. */
   finishRestoring(stored: StoredController): void;
-  /** This node's endpoints on a network, `lb-<net>` among them, as in `GET /networks/{id}` (API-36). */
+  /** Returns this node's endpoints on a network, including `lb-<net>`, as in `GET /networks/{id}` (API-36). */
   endpoints(networkID: string): Readonly<Record<string, EndpointResource>>;
-  /** The address of this node's `lb-<net>` on an overlay. */
+  /** Returns the address of this node's `lb-<net>` on an overlay. */
   balancerOn(networkID: string): string | undefined;
-  /** The kernel's numbers of the interfaces on this node, by the IDs of their endpoints. */
+  /** Returns the kernel's interface indexes on this node, by endpoint ID. */
   interfaceNumbers(): Readonly<Record<string, number>>;
-  /** The addresses of a network's subnets that this node uses (API-36). */
+  /** Returns this node's address usage in each of a network's subnets (API-36). */
   usage(networkID: string): Readonly<Record<string, SubnetStatus>>;
-  /** Peers, and with `verbose` the services, of an overlay as this node knows them (API-36). */
+  /** Returns this node's view of an overlay's peers and, with `verbose`, its services (API-36). */
   overlayDetails(networkID: string, verbose: boolean): Pick<NetworkResource, 'Peers' | 'Services'>;
-  /** Where a request to this node's published port goes; undefined when nothing listens (DISC-71, ALLOC-58). */
+  /** Routes a request to this node's published port. Returns undefined if nothing listens (DISC-71, ALLOC-58). */
   routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: Stay): Route | undefined;
-  /** The next backend for a VIP or address asked for from a sandbox, by round robin (DISC-70, DISC-72). */
+  /** Routes a sandbox's connection to an address, by round robin for a virtual IP (DISC-70, DISC-72). */
   routeAddress(sandboxID: string, address: string, stays?: Stay): Route | undefined;
-  /** Whether this node's balancer has an address on a network as a virtual IP (DISC-111). */
+  /** True if this node's balancer serves the address as a virtual IP on the network (DISC-111). */
   isVirtualIP(networkID: string, address: string): boolean;
   /**
-   * Takes an endpoint out of a network that an unclean end left there, by the container's ID or name: `docker network
-   * disconnect -f`. False when there is none (TALK-3).
+   * Removes a crashed container's stale endpoint by container ID or name, as `docker network disconnect -f` does.
+   * Returns false if there is none (TALK-3).
    */
   cleanStale(networkID: string, container: string): boolean;
   /** Applies an engine's settings at its start, before it has containers on the default bridge. */
   configure(settings: BridgeSettings): void;
-  /** Takes the subnets of new networks from these pools, or from the usual ones. */
+  /** Sets the pools for the subnets of new networks. Undefined selects the default pools. */
   usePools(pools: BridgeSettings['pools']): void;
-  /** The sandbox of a container on this node, by its full ID. */
+  /** Finds a local container's sandbox by the container's full ID. */
   sandbox(containerID: string): Sandbox | undefined;
 }
 

@@ -1,9 +1,10 @@
-// A request passes routers, proxies and servers within one event. Each of them notes here the troubles that it causes.
+// The troubles of the request being traced. It passes all routers, proxies and servers within one event, and each adds
+// its troubles here.
 import type { Trouble } from '../api';
 
 let noted: Trouble[] | undefined;
 
-/** Adds troubles to the present trace. `find` runs only while a trace is made, and must not change the simulation. */
+/** Adds troubles to the current trace. `find` runs only while tracing, and must not change the simulation. */
 export function noteTroubles(find: () => Trouble | readonly Trouble[] | undefined | false): void {
   noted?.push(...[find() || []].flat());
 }

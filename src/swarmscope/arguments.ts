@@ -5,7 +5,7 @@ import { profileNames } from '../api';
 import { parseDuration } from '../formats/duration';
 import { UsageError } from './usage';
 
-/** Reads the options of a command and the words beside them. Throws UsageError. */
+/** Parses a command's options and positional arguments. Throws UsageError. */
 export function readArguments<const Options extends NonNullable<ParseArgsConfig['options']>>(
   args: readonly string[],
   options: Options,
@@ -18,24 +18,24 @@ export function readArguments<const Options extends NonNullable<ParseArgsConfig[
   }
 }
 
-/** The one of some words that an option has; throws UsageError at any other. */
+/** Returns an option's value if it is one of `words`, and otherwise throws UsageError. */
 export function oneOf<const Word extends string>(text: string, option: string, words: readonly Word[]): Word {
   const word = words.find((one) => one === text);
   if (word !== undefined) return word;
   throw new UsageError(`${option} must be ${either(words)}, not '${text}'`);
 }
 
-/** Words as a choice: `a, b or c`. */
+/** Formats words as a choice: `a, b or c`. */
 export function either(words: readonly string[]): string {
   return `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`;
 }
 
-/** The engine that is imitated. Throws UsageError. */
+/** Parses `--profile`, the simulated engine's version. Throws UsageError. */
 export function readProfile(text: string): ProfileName {
   return oneOf(text, '--profile', profileNames);
 }
 
-/** A whole number within bounds; throws UsageError. */
+/** Parses an integer from `low` to `high`. Throws UsageError. */
 export function wholeNumber(text: string, option: string, low: number, high: number): number {
   const value = Number(text);
   if (!/^\d+$/.test(text) || value < low || value > high) {
@@ -44,7 +44,7 @@ export function wholeNumber(text: string, option: string, low: number, high: num
   return value;
 }
 
-/** Reads the value of an option that is a duration. */
+/** Parses a duration option into milliseconds. */
 export function milliseconds(text: string | undefined, option: string): number | undefined {
   if (text === undefined) return undefined;
   try {

@@ -7,14 +7,14 @@ import type { SourceDocument } from '../stack/yaml/source';
 type Documents = ReadonlyMap<string, SourceDocument>;
 type Format = (found: readonly Diagnostic[], files: Documents) => string;
 
-/** How results are printed, by the name of the format. */
+/** The output formatters, by format name. */
 export const formats: ReadonlyMap<string, Format> = new Map([
   ['text', text],
   ['json', json],
   ['sarif', sarif],
 ]);
 
-/** Lines and columns from 1; the end is behind the last character. */
+/** Converts a range to 1-based lines and columns. The end is exclusive. */
 function region(files: Documents, file: string, range: { readonly start: number; readonly end: number }) {
   const document = files.get(file)!;
   const start = document.position(range.start);
@@ -22,7 +22,7 @@ function region(files: Documents, file: string, range: { readonly start: number;
   return { line: start.line, column: start.column, endLine: end.line, endColumn: end.column };
 }
 
-/** One line for each, as compilers print them, and what can be done about it. */
+/** Formats each diagnostic on one line, as compilers do, followed by its first fix. */
 function text(all: readonly Diagnostic[], files: Documents): string {
   const found = grouped(all);
   const lines = found.map((one) => {
@@ -60,7 +60,7 @@ function fixed(files: Documents, file: string, whole: Fix) {
 
 const levels = { error: 'error', warning: 'warning', information: 'note' } as const;
 
-/** SARIF 2.1.0, which code hosts show beside the lines of a change. */
+/** Formats diagnostics as SARIF 2.1.0, which code hosts show beside the changed lines. */
 function sarif(found: readonly Diagnostic[], files: Documents): string {
   const codes = [...new Set(found.map((one) => one.code))].sort();
   const rules = codes.map((code) => ({

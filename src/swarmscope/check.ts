@@ -49,7 +49,7 @@ const options = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** `swarmscope check`: gives the exit status. */
+/** Runs `swarmscope check` and returns the exit status. */
 export async function check(args: readonly string[]): Promise<number> {
   const { values, positionals } = readArguments(args, options);
   if (values.help) {
@@ -98,7 +98,7 @@ export async function check(args: readonly string[]): Promise<number> {
   return found.some(({ severity }) => severity === 'error') ? 1 : 0;
 }
 
-/** Null: it cannot be read, and that was said. */
+/** Reads a text file. On failure it prints the error and returns null. */
 function readText(file: string): string | null {
   try {
     return textOf(fs.readFileSync(file));
@@ -108,7 +108,10 @@ function readText(file: string): string | null {
   }
 }
 
-/** The files of one stack. `texts` has all files that the user named. Null: one cannot be read, and that was said. */
+/**
+ * Loads one stack from `texts`, which holds all files that the user named. Returns null if a file was unreadable, which
+ * is already reported.
+ */
 async function readStackFiles(
   names: readonly string[],
   texts: ReadonlyMap<string, string | null>,
@@ -129,7 +132,7 @@ async function readStackFiles(
   const readBeside = (file: string) => fs.promises.readFile(path.join(folder, file)).then(textOf);
   const base = await baseFileOf(stack, path.basename(first), readBeside);
   if (!base) return found;
-  // A base that the user named too keeps that spelling, so that its messages come once.
+  // If the user also named the base file, keep that spelling, so that its messages appear only once.
   const given = [...texts.keys()].find((file) => path.resolve(file) === path.join(folder, base.name));
   const baseFile = { ...base, name: given ?? path.join(path.dirname(first), base.name) };
   return { ...found, stack: load([baseFile, ...files]), isBaseAssumed: true };

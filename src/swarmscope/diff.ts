@@ -37,7 +37,7 @@ const options = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** `swarmscope diff`: gives the exit status. */
+/** Runs `swarmscope diff` and returns the exit status. */
 export async function diff(args: readonly string[]): Promise<number> {
   const { values, positionals } = readArguments(args, options);
   if (values.help) {

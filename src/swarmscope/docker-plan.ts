@@ -11,14 +11,14 @@ const description = "Show the effects of 'docker stack deploy' without changing 
 interface Flag {
   readonly name: string;
   readonly short?: string;
-  /** Kind of its value; absent: it has none. */
+  /** The type of the flag's value. Absent for a boolean flag. */
   readonly value?: string;
   readonly text: string;
-  /** It changes only how `docker stack deploy` waits and prints. */
+  /** True if the flag only affects how `docker stack deploy` waits and prints. */
   readonly isIgnored?: boolean;
 }
 
-/** In the order of their names, as Docker's commands print them. */
+/** The flags, sorted by name as in Docker's help. */
 const flags: readonly Flag[] = [
   { name: 'compose-file', short: 'c', value: 'strings', text: 'Stack file; "-" is the input' },
   { name: 'detach', short: 'd', text: 'Accepted as by docker stack deploy; no effect', isIgnored: true },
@@ -38,7 +38,7 @@ const flags: readonly Flag[] = [
   { name: 'with-registry-auth', text: 'Plan a deployment that sends your registry login to the nodes' },
 ];
 
-/** Flags of the docker command itself that have a value. */
+/** The docker command's global flags that take a value. */
 const globals = new Set([
   '--config',
   '--context',
@@ -61,21 +61,21 @@ function usage(): string {
   return `Usage:  docker plan [OPTIONS] STACK\n\n${description}\n\nOptions:\n${lines.join('\n')}\n`;
 }
 
-/** What the docker command calls when it finds `docker-plan` among its plugins: gives the exit status. */
+/** Runs the `docker-plan` CLI plugin and returns the exit status. */
 export async function dockerPlan(args: readonly string[]): Promise<number> {
   if (args[0] === 'docker-cli-plugin-metadata') {
     const about = { SchemaVersion: '0.1.0', Vendor: 'Swarmscope', Version: version, ShortDescription: description };
     process.stdout.write(`${JSON.stringify(about)}\n`);
     return 0;
   }
-  // The whole command line comes here, with what stands before the command's name.
+  // Docker passes the whole command line, including the global flags before the plugin's name.
   const isCompletion = args[0] === '__complete' || args[0] === '__completeNoDesc';
   let at = isCompletion ? 1 : 0;
   let place: SwarmPlace = {};
   for (; at < args.length && args[at] !== 'plan'; at++) {
     const [, name = args[at]!, inline] = /^(--[^=]+)=(.*)$/s.exec(args[at]!) ?? [];
     const value = inline ?? (globals.has(name) ? args[++at] : undefined);
-    // The contexts and the logins are in this folder.
+    // `--config` names the folder with the contexts and logins.
     if (name === '--config' && value) process.env.DOCKER_CONFIG = value;
     if (name === '--context' || name === '-c') place = { context: value };
     if (name === '--host' || name === '-H') place = { host: value };
@@ -118,7 +118,7 @@ async function run(given: readonly string[], place: SwarmPlace): Promise<number>
       return fail(short === undefined ? `unknown flag: --${name}` : `unknown shorthand flag: '${short}' in ${word}`);
     if (!flag.value) {
       const rest = short === undefined ? '' : word.slice(2);
-      // Short flags may stand together: -qc FILE.
+      // Short flags may be combined: -qc FILE.
       if (/^[^=]/.test(rest)) args.splice(at + 1, 0, `-${rest}`);
       const state = inline ?? (rest.startsWith('=') ? rest.slice(1) : 'true');
       if (!/^([01tf]|true|false)$/i.test(state)) return fail(`invalid argument "${state}" for "--${flag.name}" flag`);
@@ -144,7 +144,10 @@ async function current(): Promise<string> {
   );
 }
 
-/** What can follow, in the way of Docker's own commands: a line each, and a last one that says whether files may follow too. */
+/**
+ * Prints shell completions as Docker's commands do: one per line, then a directive that says whether to complete file
+ * names too.
+ */
 async function complete(words: readonly string[], place: SwarmPlace): Promise<number> {
   const last = words.at(-1) ?? '';
   const before = words.at(-2) ?? '';

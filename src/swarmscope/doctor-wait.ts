@@ -9,7 +9,7 @@ import { progressOf, waitForStack } from '../stack/doctor/wait';
 import type { SwarmPlace } from './real-swarm';
 import { withSwarm } from './real-swarm';
 
-/** `swarmscope doctor --wait`, with its progress on the standard error. `timeout` is in milliseconds. */
+/** Runs `swarmscope doctor --wait`, and prints its progress to stderr. `timeout` is in milliseconds. */
 export function waitWithProgress(place: SwarmPlace, stack: string, timeout: number): Promise<Report> {
   const began = performance.now();
   const seconds = () => `${Math.round((performance.now() - began) / 1_000)}s`;
@@ -22,7 +22,7 @@ type Look = readonly Followed[] | Message;
 
 const lineOf = ({ service, state }: Followed): string => `${service.Spec.Name}: ${english(progressOf(state))}`;
 
-/** A terminal has one line, which must not wrap. */
+/** Shows progress on a terminal as a single line, cut so that it doesn't wrap. */
 const statusLine = (seconds: () => string) => (look: Look) => {
   const open = 'text' in look ? [] : look.filter(({ state }) => state.kind !== 'well');
   const text =
@@ -30,7 +30,7 @@ const statusLine = (seconds: () => string) => (look: Look) => {
   process.stderr.write(`\r\x1b[K${oneLine(`${seconds()}  ${text}`).slice(0, (process.stderr.columns || 80) - 1)}`);
 };
 
-/** A log gets a line for each change. */
+/** Shows progress in a log, with one line for each change. */
 function changeLog(seconds: () => string): (look: Look) => void {
   let shown = new Set<string>();
   return (look) => {

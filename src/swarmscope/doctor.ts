@@ -66,7 +66,7 @@ const printers = {
   json: (report: Report) => `${JSON.stringify(reportData(report), null, 2)}\n`,
 };
 
-/** `swarmscope doctor`: gives the exit status. */
+/** Runs `swarmscope doctor` and returns the exit status. */
 export async function doctor(args: readonly string[]): Promise<number> {
   const { values, positionals } = readArguments(args, options);
   if (values.help) {
@@ -105,7 +105,7 @@ export async function doctor(args: readonly string[]): Promise<number> {
   }
 }
 
-/** Undefined when a signal has ended the probe. */
+/** Builds the doctor's report. Returns undefined if a signal interrupted the probe. */
 async function examine(values: Values, stack: string | undefined): Promise<Report | undefined> {
   if (values.cluster !== undefined) {
     const cluster = (await clusterOf(values))!;
@@ -135,7 +135,7 @@ async function addProbe(report: Report, swarm: Observation, values: Values): Pro
   const controller = new AbortController();
   const { signal } = controller;
   const stop = () => controller.abort();
-  // A terminal or a pipe that has gone must not end the program before it has cleaned up.
+  // A closed terminal or pipe must not end the program before it has cleaned up.
   const ignore = () => {};
   try {
     const published = Number(values['probe-port']) || undefined;
@@ -169,7 +169,10 @@ async function agrees(question: string): Promise<boolean> {
   return /^y(es)?$/i.test(value.trim());
 }
 
-/** A terminal shows one step at a time, and none at the end. A log gets a line for each. */
+/**
+ * Shows the current step: in place on a terminal, or as a new line in a log. Without a step it clears the terminal's
+ * line.
+ */
 function showProgress(step?: Message): void {
   const text = step ? oneLine(english(step)) : '';
   if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);

@@ -29,7 +29,7 @@ const options = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** `swarmscope export`: gives the exit status. */
+/** Runs `swarmscope export` and returns the exit status. */
 export async function exportCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = readArguments(args, options);
   if (values.help) {
@@ -65,7 +65,10 @@ export async function exportCommand(args: readonly string[]): Promise<number> {
   }
 }
 
-/** An empty name stands for services without a stack. Throws an Error when nothing or too much could be meant. */
+/**
+ * Picks the stack to export; '' means the services without a stack. Throws if there is no match or the choice is
+ * ambiguous.
+ */
 function chosenStack({ services = [] }: ClusterView, [wanted, ...more]: readonly string[]): string {
   if (more.length > 0) throw new Error('give one stack');
   const stacks = [...new Set(services.map(({ Spec }) => Spec.Labels?.[stackLabel] ?? ''))].sort();

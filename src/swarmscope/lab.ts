@@ -43,7 +43,7 @@ const planes = new Map<string, LabPlane>([
   ['esp', 'esp'],
 ]);
 
-/** `swarmscope lab`: one act, then done. Node n1 is swarm-1, and so on. */
+/** Runs one `swarmscope lab` command. */
 export async function lab(args: readonly string[]): Promise<number> {
   const words = [...args];
   if (words.includes('--help') || words.includes('-h')) {
@@ -64,7 +64,7 @@ export async function lab(args: readonly string[]): Promise<number> {
   }
 }
 
-/** Says what is not there: an engine, or a simulated one. */
+/** Rewords the error if no engine answers, or if the engine isn't simulated. */
 function told(host: string, error: NodeJS.ErrnoException): Error {
   if (error.code === 'ENOENT' || error.code === 'ECONNREFUSED') {
     return new Error(`no engine answers at ${host}: is 'swarmscope serve' running?`);
@@ -171,7 +171,7 @@ function print(value: unknown): void {
   process.stdout.write(`${JSON.stringify(value, undefined, 2)}\n`);
 }
 
-/** `n1` is swarm-1. */
+/** Expands a short node name: `n1` is swarm-1. */
 function hostname(text: string): string {
   const short = /^n(\d+)$/.exec(text);
   return short ? `swarm-${short[1]}` : text;

@@ -7,7 +7,7 @@ import { Script } from 'node:vm';
 import { crc32, gunzipSync } from 'node:zlib';
 import { makeFolder } from '../engine/listeners/make-folder';
 
-/** V8's code for a part, and the checksum of the source that it made it of. */
+/** V8's compiled code for a bundle part, with the checksum of its source. */
 interface Code {
   readonly stamp: number;
   readonly code: Buffer;
@@ -18,17 +18,17 @@ const opening = Buffer.from('(function (exports, require, module, __filename, __
 const closing = Buffer.from('\n})');
 const outside = createRequire(path.join(folder, 'part.js'));
 
-/** Loaded parts by their names. */
+/** The loaded bundle parts, by name. */
 const modules = new Map<string, { readonly exports: unknown }>();
-/** V8's code of the last time that the same command ran. */
+/** V8's code cache from the previous run of the same command. */
 let kept: ReadonlyMap<string, Code> | undefined;
-/** The scripts for which there was none. */
+/** The scripts that had no usable cached code. */
 const fresh = new Map<string, { readonly stamp: number; readonly script: Script }>();
 
 /**
- * Loads a file of the built program as `require` does, together with the code that V8 made of it the last time that the same
- * command ran. The user's cache folder keeps that code; where it cannot, each start compiles again. (Node has this built in
- * from version 22 on.) Parts name each other as `./name.js`, also one that is packed in `name.js.gz`.
+ * Loads a bundle part like `require`, with V8's code cache from the previous run of the same command (built into Node
+ * from version 22). The cache is in the user's cache folder; if that isn't writable, each start compiles again. Parts
+ * are named `./name.js`, even if stored as `name.js.gz`.
  */
 export function loadPart(name: string): unknown {
   const loaded = modules.get(name);
@@ -36,7 +36,7 @@ export function loadPart(name: string): unknown {
   const file = path.join(folder, name);
   const bytes = fs.existsSync(file) ? fs.readFileSync(file) : gunzipSync(fs.readFileSync(`${file}.gz`));
   const stamp = crc32(bytes);
-  // The bundler writes ASCII only. Node keeps a long text from one buffer outside of the heap, and V8 needn't copy it.
+  // The bundler writes only ASCII. Node keeps a long string from one buffer off the heap, so V8 needn't copy it.
   const source = Buffer.concat([opening, bytes, closing]).toString('latin1');
   kept ??= read();
   const before = kept.get(name);
@@ -46,7 +46,7 @@ export function loadPart(name: string): unknown {
     cachedData,
   });
   if (!cachedData || script.cachedDataRejected) {
-    // By the end all that the command needs has been compiled.
+    // Write the cache on exit, when all code that the command needs has been compiled.
     if (fresh.size === 0) process.once('exit', write);
     fresh.set(name, { stamp, script });
   }
@@ -56,14 +56,14 @@ export function loadPart(name: string): unknown {
   return module.exports;
 }
 
-/** Modules of Node that take milliseconds to load, and that most runs of a command never use. */
+/** Node modules that take milliseconds to load and are seldom used, so they are loaded lazily. */
 const seldomUsed = /^(?:node:)?(?:crypto|child_process|dgram|https?|readline(?:\/promises)?|stream\/consumers)$/;
 
-/** The `require` of parts. */
+/** The `require` function that bundle parts get. */
 function need(wanted: string): unknown {
   if (modules.has(wanted) || isPart(wanted)) return loadPart(wanted);
   if (!seldomUsed.test(wanted)) return outside(wanted);
-  // The bundler copies a module's own members at once, and keeps its prototype.
+  // The bundler copies a module's own properties eagerly but keeps its prototype, so the lazy proxy is the prototype.
   return Object.create(
     new Proxy({}, { get: (_, name) => (name === '__esModule' ? undefined : outside(wanted)[name]) }),
   );
@@ -72,9 +72,9 @@ function need(wanted: string): unknown {
 const isPart = (name: string): boolean =>
   /^\.\/[^/]+\.js$/.test(name) && [name, `${name}.gz`].some((one) => fs.existsSync(path.join(folder, one)));
 
-/** Where the code is kept for the command that runs; undefined: nowhere. */
+/** Returns the current command's cache file, or undefined if caching is off. */
 function cacheFile(): string | undefined {
-  if (process.env.NODE_DISABLE_COMPILE_CACHE) return undefined; // as Node's own cache
+  if (process.env.NODE_DISABLE_COMPILE_CACHE) return undefined; // Node's own switch
   try {
     const { XDG_CACHE_HOME, LOCALAPPDATA } = process.env;
     const home = os.homedir();
@@ -86,13 +86,13 @@ function cacheFile(): string | undefined {
           : XDG_CACHE_HOME || path.join(home, '.cache');
     return path.join(caches, 'swarmscope', `${process.argv[2]}.code`);
   } catch {
-    return undefined; // a user without a home
+    return undefined; // The user has no home folder.
   }
 }
 
 const headerSize = 4;
 
-/** The code that is kept whole and by this user; V8 itself refuses that of another version. */
+/** Reads the code cache if it is intact and owned by this user. V8 itself rejects code from another version. */
 function read(): ReadonlyMap<string, Code> {
   const file = cacheFile();
   try {
@@ -101,7 +101,7 @@ function read(): ReadonlyMap<string, Code> {
     const codes = bytes.subarray(headerSize);
     if (isOwn && bytes.readUInt32LE(0) === crc32(codes)) return deserialize(codes);
   } catch {
-    // the first start, or a damaged file
+    // The cache file is missing or damaged.
   }
   return new Map();
 }
@@ -112,7 +112,7 @@ function write(): void {
   const own = `${file}.${process.pid}`;
   try {
     makeFolder(path.dirname(file), 0o700);
-    fs.writeFileSync(own, '', { mode: 0o600 }); // fails before the work where nothing can be written
+    fs.writeFileSync(own, '', { mode: 0o600 }); // Fail early if the folder is read-only.
     const codes = new Map([...(kept ?? [])].filter(([name]) => isPart(name)));
     for (const [name, { stamp, script }] of fresh) codes.set(name, { stamp, code: script.createCachedData() });
     const bytes = serialize(codes);
@@ -124,7 +124,7 @@ function write(): void {
     try {
       fs.rmSync(own, { force: true });
     } catch {
-      // The folder may belong to somebody else, as after `sudo -u`.
+      // The folder may belong to another user, as after `sudo -u`.
     }
   }
 }

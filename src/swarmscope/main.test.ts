@@ -24,7 +24,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** Runs the program with these words; gives its exit status. */
+/** Runs the program with these arguments and returns its exit status. */
 async function swarmscope(...words: string[]) {
   process.exitCode = undefined;
   process.argv = ['node', 'swarmscope', ...words];

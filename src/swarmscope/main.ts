@@ -24,10 +24,10 @@ These commands only read a running swarm:
 Run 'swarmscope COMMAND --help' for more information on a command.
 `;
 
-/** Takes the words behind the command's name; gives the exit status. */
+/** Takes the arguments after the command's name, and returns the exit status. */
 type Command = (args: readonly string[]) => Promise<number>;
 
-/** The commands. Each import is a file of its own in the built program, so that a start loads only what the command needs. */
+/** The commands. Each import is a separate bundle, so that a command loads only the code it needs. */
 const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
   ['serve', async () => (await import('./serve')).serve],
   ['sh', async () => (await import('./sh')).sh],
@@ -45,7 +45,7 @@ const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
   ['chaos', async () => (await import('./simulations')).chaos],
 ]);
 
-/** The `swarmscope` program: gives the exit status. */
+/** Runs the `swarmscope` program and returns the exit status. */
 async function main([name, ...rest]: readonly string[]): Promise<number> {
   switch (name) {
     case undefined:
@@ -66,10 +66,10 @@ async function main([name, ...rest]: readonly string[]): Promise<number> {
   return command(rest);
 }
 
-/** Ends the program when all that it printed is out, whatever a simulated swarm still does. */
+/** Exits once stdout and stderr are flushed, even if a simulated swarm is still busy. */
 const end = (): void => void process.stdout.write('', () => process.stderr.write('', () => process.exit()));
 
-// A reader that has enough, such as `head`, is no fault; a full disk is one.
+// A closed pipe, as with `head`, isn't an error. A full disk is.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code === 'EPIPE') process.exit(0);
   process.stderr.write(`swarmscope: The output cannot be written: ${error.message}\n`);

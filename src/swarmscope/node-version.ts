@@ -1,6 +1,7 @@
 import { engines } from '../../package.json';
 
-// Comes first in the program, and is written so that the oldest Node understands it: all else may need the one below.
+// Checks Node's version. This file runs first and uses old syntax, because the rest of the program may need a newer
+// Node.
 const numbers = (text: string) => text.replace(/^\D+/, '').split('.').map(Number);
 const [major = 0, minor = 0] = numbers(engines.node);
 const [ownMajor = 0, ownMinor = 0] = numbers(process.version);

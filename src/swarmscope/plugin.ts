@@ -15,10 +15,10 @@ The command shows the effects of 'docker stack deploy' on the swarm of the curre
   docker plan -c stack.yml mystack
 `;
 
-/** In the file, so that nobody else's is removed. */
+/** Marks the plugin file as ours, so that another program's file is never removed. */
 const mark = '# Written by "swarmscope plugin install"';
 
-/** `swarmscope plugin`: gives the exit status. */
+/** Runs `swarmscope plugin` and returns the exit status. */
 export async function plugin(args: readonly string[]): Promise<number> {
   const { values, positionals } = readArguments(args, { help: { type: 'boolean', short: 'h' } });
   if (values.help) {

@@ -30,7 +30,7 @@ describe('a running swarm', () => {
   let host: string;
   let simulation: OpenSimulation;
   let listeners: HttpListener[];
-  /** What the engine of swarm-1 was asked. */
+  /** The requests that swarm-1's engine received. */
   let asked: string[];
   let breaks: RegExp | undefined;
   let err: string;
@@ -87,7 +87,7 @@ describe('a running swarm', () => {
   };
 
   it('is only read by all commands that take its address', async () => {
-    // The contents of secrets can't be read: a copy takes those of the file.
+    // The contents of secrets can't be read, so the simulated copy takes them from the stack's file.
     const client = new EngineClient(simulation.transportFor('swarm-1'));
     await client.secrets.create({ Name: 'shop_key', Data: 'eA==', Labels: { 'com.docker.stack.namespace': 'shop' } });
     write('key.txt', 'y');
@@ -136,7 +136,7 @@ describe('a running swarm', () => {
     out = '';
     expect(await diff(['--host', host, '--stack', 'shop', exported])).toBe(0);
     expect(out).toBe('');
-    // A snapshot says the same: what it hides is no difference.
+    // A snapshot gives the same result: its hidden values don't count as differences.
     const saved = path.join(folder, 'prod.json');
     await snapshot(['--host', host, '-o', saved]);
     expect(await diff(['--cluster', saved, '--stack', 'shop', exported])).toBe(0);

@@ -8,13 +8,13 @@ import { readCluster } from '../stack/snapshot/read-swarm';
 import { readClusterFile } from './stack-files';
 import { UsageError } from './usage';
 
-/** Options that name a swarm to read. */
+/** The options that select a running swarm. */
 export const swarmOptions = {
   context: { type: 'string' },
   host: { type: 'string' },
 } as const;
 
-/** Options that name a cluster for a stack: one that is described, or one that runs. */
+/** The options that select a cluster: a description file or a running swarm. */
 export const clusterOptions = { cluster: { type: 'string' }, ...swarmOptions } as const;
 
 export interface SwarmPlace {
@@ -23,14 +23,14 @@ export interface SwarmPlace {
 }
 
 /**
- * Does something with a client that can only read: of the swarm that is named, or of the one that the docker command would use.
- * Throws an Error that says why there is none.
+ * Calls `act` with a read-only client for the named swarm, or else for docker's current context. Throws if there is no
+ * such swarm.
  */
 export function withSwarm<T>(place: SwarmPlace, act: (client: EngineClient) => Promise<T>): Promise<T> {
   return withWritableSwarm(place, ({ transport }) => act(new EngineClient(new ReadOnlyTransport(transport))));
 }
 
-/** The same with a client that can write. Only the doctor's probe takes one. */
+/** Like `withSwarm`, but the client can write. Only the doctor's probe writes. */
 export async function withWritableSwarm<T>(place: SwarmPlace, act: (client: EngineClient) => Promise<T>): Promise<T> {
   const { host, tls } = await endpointOf(place);
   const version = process.env.DOCKER_API_VERSION;
@@ -45,7 +45,7 @@ export async function withWritableSwarm<T>(place: SwarmPlace, act: (client: Engi
 async function endpointOf({ context, host }: SwarmPlace): Promise<EngineEndpoint> {
   if (context !== undefined && host !== undefined) throw new UsageError('give either --context or --host');
   if (host !== undefined) {
-    // With certificates where the environment names them, as `docker --host` has them.
+    // Use the TLS certificates from the environment, as `docker --host` does.
     const [named] = await listDockerContexts({ env: { ...process.env, DOCKER_HOST: host } });
     return named!.endpoint;
   }
@@ -56,7 +56,10 @@ async function endpointOf({ context, host }: SwarmPlace): Promise<EngineEndpoint
   throw new Error(`context ${wanted} not found. These are there: ${contexts.map(({ name }) => name).join(', ')}`);
 }
 
-/** The cluster that the options of a command name; undefined when they name none. Throws an Error that says why it can't be read. */
+/**
+ * Reads the cluster that a command's options select, or returns undefined if they select none. Throws if it can't be
+ * read.
+ */
 export async function clusterOf({
   cluster,
   ...place

@@ -43,23 +43,26 @@ Options:
       --log-level LEVEL   error, info or debug, which shows each request (default info)
 `;
 
-/** `error`: only what goes wrong; `debug`: each request as well. */
+/** `error` logs only failures, and `debug` also logs each request. */
 type LogLevel = 'error' | 'info' | 'debug';
 
 export interface ServeOptions {
   readonly hosts: readonly ListenAddress[];
   readonly config: Partial<ClusterConfig>;
-  /** What of `config` was asked for by an option, and the option: a cluster that a journal keeps may differ. */
+  /**
+   * The `config` fields that the user set, each with its option. A cluster restored from a journal may differ from
+   * them.
+   */
   readonly asked: ReadonlyMap<keyof ClusterConfig, string>;
-  /** A container's resolver that is to be open from the start. */
+  /** A container's resolver to expose at startup. */
   readonly dns?: { readonly address: string; readonly container: string };
   readonly speed?: number;
   readonly journal?: string;
-  /** Opens the saved cluster as it was before its last change. */
+  /** True to open the saved cluster as it was before its last change. */
   readonly undo: boolean;
-  /** Folder of this machine that swarm-1 has. */
+  /** The local folder that is shared with swarm-1. */
   readonly files: string;
-  /** Changes of containers below that folder reach the real files. */
+  /** True if containers' writes below the shared folder change the real files. */
   readonly writesFiles: boolean;
   readonly sync: boolean;
   readonly log: LogLevel;
@@ -87,7 +90,7 @@ const options = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** Options that say what a new cluster is made of. */
+/** The options that apply only to a new cluster, by config field. */
 const making = {
   nodes: 'nodes',
   managers: 'managers',
@@ -97,7 +100,7 @@ const making = {
   era: 'era',
 } as const;
 
-/** Reads the options of `serve`; undefined when help was asked for. Throws UsageError. */
+/** Parses the options of `serve`. Returns undefined for `--help`, and throws UsageError. */
 export function readServeOptions(args: readonly string[]): ServeOptions | undefined {
   const { values } = readArguments(args, options, false);
   if (values.help) return undefined;
@@ -138,7 +141,7 @@ export function readServeOptions(args: readonly string[]): ServeOptions | undefi
   };
 }
 
-/** A port alone is one of 127.0.0.1. */
+/** Parses `--dns-port` and `--dns-from`. A bare port means 127.0.0.1. */
 function readDns(place: string | undefined, container: string | undefined): Pick<ServeOptions, 'dns'> {
   if (place === undefined && container === undefined) return {};
   if (place === undefined || container === undefined) throw new UsageError('--dns-port and --dns-from go together');

@@ -29,7 +29,7 @@ describe('swarmscope serve', () => {
         err += text;
       },
     );
-    // As if SIGTERM came, without the runner hearing of it.
+    // Capture the SIGTERM handler, so that tests can call it without signalling the test runner.
     vi.spyOn(process, 'once').mockImplementation((name, listener) => {
       if (name === 'SIGTERM') stop = listener as () => void;
       return process;
@@ -74,7 +74,7 @@ describe('swarmscope serve', () => {
     fs.writeFileSync(`${folder}/mine`, 'old\n');
     await printed('swarm-1', 'docker run --name cat -v $PWD/mine:/mine alpine cat /mine; echo one > /srv/f');
     await printed('swarm-2', 'echo two > /srv/f');
-    // A machine of VirtualBox gets a copy of the file that its container mounts.
+    // A VirtualBox machine gets a copy of the file that its container mounts.
     await printed(
       'swarm-1',
       'docker-machine create m; docker $(docker-machine config m) run -v $PWD/mine:/mine alpine true',
@@ -83,7 +83,7 @@ describe('swarmscope serve', () => {
     expect(await printed('swarm-1', 'cat /srv/f mine; ssh swarm-2 cat /srv/f; ssh m cat $PWD/mine')).toBe(
       'one\nnew\ntwo\nnew\n',
     );
-    // The program itself brings an edit to a mount of an earlier run.
+    // `serve` itself copies an edited file into a mount from an earlier run.
     fs.writeFileSync(`${folder}/mine`, 'newest\n');
     expect(await printed('swarm-1', 'docker start -a cat')).toBe('newest\n');
   });
@@ -95,7 +95,9 @@ describe('swarmscope serve', () => {
     const options = ['--nodes', '1', '--speed', '100', '--host', host, '--files', files, '--journal', `${folder}/j`];
     const transport = new HttpTransport(host);
     const post = (path: string, body?: object) => transport.request({ method: 'POST', path, body });
-    /** Starts the program, and gives the real files at the moment when a container that makes one has ended. */
+    /**
+     * Starts `serve`, runs a container that creates a file, and returns the real files right after the container ends.
+     */
     const touch = async (name: string, ...more: string[]) => {
       out = '';
       const ended = serve([...options, ...more]);
@@ -131,7 +133,7 @@ describe('swarmscope serve', () => {
   it('offers a cluster that it could not open as it was before its last change', async () => {
     const journal = path.join(folder, 'cluster.jsonl');
     const host = `unix://${path.join(folder, 'swarm-1.sock')}`;
-    /** Does something while the program runs. */
+    /** Runs `act` while `serve` is running. */
     const during = async (act: () => Promise<unknown>, ...more: string[]) => {
       [out, err] = ['', ''];
       const ended = serve(['--nodes', '1', '--host', host, '--journal', journal, ...more]);

@@ -1,3 +1,3 @@
-// The program's thread for a simulation.
+// The entry point of the program's simulation thread.
 import '../guests/install';
 import '../client/background/simulation-worker';

@@ -1,4 +1,4 @@
-// The commands that simulate clusters, which share nearly all of their code: one file of the built program.
+// The commands that simulate clusters, built as one bundle because they share nearly all their code.
 import '../guests/install';
 
 export { chaos } from './chaos';

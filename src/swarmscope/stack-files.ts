@@ -10,11 +10,10 @@ import { lookupIn } from '../stack/compose/template';
 import type { StackFiles } from '../stack/deploy/read';
 import { complain, fileTrouble } from './usage';
 
-/** The environment of this process. */
 export const environment = (): Record<string, string> =>
   Object.fromEntries(Object.entries(process.env).map(([key, value]) => [key, value ?? '']));
 
-/** The standard input, which can be read once. */
+/** Caches the standard input, which can be read only once. */
 let input: Promise<Uint8Array> | undefined;
 
 /** Options of all commands that read stack files. `--env-file` is the former name. */
@@ -23,7 +22,10 @@ export const variablesOptions = {
   'env-file': { type: 'string' },
 } as const;
 
-/** The variables for stack files: the environment, and the file of `--variables` for the rest. Throws when the file can't be read. */
+/**
+ * Returns the variables for stack files: the `--variables` file, overridden by the environment. Throws if the file
+ * can't be read.
+ */
 export function variablesOf(
   options: {
     readonly [Name in keyof typeof variablesOptions]?: string;
@@ -35,7 +37,7 @@ export function variablesOf(
   return file === undefined ? environment() : { ...readEnvFile(file), ...environment() };
 }
 
-/** Stack files of this machine's disk. */
+/** Reads stack files from the local disk. */
 export const stackFiles = {
   from: (env: StackFiles['env']): StackFiles => ({
     folder: process.cwd(),
@@ -57,7 +59,7 @@ function readEnvFile(file: string): Readonly<Record<string, string>> {
   }
 }
 
-/** The descriptions of images that `--images` names. Throws when the file cannot be read, or says what it cannot mean. */
+/** Reads the image descriptions for `--images`. Throws if the file is unreadable or invalid. */
 export function readImagesFile(file: string): string {
   const text = readTextFile(file);
   try {
@@ -76,7 +78,7 @@ function readTextFile(file: string): string {
   }
 }
 
-/** The cluster that `--cluster` describes. Throws when the file cannot be read or is no description. */
+/** Reads the cluster description for `--cluster`. Throws if the file is unreadable or invalid. */
 export function readClusterFile(file: string): ClusterView {
   const text = readTextFile(file);
   try {

@@ -1,4 +1,4 @@
-// The commands that read a running swarm: one file of the built program.
+// The commands that read a running swarm, built as one bundle.
 export { diff } from './diff';
 export { exportCommand } from './export';
 export { plugin } from './plugin';

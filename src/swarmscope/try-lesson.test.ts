@@ -8,7 +8,7 @@ import { tryLesson } from './try-lesson';
 
 const folder = path.resolve(import.meta.dirname, '../../examples/lessons');
 
-/** The steps that fail, with the reason. */
+/** Returns a lesson's failing steps, with their reasons. */
 async function failures(text: string): Promise<readonly string[]> {
   const { lesson, problems } = readLesson(text);
   expect(problems).toEqual([]);

@@ -15,19 +15,19 @@ import { noInput } from '../unix';
 import { FileSystem } from '../unix/files/file-system';
 import { FastForward } from './sh/fast-forward';
 
-/** Virtual milliseconds. */
+/** These durations are in virtual milliseconds. */
 const reading = 20_000;
 const timeout = 5 * 60_000;
 const look = 500;
 
 /**
- * Follows a lesson by its own commands, on a cluster and with files of its own: each step must not be done before its
- * commands ran, and must be done soon after. The steps after one that fails are not tried.
+ * Tests a lesson on its own cluster and files. Each step's goal must be unmet before its commands run, and met soon
+ * after. Stops at the first failing step.
  */
 export async function tryLesson({ cluster, steps }: Lesson, images?: string): Promise<ScenarioResult['tests']> {
   const config = { ...cluster, ...(images === undefined ? {} : { images }) };
   const simulation = await openSimulation({ config, host: nodeTimers, paused: true });
-  // Counts in place of the wall's time, so that each run goes alike.
+  // A counter replaces real time, so that runs are reproducible.
   let turns = 0;
   const time = new FastForward(simulation, steps.length * 3 * timeout * millisecond, () => turns);
   const running = time.run();
@@ -72,7 +72,7 @@ export async function tryLesson({ cluster, steps }: Lesson, images?: string): Pr
   }
 }
 
-/** Why a step doesn't do what it says; undefined when it does. */
+/** Runs a lesson's step, and returns why it failed, or undefined if it passed. */
 async function tryStep(
   { expectations, commands }: LessonStep,
   client: EngineClient,

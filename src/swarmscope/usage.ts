@@ -1,7 +1,7 @@
 import { getSystemErrorMap } from 'node:util';
 import { eachLine, withoutCommands } from '../formats/one-line';
 
-/** The command line cannot be understood: exit status 125, as docker's. */
+/** An invalid command line. The exit status is 125, as in docker. */
 export class UsageError extends Error {
   constructor(message: string) {
     super(message);
@@ -9,15 +9,15 @@ export class UsageError extends Error {
   }
 }
 
-/** Whether an error is one, whichever file of the built program it comes from: each has a class of its own. */
+/** Recognises a UsageError by name, because each bundle has its own copy of the class. */
 export const isUsageError = (error: unknown): boolean => error instanceof Error && error.name === 'UsageError';
 
-/** Says on the standard error what is wrong. */
+/** Prints an error message to stderr. */
 export function complain(message: string): void {
   process.stderr.write(withoutCommands(`swarmscope: ${eachLine(message)}\n`));
 }
 
-/** Why a file could not be read, in Docker's words: `open stack.yml: no such file or directory`. */
+/** Formats a file error as Docker does: `open stack.yml: no such file or directory`. */
 export function fileTrouble(file: string, error: unknown): string {
   const { errno, message } = error as NodeJS.ErrnoException;
   const why = errno === undefined ? undefined : getSystemErrorMap().get(errno)?.[1];

@@ -6,7 +6,7 @@ import { UsageError } from './usage';
 
 const shown = (folder: string): string => shownPath(path.resolve(folder));
 
-/** Throws UsageError where `--write-files` can't be for a folder. */
+/** Throws UsageError if `--write-files` isn't allowed for a folder. */
 export function checkWritable(folder: string): void {
   if (!disk.isFolder(shown(folder))) throw new UsageError(`--write-files: ${folder} isn't a folder`);
   if (isSharedFolder(shown(folder)))

@@ -2,7 +2,7 @@ import fs from 'node:fs/promises';
 import { linkTarget, rename } from '../engine/listeners/replace-file';
 import { fileTrouble } from './usage';
 
-/** Writes a file in one step: a disk that fills leaves the old one. */
+/** Writes a file atomically, so that a full disk leaves the old file intact. */
 export async function writeWhole(file: string, text: string, mode: number): Promise<void> {
   const target = linkTarget(file);
   const fresh = `${target}.${process.pid}`;

@@ -231,7 +231,7 @@ describe('sandboxes', () => {
     };
     const [own, again] = ['172.18.0.2', '172.19.0.3'];
     expect(left('20.10', 'h')).toEqual([['2.2.2.2\tbox', '3.3.3.3\tOther'], [`${again}\th`]]);
-    // A name with dots is followed by its first label, and no line ends in what the network knows.
+    // A dotted hostname is followed by its first label. No line ends in a name of the network, so none is removed.
     expect(left('20.10', 'h.x')[0]).toEqual(['2.2.2.2\tbox', '3.3.3.3\tOther', `${own}\th.x h`, `${again}\th.x h`]);
     const given = ['1.1.1.1\tother', '2.2.2.2\tbox', '3.3.3.3\tOther'];
     expect(left('28', 'h')).toEqual([[...given, `${own}\th`], [`${again}\th`]]);

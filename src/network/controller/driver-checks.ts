@@ -7,7 +7,7 @@ import { NetworkError } from '../libnetwork';
 const hostBinding = 'com.docker.network.bridge.host_binding_ipv4';
 const bridgeName = 'com.docker.network.bridge.name';
 
-/** What a node's own drivers refuse, in their words (API-37). Throws NetworkError. */
+/** Validates a network as the node's drivers do, and throws NetworkError with their messages (API-37). */
 export function checkDrivers(
   network: LocalNetwork,
   subnets: readonly WantedSubnet[],
@@ -16,7 +16,7 @@ export function checkDrivers(
   interfaces: readonly string[],
 ): void {
   if (network.configOnly) return;
-  // The older engine gives docker0 to another network as well: it doesn't ask the default bridge.
+  // The older engine skips the default bridge in this check, so another network can also take docker0.
   const others = checksNetworks ? networks : networks.filter(({ name }) => name !== 'bridge');
   if (network.driver === 'bridge') checkBridge(network, subnets, others);
   if (network.driver === 'macvlan')
@@ -45,7 +45,7 @@ function checkBridge(
   );
 }
 
-/** `macvlan` and `ipvlan` sit on an interface of the machine, which one network has for itself. */
+/** Checks the mode and parent interface of a `macvlan` or `ipvlan` network. Two networks can't share a parent. */
 function checkParented(
   { driver, options }: LocalNetwork,
   networks: readonly LocalNetwork[],

@@ -1,13 +1,15 @@
 import type { LocalNetwork } from '../libnetwork';
 
-/** What the order of a sandbox's endpoints goes by. */
 export interface Ordered {
   readonly network: LocalNetwork;
   readonly priority: number;
   readonly gateway: string;
 }
 
-/** Priority, internal networks last, those with a gateway first, then by name (DISC-38). */
+/**
+ * Orders endpoints by priority, then internal networks last, then networks with a gateway first, then by name
+ * (DISC-38).
+ */
 export function byPlace(a: Ordered, b: Ordered): number {
   return (
     b.priority - a.priority ||
@@ -17,12 +19,12 @@ export function byPlace(a: Ordered, b: Ordered): number {
   );
 }
 
-/** The order of look-ups: the swarm's overlays, then ingress, then local networks, each as `byPlace` (DISC-38). */
+/** Sorts endpoints into DNS lookup order: overlays, ingress, local networks. Ties keep their order (DISC-38). */
 export function byNetworkType<T extends Ordered>(endpoints: readonly T[]): T[] {
   return [...endpoints].sort((a, b) => typeOf(a.network) - typeOf(b.network));
 }
 
-/** Why an endpoint has its place in the order of look-ups, in words. */
+/** Explains an endpoint's position in the DNS lookup order. */
 export function placeOf({ network, priority, gateway }: Ordered): string {
   const reasons = [];
   if (network.scope === 'swarm')

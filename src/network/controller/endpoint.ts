@@ -3,57 +3,55 @@ import type { LocalNetwork, SandboxEndpoint, SandboxOptions } from '../libnetwor
 import { NetworkError } from '../libnetwork';
 import type { EndpointRecord } from '../records/endpoint-record';
 
-/** One endpoint of a sandbox, as its controller keeps it. */
 export interface Endpoint {
   readonly id: string;
   readonly network: LocalNetwork;
-  /** CIDR. */
+  /** The address in CIDR notation. */
   readonly address: string;
   readonly gateway: string;
-  /** The address of IPv6 beside the other one, as CIDR. */
+  /** The additional IPv6 address, in CIDR notation. */
   readonly address6?: string | undefined;
-  /** As it was asked for. */
+  /** The requested MAC address, if any. */
   readonly macAddress?: string | undefined;
   readonly aliases: readonly string[];
   readonly links: Readonly<Record<string, string>>;
   readonly priority: number;
-  /** The kernel's number of its interface: those made later have higher ones. */
+  /** The kernel's interface index. Later interfaces have higher indexes. */
   readonly interfaceIndex: number;
   interfaceName: string;
-  /** The name under which its network lists it. */
+  /** The name under which the network lists this endpoint. */
   listedName: string;
-  /** Its entry is written. */
+  /** The record in the endpoint table, while the endpoint is published. */
   published: EndpointRecord | undefined;
 }
 
-/** An endpoint as it is stored; what is absent is empty. */
+/** The stored form of an endpoint. Empty fields are omitted. */
 export interface StoredEndpoint {
   readonly id: string;
-  /** Network ID. */
+  /** The network's ID. */
   readonly network: string;
-  /** CIDR. */
+  /** The address in CIDR notation. */
   readonly address?: string;
   readonly gateway?: string;
-  /** CIDR. */
   readonly address6?: string;
   readonly macAddress?: string;
   readonly aliases?: readonly string[];
   readonly links?: Readonly<Record<string, string>>;
   readonly priority?: number;
   readonly interface?: readonly [index: number, name: string];
-  /** Absent: the name of its container. */
+  /** Defaults to the container's name. */
   readonly listedName?: string;
-  /** Its entry is written. */
+  /** True if the endpoint has a record in the endpoint table. */
   readonly published?: boolean;
 }
 
-/** Networks on which containers find each other by name: not the default bridge, host and none (DISC-1). */
+/** True if containers find each other by name on the network: on all but the default bridge, host and none (DISC-1). */
 export function hasNames(network: LocalNetwork): boolean {
   if (network.driver === 'host' || network.driver === 'null') return false;
   return network.options['com.docker.network.bridge.default_bridge'] !== 'true';
 }
 
-/** Names of a container besides its own, each once: aliases, short ID, hostname (DISC-50). */
+/** Returns a container's other names, without duplicates: aliases, short ID and hostname (DISC-50). */
 export function taskAliases(options: SandboxOptions, aliases: readonly string[]): readonly string[] {
   const short = options.containerID.slice(0, 12);
   if (aliases.length === 0 && options.hostname === short) return [short];
@@ -64,7 +62,9 @@ export function taskAliases(options: SandboxOptions, aliases: readonly string[])
 
 const none: readonly never[] = [];
 
-/** The record that an endpoint is published with (DISC-60). A network that the service is not on has plain records. */
+/**
+ * Builds an endpoint's record (DISC-60). Its service fields are empty on a network that the service isn't attached to.
+ */
 export function recordOf(options: SandboxOptions, endpoint: Endpoint, address: string): EndpointRecord {
   const { service } = options;
   const { ingress } = endpoint.network;
@@ -85,7 +85,7 @@ export function recordOf(options: SandboxOptions, endpoint: Endpoint, address: s
   return endpoint.address6 ? { ...record, endpointIP6: hostOf(endpoint.address6) } : record;
 }
 
-/** What VXLAN takes of a packet, and ESP in it. */
+/** The bytes that VXLAN and ESP each add to a packet. */
 const vxlanHeader = 50;
 const espHeader = 26;
 
@@ -98,17 +98,16 @@ export function mtuOf({ scope, options, encrypted }: Pick<LocalNetwork, 'scope' 
 export const overheadOf = ({ encrypted }: Pick<LocalNetwork, 'encrypted'>): number =>
   vxlanHeader + (encrypted ? espHeader : 0);
 
-/** What the names of interfaces on a network begin with. */
 export function interfacePrefix({ options }: LocalNetwork): string {
   return options['com.docker.network.container_iface_prefix'] || 'eth';
 }
 
-/** The gateway of a network's first subnet of a family. */
+/** Returns the gateway of a network's first IPv4 or IPv6 subnet. */
 export function gatewayOf({ subnets, internal }: LocalNetwork, six: boolean): string {
   return internal ? '' : (subnets.find(({ subnet }) => subnet.includes(':') === six)?.gateway ?? '');
 }
 
-/** As asked for, or derived from the address; empty where there is none. */
+/** Returns the requested MAC, or else derives it from the IP address. Empty for an endpoint without an address. */
 export function macAddressOf({ address, id, macAddress }: Endpoint): string {
   return address === '' ? '' : (macAddress ?? macOf(hostOf(address), id));
 }

@@ -13,22 +13,22 @@ const noAliases: readonly string[] = [];
 const noLinks: Readonly<Record<string, string>> = {};
 const nothing: ReadonlyMap<string, Endpoint> = new Map();
 
-/** Who an endpoint belongs to: the key and name under which networks list it (API-36). */
+/** The owner of an endpoint, with the key and name under which networks list it (API-36). */
 export interface EndpointOwner {
   readonly key: string;
   readonly name: string;
   readonly sandboxID: string;
 }
 
-/** The endpoints of one node: their addresses, where networks list them, and their records. */
+/** Manages one node's endpoints: their addresses, their listing in networks, and their records. */
 export class Endpoints {
   readonly #surroundings: Surroundings;
   readonly #node: number;
   readonly #local: LocalNetworks;
   readonly #newId: () => string;
-  /** Network ID -> owner's key -> what is listed there. */
+  /** Endpoints by network ID and owner key. */
   readonly #listed = new Map<string, Map<string, Endpoint>>();
-  /** Number of the last interface; the machine's own have the first ones. */
+  /** The last interface index. The first indexes belong to the machine's own interfaces. */
   #interfaces = 4;
 
   constructor(surroundings: Surroundings, node: number, local: LocalNetworks, newId: () => string) {
@@ -38,17 +38,16 @@ export class Endpoints {
     this.#newId = newId;
   }
 
-  /** What a network lists, by the owner's key. */
+  /** Returns a network's endpoints by owner key. */
   on(networkID: string): ReadonlyMap<string, Endpoint> {
     return this.#listed.get(networkID) ?? nothing;
   }
 
-  /** The same as the engine prints it. */
+  /** Returns a network's endpoints in the Engine API's format. */
   resources(networkID: string): Readonly<Record<string, EndpointResource>> {
     return inKeyOrder([...this.on(networkID)].map(([key, endpoint]) => [key, resourceOf(endpoint)]));
   }
 
-  /** Number of the last interface. */
   get interfaces(): number {
     return this.#interfaces;
   }
@@ -57,7 +56,7 @@ export class Endpoints {
     this.#interfaces = last;
   }
 
-  /** What is to be stored of an endpoint whose owner has this name. */
+  /** Serializes an endpoint. `owner` is the name of its owner. */
   state(endpoint: Endpoint, owner: string): StoredEndpoint {
     const { id, network, address, gateway, macAddress, aliases, links, priority, published } = endpoint;
     const stored: { -readonly [K in keyof StoredEndpoint]: StoredEndpoint[K] } = { id, network: network.id };
@@ -74,7 +73,7 @@ export class Endpoints {
     return stored;
   }
 
-  /** An endpoint as it was stored, with its address. `record` gives what it is published with, where no table says it. */
+  /** Restores an endpoint and claims its address. `record` builds its published record if no table has it. */
   restore(
     stored: StoredEndpoint,
     network: LocalNetwork,
@@ -108,7 +107,7 @@ export class Endpoints {
     return endpoint;
   }
 
-  /** Networks list what is on them in the order in which it came. */
+  /** Sorts each network's endpoints into creation order. */
   arrange(): void {
     for (const [id, listed] of this.#listed) {
       const inOrder = [...listed].sort(([, a], [, b]) => a.interfaceIndex - b.interfaceIndex);
@@ -116,16 +115,16 @@ export class Endpoints {
     }
   }
 
-  /** The table that has the records of a network; none for those that a key-value store has. */
+  /** Returns a network's endpoint table, or undefined for a network in the key-value store. */
   #tableOf(network: LocalNetwork): EndpointTable | undefined {
     if (isOfOneNode(network)) return this.#local.table(network.id);
     return network.scope === 'global' ? undefined : this.#surroundings.db.table(network.id);
   }
 
-  /** Makes an endpoint: address, MAC, listing in the network; throws NetworkError. */
+  /** Creates an endpoint, allocates its address and lists it in the network. Throws NetworkError. */
   create(network: LocalNetwork, owner: EndpointOwner, options: EndpointOptions): Endpoint {
     const { old } = this.#surroundings;
-    // What the container itself left behind is taken over.
+    // Remove the container's own stale endpoint first.
     if (old) this.cleanStale(network.id, owner.key);
     const address = this.#local.get(network.id)
       ? this.#local.takeAddress(network.id, options.address)
@@ -175,12 +174,12 @@ export class Endpoints {
     else this.#local.giveAddress(network.id, address);
   }
 
-  /** The endpoint ends with its engine, which had no time to tell anybody. */
+  /** Drops an endpoint whose engine died without notifying other nodes. */
   abandon(endpoint: Endpoint, owner: EndpointOwner): void {
     const { old, sim } = this.#surroundings;
     const { id: key, network, address, published } = endpoint;
     if (!old || !published) {
-      // Swarm mode's engines keep names in memory only.
+      // Swarm-mode engines keep names in memory only, so nothing stale remains.
       if (published && isOfOneNode(network)) this.#local.write(network.id, key, this.#node, undefined, sim.now);
       this.delete(endpoint, owner);
       return;
@@ -198,19 +197,17 @@ export class Endpoints {
     else db.write(network.id, id, this.#node, published);
   }
 
-  /** Takes an owner off a network's list. */
   unlist(networkID: string, key: string): void {
     const listed = this.#listed.get(networkID);
     listed?.delete(key);
     if (listed?.size === 0) this.#listed.delete(networkID);
   }
 
-  /** The network is gone from this node, with its list. */
   forget(networkID: string): void {
     this.#listed.delete(networkID);
   }
 
-  /** Removes what an engine that ended without a word left of a container; false if there was nothing. */
+  /** Removes the stale endpoints that a crashed engine left for a container. Returns false if there were none. */
   cleanStale(networkID: string, container: string): boolean {
     const { old, sim } = this.#surroundings;
     let cleaned = false;
@@ -229,7 +226,7 @@ export class Endpoints {
     return cleaned;
   }
 
-  /** Each container's end of a pair has the next but one number of its machine. */
+  /** Each veth pair takes two interface indexes, and the container's end gets the second. */
   #newInterface(): number {
     this.#interfaces += 2;
     return this.#interfaces;

@@ -1,6 +1,6 @@
 import type { LocalNetwork } from '../libnetwork';
 
-/** The network with this name, or else the one whose ID begins so; undefined where several are meant. */
+/** Finds a network by name, or else by ID prefix. Returns undefined if the match is ambiguous. */
 export function findNetwork(networks: readonly LocalNetwork[], nameOrPrefix: string): LocalNetwork | undefined {
   const named = networks.filter(({ name }) => name === nameOrPrefix);
   if (named.length > 0) return named.length === 1 ? named[0] : undefined;

@@ -9,21 +9,23 @@ export function gatewayName(sandboxID: string): string {
   return ['gateway', sandboxID.slice(0, 12)].join('_');
 }
 
-/** docker_gwbridge: the way out for those who are on overlays alone. It comes with the first of them, unless a user has made it. */
+/**
+ * docker_gwbridge, which gives external access to containers that are only on overlays. It is created on first use,
+ * unless a user created it.
+ */
 export class GatewayBridge {
   readonly #local: LocalNetworks;
   readonly #endpoints: Endpoints;
   readonly #make: () => Pick<LocalNetwork, 'id' | 'created'>;
   #network: LocalNetwork | undefined;
 
-  /** `make` gives the network its ID and its time. */
+  /** `make` supplies the network's ID and creation time. */
   constructor(local: LocalNetworks, endpoints: Endpoints, make: () => Pick<LocalNetwork, 'id' | 'created'>) {
     this.#local = local;
     this.#endpoints = endpoints;
     this.#make = make;
   }
 
-  /** docker_gwbridge, once it is there. */
   get network(): LocalNetwork | undefined {
     return this.#network;
   }
@@ -38,12 +40,12 @@ export class GatewayBridge {
     return this.#endpoints.create(bridge, named, { networkID: bridge.id });
   }
 
-  /** It comes in a moment: no other network gets its subnet meanwhile. */
+  /** Reserves a subnet for docker_gwbridge, which is about to be created. */
   promise(): void {
     if (!this.#network && !this.#ofUser()) this.#local.promise();
   }
 
-  /** Gives back the address of an owner whose endpoint nobody holds. */
+  /** Releases an owner's address on docker_gwbridge, for callers that don't hold the endpoint. */
   free(owner: EndpointOwner): void {
     if (!this.#network) return;
     const { id } = this.#network;
@@ -52,7 +54,7 @@ export class GatewayBridge {
     this.#endpoints.unlist(id, owner.key);
   }
 
-  /** A network was removed: it may have been this one. */
+  /** Forgets docker_gwbridge if it is the removed network. */
   removed(network: LocalNetwork): void {
     if (network === this.#network) this.#network = undefined;
   }

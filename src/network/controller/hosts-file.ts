@@ -15,7 +15,7 @@ function localLines({ shortestAddresses }: Profile): readonly string[] {
   ];
 }
 
-/** /etc/hosts of a container: extra hosts first, then its own name at each of its addresses (DISC-6). */
+/** Builds a container's /etc/hosts: extra hosts first, then its own name at each of its addresses (DISC-6). */
 export function hostsFile(
   extra: readonly { readonly ip: string; readonly names: readonly string[] }[],
   addresses: readonly string[],
@@ -27,13 +27,13 @@ export function hostsFile(
   return `${lines.join('\n')}\n${ownLines(addresses, hostname, domainname)}`;
 }
 
-/** The container's own name at each of its addresses. */
+/** Returns one hosts line with the container's name for each of its addresses. */
 export function ownLines(addresses: readonly string[], hostname: string, domainname: string): string {
   const names = ownNames(hostname, domainname);
   return addresses.map((address) => `${address}\t${names}\n`).join('');
 }
 
-/** The file without the lines that consist of an address and a name for which `known` holds, as engines before 28 leave it. */
+/** Removes the hosts lines whose name satisfies `known`, as engines before 28 do. */
 export function withoutNames(text: string, known: (name: string) => boolean): string {
   const lines = text.split('\n').filter((line) => {
     const tab = line.lastIndexOf('\t');
@@ -42,12 +42,12 @@ export function withoutNames(text: string, known: (name: string) => boolean): st
   return lines.join('\n');
 }
 
-/** /etc/hosts of a machine, which its containers on the host network have as it is. */
+/** Builds a machine's /etc/hosts, which containers on the host network get unchanged. */
 export function machineHostsFile(name: string, address: string): string {
   return `${localLine}\n${address}\t${name}\n`;
 }
 
-/** A dotted name is followed by its first label. */
+/** Returns the full hostname, followed by its first label if it has dots. */
 function ownNames(hostname: string, domainname: string): string {
   const full = domainname === '' ? hostname : `${hostname}.${domainname}`;
   const dot = full.indexOf('.');

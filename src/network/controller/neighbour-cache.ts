@@ -1,10 +1,10 @@
 import type { Micros } from '../../sim';
 import { millisecond, second } from '../../sim';
 
-/** The times that a connection hung on a real kernel, once the address had gone (DISC-112). */
+/** How long a connection to a vanished address hung on a real kernel (DISC-112). */
 const hangs = { virtualIP: 10_300 * millisecond, container: 34 * second };
 
-/** The kernel drops unused entries once it has more than these (`gc_thresh1`). */
+/** The ARP cache size above which the kernel drops unused entries (`gc_thresh1`). */
 const mostEntries = 128;
 
 interface Neighbour {
@@ -30,7 +30,10 @@ export class NeighbourCache {
     if (this.#entries.size > mostEntries) this.#entries.delete(oldest!);
   }
 
-  /** Notes a connection to a dead address, and returns how long it hangs. `hasService`: a service still owns that virtual IP. */
+  /**
+   * Records a connection to a dead address, and returns how long it hangs. `hasService` checks that a service still
+   * owns the virtual IP.
+   */
   miss(address: string, now: Micros, hasService: () => boolean): Micros {
     const entry = this.#entries.get(address);
     if (!entry) return 0;

@@ -15,7 +15,9 @@ import { servicesOf } from './overlay-details';
 import { Router } from './router';
 import type { FabricNode, Surroundings } from './surroundings';
 
-/** How long after its overlay the ingress sandbox gets its way out; recorded is 2 to 5 s on a busy machine, a usual one is faster. */
+/**
+ * The delay until the ingress sandbox joins docker_gwbridge. A busy machine took 2 to 5 s; a typical machine is faster.
+ */
 const ingressGatewayDelay: Micros = 1.5 * second;
 
 /** An overlay on this node, with the endpoint of its load balancer. */
@@ -24,13 +26,12 @@ interface Overlay {
   balancer: Endpoint;
 }
 
-/** A node's overlays as they are stored. */
 export interface StoredOverlays {
   readonly overlays: readonly {
     readonly network: LocalNetwork;
     /** The endpoint of the node's load balancer. */
     readonly balancer: StoredEndpoint;
-    /** The way out of the ingress sandbox, or when it comes. */
+    /** The ingress sandbox's endpoint on docker_gwbridge, or the time at which it will be created. */
     readonly gateway?: StoredEndpoint | Micros;
   }[];
   readonly marks: StoredMarks;
@@ -38,7 +39,7 @@ export interface StoredOverlays {
   readonly pointers: readonly (readonly [key: string, destination: string])[];
 }
 
-/** The swarm's overlays as far as they are on one node, each with the load balancer that it has there. */
+/** Manages the swarm's overlays that are present on one node, each with its load balancer. */
 export class Overlays {
   readonly #surroundings: Surroundings;
   readonly #node: FabricNode;
@@ -47,7 +48,7 @@ export class Overlays {
   readonly #marks = new FirewallMarks();
   readonly #overlays = new Map<string, Overlay>();
   readonly router: Router;
-  /** The ingress sandbox waits for its way out. */
+  /** The timer that connects the ingress sandbox to docker_gwbridge. */
   #ingressGateway: Timer | undefined;
 
   constructor(surroundings: Surroundings, node: FabricNode, endpoints: Endpoints, gateway: GatewayBridge) {
@@ -90,7 +91,7 @@ export class Overlays {
     this.router.pointers.restore(pointers);
   }
 
-  /** Once the gossip has its tables. */
+  /** Restores the firewall marks. Call it after the gossip tables are restored. */
   restoreMarks(marks: StoredMarks): void {
     this.#marks.restore(marks, (networkID) => this.#surroundings.db.table(networkID));
   }
@@ -108,7 +109,7 @@ export class Overlays {
     return [...this.#overlays.values()].map(({ network }) => network);
   }
 
-  /** Brings an overlay here, or takes its new form and the new address of its load balancer. */
+  /** Adds an overlay to this node, or updates its settings and its load balancer's address. */
   join(network: LocalNetwork, loadBalancer: string): void {
     const known = this.#overlays.get(network.id);
     if (known) {
@@ -125,17 +126,17 @@ export class Overlays {
     this.#overlays.set(network.id, { network, balancer: this.#addBalancer(network, loadBalancer) });
   }
 
-  /** Takes an overlay away that no container here is on. */
+  /** Removes an overlay from this node, unless a container still uses it. */
   leave(networkID: string): void {
     const overlay = this.#overlays.get(networkID);
-    // Besides containers only the load balancer is listed.
+    // The load balancer is the only listed endpoint that isn't a container.
     if (!overlay || this.#endpoints.on(networkID).size > 1) return;
     this.#removeBalancer(overlay);
     this.#forget(networkID);
     this.#surroundings.db.leave(networkID, this.#node.number);
   }
 
-  /** The machine lost power: nothing is told to anybody. */
+  /** Drops all overlays on power loss, without notifying other nodes. */
   powerOff(): void {
     for (const [id, { network }] of [...this.#overlays]) {
       const owner = balancerOwner(network);
@@ -145,7 +146,7 @@ export class Overlays {
     }
   }
 
-  /** Throws where one of the subnets is an overlay's that is here. */
+  /** Throws if a subnet overlaps an overlay on this node. */
   refuseOverlap(wanted: readonly WantedSubnet[]): void {
     for (const { subnets } of this.all())
       for (const { subnet } of subnets)
@@ -153,7 +154,7 @@ export class Overlays {
           throw overlap(this.#surroundings.profile);
   }
 
-  /** What `docker network inspect` adds; with `verbose` also the services. */
+  /** Returns an overlay's peers for `docker network inspect`, and with `verbose` its services. */
   details(networkID: string, verbose: boolean): Pick<NetworkResource, 'Peers' | 'Services'> {
     if (!this.#overlays.has(networkID)) return {};
     const { db, node } = this.#surroundings;
@@ -174,19 +175,22 @@ export class Overlays {
     };
   }
 
-  /** Where the routing mesh takes what comes to a published port. */
+  /** Routes a connection to a published port through the routing mesh. */
   routePort(protocol: 'tcp' | 'udp' | 'sctp', port: number, stays?: Stay): Route | undefined {
     const ingress = this.#ingress();
     if (!ingress || !(this.#ingressGateway ?? this.#wayOut(ingress.network))) return undefined;
     return this.router.port(ingress.network, hostOf(ingress.balancer.address), protocol, port, stays);
   }
 
-  /** The overlay that has the ingress sandbox. That of a swarm which the node has left may be here for a moment longer. */
+  /** Returns the newest ingress overlay. The ingress of a swarm that the node has left may linger briefly. */
   #ingress(): Overlay | undefined {
     return [...this.#overlays.values()].findLast(({ network }) => network.ingress);
   }
 
-  /** Takes the ingress sandbox off a network, where `name` is its endpoint there. Published ports are closed until the engine starts again. */
+  /**
+   * Disconnects the ingress sandbox from docker_gwbridge if `name` is its endpoint there. Published ports stay closed
+   * until the engine restarts.
+   */
   cutIngress(networkID: string, name: string): boolean {
     const ingress = this.all().find((network) => network.ingress);
     if (!ingress || networkID !== this.#gateway.network?.id || this.#wayOut(ingress)?.listedName !== name) return false;
@@ -194,12 +198,13 @@ export class Overlays {
     return true;
   }
 
-  /** The endpoint of the ingress sandbox on docker_gwbridge. */
   #wayOut(ingress: LocalNetwork): Endpoint | undefined {
     return this.#endpoints.on(this.#gateway.network?.id ?? '').get(balancerOwner(ingress).key);
   }
 
-  /** The endpoint through which a node balances on an overlay: `lb-<network>`, or the ingress sandbox (DISC-70, DISC-71). */
+  /**
+   * Creates a node's load-balancer endpoint on an overlay: `lb-<network>`, or the ingress sandbox (DISC-70, DISC-71).
+   */
   #addBalancer(network: LocalNetwork, address: string): Endpoint {
     const owner = balancerOwner(network);
     const endpoint = this.#endpoints.create(network, owner, { networkID: network.id, address });

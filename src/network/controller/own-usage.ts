@@ -5,8 +5,8 @@ import { holds, parseAddress, parsePrefix } from '../ipam/prefix';
 import type { LocalNetwork } from '../libnetwork';
 
 /**
- * How full an overlay's subnets are in the eyes of one node. The managers give out the addresses; a node marks only the
- * gateway and what it uses itself (API-36).
+ * Returns an overlay's subnet usage as one node reports it. Managers allocate the addresses, so a node counts only the
+ * gateway and its own endpoints (API-36).
  */
 export function ownUsage(
   { subnets }: LocalNetwork,

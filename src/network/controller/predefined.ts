@@ -1,10 +1,9 @@
 import type { LocalNetwork } from '../libnetwork';
 
-/** Names that users may neither create nor remove (API-37). */
+/** The networks that users may neither create nor remove (API-37). */
 export const predefinedNames: readonly string[] = ['bridge', 'host', 'none'];
 export const gatewayBridgeName = 'docker_gwbridge';
 
-/** Options of docker0. */
 export const defaultBridgeOptions: Readonly<Record<string, string>> = {
   'com.docker.network.bridge.default_bridge': 'true',
   'com.docker.network.bridge.enable_icc': 'true',
@@ -20,7 +19,7 @@ export const gatewayBridgeOptions: Readonly<Record<string, string>> = {
   'com.docker.network.bridge.name': gatewayBridgeName,
 };
 
-/** A network of this node alone, with nothing special about it. */
+/** Builds a node-local network with default settings. */
 export function localNetwork(
   network: Pick<LocalNetwork, 'id' | 'name' | 'driver' | 'created'> & Partial<LocalNetwork>,
 ): LocalNetwork {

@@ -8,7 +8,7 @@ import { noteTroubles } from '../troubles';
 import type { FabricNode, Surroundings } from './surroundings';
 import { OverlayTunnel } from './tunnel';
 
-/** Where connections of one node go on overlays: by virtual servers, and by the ingress routing mesh (DISC-70 … DISC-73). */
+/** Routes one node's overlay connections through virtual servers and the ingress routing mesh (DISC-70 … DISC-73). */
 export class Router {
   readonly #surroundings: Surroundings;
   readonly #node: FabricNode;
@@ -22,7 +22,7 @@ export class Router {
     this.#marks = marks;
   }
 
-  /** A request to a published port of this node (ALLOC-58, DISC-71). Local backends are not preferred. */
+  /** Routes a request to a published port of this node (ALLOC-58, DISC-71). Local backends are not preferred. */
   port(network: LocalNetwork, balancer: string, protocol: string, port: number, stays?: Stay): Route | undefined {
     const { table, sight } = this.#view(network);
     const service = serviceOfPort(table, sight, protocol, port);
@@ -35,7 +35,7 @@ export class Router {
     return { ...route, targetPort: service.targetPort };
   }
 
-  /** A connection from a container on this node: to a VIP by round robin, to a container's address straight. */
+  /** Routes a local container's connection: by round robin to a virtual IP, or directly to a container's address. */
   overlayAddress(network: LocalNetwork, from: string, address: string, stays?: Stay): Route | undefined {
     const { table, sight } = this.#view(network);
     const way = [`${from} on ${this.#node.name}`];
@@ -49,7 +49,7 @@ export class Router {
     return found && this.#arrive(network, found.node, address, way);
   }
 
-  /** As `overlayAddress`, where there are no services: on a multi-host network of an era before swarm mode. */
+  /** Routes a connection on a multi-host network from before swarm mode, which has no services. */
   straight(network: LocalNetwork, from: string, address: string): Route | undefined {
     const found = this.#surroundings.locate(network.id, address);
     return found && this.#arrive(network, found.node, address, [`${from} on ${this.#node.name}`]);
@@ -100,14 +100,17 @@ export class Router {
         hasOthers: backends.some((other) => other !== chosen && !other.record.serviceDisabled),
       };
     noteTroubles(() => ({ kind: 'stale-record', node: this.#node.name, service, address: endpointIP }));
-    // Another task may have got the address since.
+    // Another task may have reused the stale address.
     const heir = this.#surroundings.locate(network.id, endpointIP);
     if (heir) return { ...this.#arrive(network, heir.node, endpointIP, hops), service, idleLimit };
     hops.push('no answer: no container has this address');
     return { containerAddress: endpointIP, reached: false, isAbsent: true, hops };
   }
 
-  /** IPVS refuses by ICMP, which the kernel sends once a second. A client that gets none tries again after a second (DISC-110). */
+  /**
+   * Returns the delay of a refusal. IPVS refuses by ICMP, which the kernel limits to one a second, so a client may have
+   * to retry after a second (DISC-110).
+   */
   #refusalDelay(): Micros {
     const { now } = this.#surroundings.sim;
     const delay = now - this.#refusedAt < second ? second : 0;
@@ -115,7 +118,7 @@ export class Router {
     return delay;
   }
 
-  /** Over the bridge of the overlay, or in a VXLAN packet to the node of the address. */
+  /** Routes to a container: over the overlay's bridge on the same node, or else by VXLAN. */
   #arrive(network: LocalNetwork, target: number, address: string, way: readonly string[], name?: string): Route {
     const { dataPlane, membership, node } = this.#surroundings;
     const there = node(target);

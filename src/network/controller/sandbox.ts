@@ -34,7 +34,7 @@ import { hostsFile, machineHostsFile, ownLines, withoutNames } from './hosts-fil
 import { NeighbourCache } from './neighbour-cache';
 import type { Surroundings } from './surroundings';
 
-/** What a sandbox needs of its controller. */
+/** The part of the controller that a sandbox uses. */
 export interface SandboxHost {
   readonly nodeName: string;
   readonly nodeNumber: number;
@@ -43,16 +43,15 @@ export interface SandboxHost {
   readonly nodeEndpoints: Endpoints;
   readonly gateway: GatewayBridge;
   records(network: LocalNetwork): ServiceRecords | undefined;
-  /** The names of a network of this node, or of a key-value store's; undefined for the swarm's. */
+  /** Returns the endpoint table of a local or key-value-store network, or undefined for a swarm overlay. */
   table(network: LocalNetwork): EndpointTable | undefined;
-  /** Until when this node's records of a network stay as they are, if nothing is written. */
+  /** Returns the time until which this node's records of a network stay unchanged, barring new writes. */
   steadyUntil(network: LocalNetwork): Micros;
   closed(sandbox: ContainerSandbox): void;
-  /** The present sandbox of a container. */
   sandbox(containerID: string): Sandbox | undefined;
 }
 
-/** A context with what it was made from, and the same for those who leave no mark. */
+/** A cached resolver context with its inputs. `quiet` is a variant for lookups without side effects. */
 interface KnownContext extends ResolverContext {
   readonly quiet: ResolverContext;
   readonly endpoints: readonly Endpoint[];
@@ -64,7 +63,7 @@ function same<T>(items: readonly T[]): T[] {
   return items as T[];
 }
 
-/** The addresses that /etc/hosts has: none of ingress. */
+/** Returns the addresses for /etc/hosts, which omits ingress. */
 function addressesOf(endpoints: readonly Endpoint[]): readonly string[] {
   return endpoints
     .filter((endpoint) => endpoint.address !== '' && !endpoint.network.ingress)
@@ -72,31 +71,30 @@ function addressesOf(endpoints: readonly Endpoint[]): readonly string[] {
     .map(hostOf);
 }
 
-/** The names that nearly all interfaces have, as texts that they share. */
+/** The common interface names, shared between sandboxes to save memory. */
 const interfaceNames: readonly string[] = ['eth0', 'eth1', 'eth2', 'eth3'];
 
 const nameOf = (prefix: string, index: number) => (prefix === 'eth' && interfaceNames[index]) || `${prefix}${index}`;
 
-/** A sandbox as it is stored. */
 export interface StoredSandbox {
   readonly id: string;
   readonly options: SandboxOptions;
-  /** In the order of connecting. */
+  /** The endpoints, in the order in which they were connected. */
   readonly endpoints: readonly StoredEndpoint[];
   /** The endpoint on docker_gwbridge. */
   readonly gateway?: StoredEndpoint;
-  /** It is one that its container has left, or that ended with its engine: nobody finds it. */
+  /** True if the container left the sandbox or its engine died, so the controller no longer lists it. */
   readonly closed?: boolean;
   readonly started?: boolean;
   readonly active?: boolean;
   readonly keepsResolver?: boolean;
-  /** How many interfaces got a name, by its beginning, where some of them are gone. */
+  /** The number of interface names assigned for each prefix, including removed interfaces. */
   readonly interfaceNames?: Readonly<Record<string, number>>;
   readonly hostsLeft?: string;
   readonly arp?: NeighbourCache['state'];
 }
 
-/** Names in order of coming, each beginning counted by itself. */
+/** Assigns interface names in sequence, with a counter for each prefix. */
 class InterfaceNames {
   readonly #counts: Map<string, number>;
 
@@ -121,19 +119,22 @@ export class ContainerSandbox implements Sandbox {
   #options: SandboxOptions;
   readonly #host: SandboxHost;
   #outstanding: Outstanding | undefined;
-  /** Of those who leave no mark. */
+  /** The pending forwarded queries of side-effect-free lookups. */
   #outstandingQuietly: Outstanding | undefined;
   #known: KnownContext | undefined;
-  /** In the order of connecting. */
+  /** The endpoints, in the order in which they were connected. */
   #endpoints: Endpoint[] = [];
   #gateway: Endpoint | undefined;
   #started = false;
   #active = false;
-  /** Its resolver runs on, whatever networks it leaves (recorded). */
+  /** True if the embedded resolver keeps running, whichever networks the container leaves (recorded). */
   #keepsResolver = false;
-  /** Kept once an interface comes while its process runs, or one goes: until then, those that are there tell which names were given. */
+  /**
+   * The interface name counters, created when a running container gains or loses an interface. Until then the existing
+   * interfaces imply them.
+   */
   #names: InterfaceNames | undefined;
-  /** /etc/hosts since a network was left, where that takes more than the lines of that network. */
+  /** The text of /etc/hosts after a disconnect that may remove more than that network's own lines. */
   #hostsLeft: string | undefined;
   #arp: NeighbourCache | undefined;
 
@@ -163,7 +164,7 @@ export class ContainerSandbox implements Sandbox {
     return stored;
   }
 
-  /** Takes over what was stored, once the node has its networks. */
+  /** Restores the stored state. Call it after the node's networks are restored. */
   restore(stored: StoredSandbox): void {
     const owner = this.#owner();
     const connect = (one: StoredEndpoint, name = owner.name): Endpoint => {
@@ -218,7 +219,7 @@ export class ContainerSandbox implements Sandbox {
       throw new NetworkError('forbidden', 'cannot create endpoint on configuration-only network');
     }
     const endpoint = this.#host.nodeEndpoints.create(network, this.#owner(), options);
-    // Joined, not spread, which leaves room for sixteen more.
+    // `concat` saves memory: a spread would allocate 16 spare slots.
     this.#endpoints = this.#endpoints.concat(endpoint);
     if (this.#hostsLeft !== undefined) this.#hostsLeft += this.#ownHosts([endpoint]);
     this.#nameInterfaces(this.#arrangeGateway());
@@ -257,7 +258,7 @@ export class ContainerSandbox implements Sandbox {
     this.#active = false;
     for (const endpoint of this.#endpoints) {
       if (!endpoint.published) continue;
-      // Plain containers have no graceful step: their names just go (DISC-58).
+      // Plain containers have no graceful shutdown step: their names are removed at once (DISC-58).
       if (endpoint.published.serviceID === '') this.#withdraw(endpoint);
       else {
         endpoint.published = { ...endpoint.published, serviceDisabled: true };
@@ -267,14 +268,14 @@ export class ContainerSandbox implements Sandbox {
   }
 
   rename(containerName: string): void {
-    // Engines fail there, and the container loses its names (recorded).
+    // Real engines fail to rename a running container on an overlay, and it loses its DNS names (recorded).
     const endpoint = this.#active
       ? this.#endpoints.find(({ network }) => network.scope === 'swarm' && !isOfOneNode(network))
       : undefined;
     if (endpoint) {
       this.#withdraw(endpoint);
       const { oldWords } = this.#host.surroundings.profile;
-      // Of older ones the network goes on listing it under the new name.
+      // Older engines still list the endpoint under the new name.
       if (oldWords) this.#host.nodeEndpoints.rename(endpoint, { ...this.#owner(), name: containerName });
       const what = `ould not add service state for endpoint ${containerName} to cluster on`;
       const why = `cannot create entry in table endpoint_table with network id ${endpoint.network.id} and key ${endpoint.id}, already exists`;
@@ -287,7 +288,7 @@ export class ContainerSandbox implements Sandbox {
 
   close(): void {
     this.#active = false;
-    // Its files outlive it in a container, which may be looked at and started again; tasks are neither.
+    // Keep /etc/hosts for plain containers, which can be inspected and restarted. Tasks can't.
     const lasting = this.#options.service === undefined;
     const hosts = lasting ? this.hosts() : undefined;
     if (lasting) for (const { network } of this.#endpoints) this.#loseHosts(network);
@@ -301,7 +302,7 @@ export class ContainerSandbox implements Sandbox {
     this.#host.closed(this);
   }
 
-  /** The machine went down: nothing is told to anybody. */
+  /** Drops all endpoints on power loss, without notifying other nodes. */
   vanish(): void {
     this.#active = false;
     for (const endpoint of this.#endpoints) this.#host.nodeEndpoints.abandon(endpoint, this.#owner());
@@ -369,8 +370,8 @@ export class ContainerSandbox implements Sandbox {
   }
 
   /**
-   * Takes the lines from /etc/hosts that end in a name of a network that is being left, but not in the container's own.
-   * On a network of this node its other names, such as the short ID, are known until it has left.
+   * Removes the /etc/hosts lines that end in a name on the network being left, except the container's own name. On a
+   * local network its other names, such as the short ID, resolve until it has left.
    */
   #loseHosts(network: LocalNetwork): void {
     const { profile, old } = this.#host.surroundings;
@@ -388,7 +389,7 @@ export class ContainerSandbox implements Sandbox {
     return { text: this.hosts(), neighbours };
   }
 
-  /** The names of others that Docker 1.9 writes into the hosts file (TALK-3). */
+  /** Returns the hosts lines that Docker 1.9 writes for other containers (TALK-3). */
   #neighbours() {
     return this.#endpoints.flatMap((endpoint) => {
       const table = hasNames(endpoint.network) ? this.#host.table(endpoint.network) : undefined;
@@ -396,12 +397,11 @@ export class ContainerSandbox implements Sandbox {
     });
   }
 
-  /** The endpoint on a network that the sandbox has there. */
   endpointOn(networkID: string): Endpoint | undefined {
     return this.#endpoints.find((endpoint) => endpoint.network.id === networkID);
   }
 
-  /** Networks in the order of look-ups. */
+  /** The networks in DNS lookup order. */
   get networks(): readonly LocalNetwork[] {
     return byNetworkType(this.#placed()).map((endpoint) => endpoint.network);
   }
@@ -416,7 +416,7 @@ export class ContainerSandbox implements Sandbox {
 
   #show(endpoint: Endpoint): SandboxEndpoint {
     const names = hasNames(endpoint.network) && endpoint !== this.#gateway;
-    // Joined, not spread, which leaves room for sixteen more: ended containers keep them.
+    // `concat` saves memory: a spread would allocate 16 spare slots, which ended containers would keep.
     const dnsNames = names ? [this.#options.containerName].concat(taskAliases(this.#options, endpoint.aliases)) : [];
     return shown(endpoint, dnsNames);
   }
@@ -438,8 +438,8 @@ export class ContainerSandbox implements Sandbox {
   }
 
   /**
-   * A sandbox whose networks give no way out, though one of them is not internal, gets one by docker_gwbridge (DISC-29). Gives the one
-   * that goes.
+   * Adds or removes the docker_gwbridge endpoint, and returns it if removed. A sandbox needs it if it is on a
+   * non-internal overlay and has no other gateway (DISC-29).
    */
   #arrangeGateway(): Endpoint | undefined {
     const needed =
@@ -457,13 +457,14 @@ export class ContainerSandbox implements Sandbox {
   }
 
   /**
-   * eth0, eth1, ... as networks are joined, each before the docker_gwbridge that it needs, and with the first free number. Older
-   * engines name them by network until the process exists, docker_gwbridge last, and no name comes twice.
+   * Gives new interfaces the first free name (eth0, eth1, …) in join order, each network before its docker_gwbridge.
+   * Older engines name them in network order until the process starts, with docker_gwbridge last, and never reuse a
+   * name.
    */
   #nameInterfaces(gone?: Endpoint): void {
     const withInterface = this.#interfaces();
     if (this.#host.surroundings.profile.interfacesAsJoined) {
-      // A docker_gwbridge goes after the network that makes it needless has come.
+      // docker_gwbridge is removed only after its replacement has joined, so its name is still taken.
       const isTaken = (name: string) =>
         gone?.interfaceName === name || withInterface.some(({ interfaceName }) => interfaceName === name);
       for (const endpoint of withInterface) {
@@ -487,13 +488,12 @@ export class ContainerSandbox implements Sandbox {
     }
   }
 
-  /** Endpoints with an interface, docker_gwbridge last. */
+  /** Returns the endpoints that have an interface, with docker_gwbridge last. */
   #interfaces(): readonly Endpoint[] {
     const all = this.#gateway ? [...this.#placed(), this.#gateway] : this.#placed();
     return all.filter((endpoint) => endpoint.address !== '');
   }
 
-  /** The names of the interfaces that are there. */
   #presentNames(): InterfaceNames {
     const names = new InterfaceNames();
     for (const { interfaceName, network } of this.#interfaces())
@@ -510,7 +510,7 @@ export class ContainerSandbox implements Sandbox {
   #conf(): ResolvConf {
     const { dns = [], dnsSearch = [], dnsOptions = [] } = this.#options;
     const { profile: own, hostResolvConf: host, old } = this.#host.surroundings;
-    // Comments in the file are of a much later time.
+    // Engines before swarm mode wrote no comments in resolv.conf.
     const profile = old ? { ...own, resolvConfComments: false } : own;
     const ipv6 = this.#endpoints.some(({ address, address6 }) => address6 !== undefined || address.includes(':'));
     const request = { profile, host, dns, dnsSearch, dnsOptions, ipv6 };
@@ -521,7 +521,7 @@ export class ContainerSandbox implements Sandbox {
     );
   }
 
-  /** What the resolver knows of its surroundings, kept until some of it changes. */
+  /** Returns the resolver's context, which is cached until its inputs change. */
   #context(): KnownContext {
     const host = this.#host.surroundings.hostResolvConf;
     const known = this.#known;
@@ -546,7 +546,7 @@ export class ContainerSandbox implements Sandbox {
       node: this.#host.nodeName,
       sandboxID: this.id,
       embedded: this.#embedded(),
-      // Two sockets at ports that the kernel chose; they are part of the sandbox, so they follow from its ID.
+      // The kernel would choose these two ports. Here they are derived from the sandbox's ID.
       socket: { udp: 32_768 + (socket % 28_000), tcp: 32_768 + ((socket * 7 + 1) % 28_000) },
       networks: byNetworkType(this.#placed())
         .filter((endpoint) => hasNames(endpoint.network))
@@ -555,7 +555,7 @@ export class ContainerSandbox implements Sandbox {
           ipv6: endpoint.network.ipv6,
           links: endpoint.links,
           place: placeOf(endpoint),
-          // As they are when they are looked at.
+          // A getter, so that each lookup sees the current records.
           get records() {
             return here.records(endpoint.network);
           },

@@ -13,7 +13,7 @@ export class OverlayTunnel implements Tunnel {
     private readonly to: FabricNode,
   ) {}
 
-  /** The sender takes the other node for dead, so it has dropped the entries that lead to its containers. */
+  /** True if the sender considers the other node dead, and so has dropped the entries for its containers. */
   get lacksPeer(): boolean {
     const { membership, sim } = this.surroundings;
     return membership.deadSince(this.from.number, this.to.number, sim.now) !== undefined;
@@ -26,7 +26,7 @@ export class OverlayTunnel implements Tunnel {
     const nodes = { from: this.from.name, to: this.to.name };
     if (!membership.isAlive(b) || !underlay.areConnected(nodes.from, nodes.to))
       return [{ kind: 'node-unreachable', ...nodes }];
-    // Outdated keys also part nodes, although their ports are open.
+    // Outdated keys can also separate nodes whose ports are open.
     const isClosed = (plane: LabPlane) => !underlay.areConnected(nodes.from, nodes.to, plane);
     const found: Trouble[] = [];
     if (!membership.connected(a, b) && isClosed('gossip')) found.push({ kind: 'gossip-port-closed', ...nodes });

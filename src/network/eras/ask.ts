@@ -5,27 +5,29 @@ import type { NeighbourLine } from './hosts-lines';
 import { lineWith } from './hosts-lines';
 import type { OldDiscovery } from './old-discovery';
 
-/** A container's hosts file, and which of its lines are about others. */
+/** A container's hosts file, and its lines for other containers. */
 export interface HostsView {
   readonly text: string;
   readonly neighbours: readonly NeighbourLine[];
 }
 
-/** What a question needs to know of its surroundings in an era before swarm mode. */
+/** The context of a name lookup on an engine before swarm mode. */
 export interface OldSurroundings {
   readonly old: OldDiscovery;
   readonly file: HostsView;
-  /** Multi-host networks of the container. */
+  /** The container's multi-host networks. */
   readonly networks: readonly LocalNetwork[];
   readonly container: string;
-  /** Number of the node that asks. */
+  /** The number of the querying node. */
   readonly node: number;
   readonly nodeName: (node: number) => string;
 }
 
 type Told = { readonly reply: DnsReply; readonly trace: readonly DnsHop[] };
 
-/** The record that /etc/hosts gives for a name: the address of the first line that has it, for questions of its family. */
+/**
+ * Returns the record for a name from the first matching line of /etc/hosts, if the address family fits the query type.
+ */
 export function hostsRecord(file: HostsView, name: string, type: string): DnsRecord | undefined {
   const line = lineWith(file.text, name);
   const data = line?.text.split(/\s+/)[0] ?? '';
@@ -34,9 +36,8 @@ export function hostsRecord(file: HostsView, name: string, type: string): DnsRec
 }
 
 /**
- * A question as a program's C library asks it: the hosts file first, then, by `usual`, whoever /etc/resolv.conf names.
- * The trace tells which line answered and whether it is stale (TALK-3), and what the key-value store has to do with the
- * answer (TALK-4).
+ * Resolves a name as the C library does: first in the hosts file, then through DNS by calling `usual`. The trace shows
+ * which line answered, whether it is stale (TALK-3), and the key-value store's state (TALK-4).
  */
 export function ask(from: OldSurroundings, name: string, type: string, usual: () => Told): Told {
   const node = from.nodeName(from.node);
@@ -55,7 +56,7 @@ export function ask(from: OldSurroundings, name: string, type: string, usual: ()
   }
   const { reply, trace } = usual();
   const [asked, ...others] = trace;
-  // In 1.9 no hop speaks of networks, so the store is told of at once; later where its network is looked in.
+  // A 1.9 trace has no network hops, so the store's hops come first. In 1.10 each follows its network's hop.
   const first = from.old.era === '1.9' ? from.networks.map((one) => storeHop(from, node, one, name)) : [];
   return { reply, trace: [asked!, hosts, ...first, ...others.flatMap((hop) => withStore(from, node, hop))] };
 }
@@ -65,7 +66,7 @@ function withStore(from: OldSurroundings, node: string, hop: DnsHop): DnsHop[] {
   return network && hop.hop === 'network' ? [hop, storeHop(from, node, network, hop.name)] : [hop];
 }
 
-/** What a hosts file gives is no message; it has the form of one so that all answers look alike. */
+/** Wraps a hosts-file record in a DNS reply, so that all answers have the same shape. */
 function fileReply(record: DnsRecord): DnsReply {
   return {
     id: 0,
@@ -119,7 +120,7 @@ function hostsHop(from: OldSurroundings, name: string, hit: boolean): DnsHop {
   };
 }
 
-/** The name that a line about another has been written for. */
+/** Returns the name of the container that a hosts line was written for. */
 function nameOf({ entry }: NeighbourLine): string {
   return entry.head.record?.name ?? '';
 }
@@ -165,7 +166,7 @@ function whyStored(
   return `${waiting.node} has the name since ${since}, but could not write it into the store, so ${node} was never told${down}`;
 }
 
-/** `web.net` is `web` on the network `net`. */
+/** Strips the network suffix: `web.net` is `web` on the network `net`. */
 function nameIn(network: LocalNetwork, name: string): string {
   const plain = name.replace(/\.$/, '');
   const suffix = `.${network.name}`;

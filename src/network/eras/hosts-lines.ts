@@ -9,7 +9,7 @@ export interface NeighbourLine {
   readonly entry: TableEntry;
 }
 
-/** The lines for all others on a network, in the order in which they came: `NAME`, then `NAME.NETWORK`. */
+/** Returns the hosts lines for all other containers on a network, oldest first: `NAME`, then `NAME.NETWORK`. */
 export function neighbourLines(network: LocalNetwork, table: EndpointTable, ownKey: string): readonly NeighbourLine[] {
   const lines: NeighbourLine[] = [];
   const entries = [...table.entries.values()].sort((a, b) => a.head.at - b.head.at);
@@ -23,7 +23,7 @@ export function neighbourLines(network: LocalNetwork, table: EndpointTable, ownK
   return lines;
 }
 
-/** The first line of a hosts file that has the name, as getaddrinfo reads it. */
+/** Finds the first line of a hosts file that has the name, as getaddrinfo does. */
 export function lineWith(text: string, name: string): { readonly number: number; readonly text: string } | undefined {
   const wanted = name.toLowerCase().replace(/\.$/, '');
   for (const [index, line] of text.split('\n').entries()) {

@@ -8,16 +8,15 @@ import type { EndpointRecord } from '../records/endpoint-record';
 import type { StoredTable } from '../records/endpoint-table';
 import { EndpointTable } from '../records/endpoint-table';
 
-/** An endpoint as the store has it. */
 interface Stored {
   readonly owner: number;
   readonly record: EndpointRecord;
 }
 
-/** What one node's engine knows of a network's endpoints: its own, and those that the store told it of. */
+/** One engine's copy of a network's endpoints: its own, and those read from the store. */
 interface View {
   readonly table: EndpointTable;
-  /** It has read the store since the engine started. */
+  /** True if the engine has read the store since it started. */
   loaded: boolean;
 }
 
@@ -28,7 +27,7 @@ interface GlobalNetwork {
   readonly views: Map<number, View>;
 }
 
-/** The store as it is stored: nodes by their numbers. */
+/** The stored state of the key-value store. Nodes are identified by number. */
 export interface StoredKeyValues {
   readonly running: boolean;
   readonly cut: readonly number[];
@@ -40,22 +39,21 @@ export interface StoredKeyValues {
   }[];
 }
 
-/** Where a name of a multi-host network stands. */
+/** The status of a multi-host network's name in the key-value store. */
 export type StoreStatus =
   | { readonly found: true }
-  /** A node has it, and could not write it down. */
+  /** `waiting` is set if a node has the name but couldn't write it to the store. */
   | { readonly found: false; readonly waiting?: { readonly node: number; readonly since: Micros } };
 
 const overlayPools = [{ base: '10.0.0.0/8', size: 24 }];
 const spread = { lamport: 0, members: 1, era: 0 };
 
 /**
- * The key-value store of an era before swarm mode, as data: a consul beside the machines. It holds the multi-host
- * networks and their endpoints. Each engine watches it and keeps what it read; what an engine cannot write down while the
- * store is away is written when it is back (TALK-4).
+ * A model of the Consul store that engines used before swarm mode. It holds the multi-host networks and their
+ * endpoints. Each engine watches and caches it, and writes that fail during an outage are made afterwards (TALK-4).
  */
 export class KeyValueStore {
-  /** As engines are told where it is (`--cluster-store`). */
+  /** The store's URL, as passed to `--cluster-store`. */
   readonly url: string;
   readonly #address: string;
   readonly #sim: Simulation;
@@ -63,7 +61,7 @@ export class KeyValueStore {
   readonly #networks = new Map<string, GlobalNetwork>();
   #running = true;
   #cut: ReadonlySet<number> = new Set();
-  /** When it was last started or stopped. */
+  /** The time at which the store was last started or stopped. */
   #since: Micros;
 
   constructor(sim: Simulation, profile: Profile, address: string) {
@@ -83,7 +81,7 @@ export class KeyValueStore {
     return { running: this.#running, cut: [...this.#cut], since: this.#since, networks };
   }
 
-  /** Takes over what was stored. The addresses are claimed by their endpoints. */
+  /** Restores the stored state. Endpoints claim their own addresses separately. */
   restore({ running, cut, since, networks }: StoredKeyValues): void {
     this.#running = running;
     this.#cut = new Set(cut);
@@ -116,12 +114,12 @@ export class KeyValueStore {
     return this.#since;
   }
 
-  /** Whether a node's engine can read and write it. */
+  /** True if a node's engine can reach the store. */
   connected(node: number): boolean {
     return this.#running && !this.#cut.has(node);
   }
 
-  /** It is started or stopped, and these nodes have no way to it. Those who have one again bring it up to date. */
+  /** Sets whether the store runs, and which nodes can't reach it. Nodes that regain access synchronize with it. */
   change(running: boolean, cut: ReadonlySet<number>): void {
     const missed = new Set<number>();
     for (const { views } of this.#networks.values()) {
@@ -135,7 +133,7 @@ export class KeyValueStore {
     }
   }
 
-  /** The networks that the nodes know: also those read before the store was stopped. */
+  /** Yields the multi-host networks, which the nodes still know while the store is stopped. */
   *networks(): Iterable<LocalNetwork> {
     for (const { network } of this.#networks.values()) yield network;
   }
@@ -144,7 +142,7 @@ export class KeyValueStore {
     return this.#networks.get(id)?.network;
   }
 
-  /** Writes down a network that `node` makes; its subnets are chosen where none are given. Throws NetworkError. */
+  /** Creates a network for `node`, and chooses subnets that aren't specified. Throws NetworkError. */
   create(
     node: number,
     network: LocalNetwork,
@@ -169,7 +167,7 @@ export class KeyValueStore {
     return complete;
   }
 
-  /** Throws NetworkError: it cannot be reached, or somebody is on the network. */
+  /** Removes a network. Throws NetworkError if the store is unreachable or the network has endpoints. */
   remove(node: number, id: string): void {
     const { network, stored, views, pools } = this.#known(id);
     this.#mustReach(node, 'failed to get network from store: Get', `network/${id}`);
@@ -188,7 +186,7 @@ export class KeyValueStore {
     for (const pool of this.#networks.get(id)?.pools ?? []) this.#ipam.releaseAddress(pool, address);
   }
 
-  /** A node's engine writes one of its endpoints, or without a record deletes it. The others hear of it by the store. */
+  /** Writes a node's endpoint, or deletes it if `record` is undefined. Other nodes learn of it through the store. */
   write(id: string, key: string, node: number, record: EndpointRecord | undefined): void {
     const global = this.#networks.get(id);
     if (!global) return;
@@ -196,7 +194,7 @@ export class KeyValueStore {
     if (this.connected(node)) this.#store(global, key, node, record);
   }
 
-  /** A node's engine deletes what another left behind; false when the store cannot be reached. */
+  /** Deletes an endpoint that another engine left behind. Returns false if the store is unreachable. */
   erase(id: string, key: string, node: number): boolean {
     const global = this.#networks.get(id);
     if (!global || !this.connected(node)) return false;
@@ -205,18 +203,18 @@ export class KeyValueStore {
     return true;
   }
 
-  /** What a node's engine knows of a network; undefined where it is none of the store's. */
+  /** Returns a node's copy of a network's endpoint table, or undefined if the store lacks the network. */
   table(id: string, node: number): EndpointTable | undefined {
     const global = this.#networks.get(id);
     return global && this.#view(global, node).table;
   }
 
-  /** A node's engine is gone with what it knew; what it wrote down stays. */
+  /** Drops a dead engine's cached copies. Its entries stay in the store. */
   forgetNode(node: number): void {
     for (const { views } of this.#networks.values()) views.delete(node);
   }
 
-  /** Whether a name is written down, and if not, who would have. */
+  /** Returns whether a name is in the store and, if not, which node is waiting to write it. */
   status(id: string, name: string): StoreStatus {
     const { stored, views } = this.#known(id);
     for (const { record } of stored.values()) if (isNamed(record, name)) return { found: true };
@@ -261,7 +259,7 @@ export class KeyValueStore {
     for (const [key, { owner, record }] of global.stored) this.#put(view, key, owner, record);
   }
 
-  /** Changes the store, and tells those who watch it. */
+  /** Updates the store, and notifies the connected nodes. */
   #store(global: GlobalNetwork, key: string, owner: number, record: EndpointRecord | undefined): void {
     if (record) global.stored.set(key, { owner, record });
     else global.stored.delete(key);
@@ -270,7 +268,7 @@ export class KeyValueStore {
     }
   }
 
-  /** A node reaches the store again: it writes down what is new, takes back what is gone, and reads the rest. */
+  /** Synchronizes a reconnected node: writes its new endpoints, deletes its removed ones, and reads the rest. */
   #catchUp(global: GlobalNetwork, node: number): void {
     const view = this.#view(global, node);
     const { entries } = view.table;

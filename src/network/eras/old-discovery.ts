@@ -5,25 +5,24 @@ import type { Era } from './era';
 import type { StoredKeyValues } from './key-value-store';
 import { KeyValueStore } from './key-value-store';
 
-/** An endpoint whose engine ended before it could be taken out of the names (TALK-3). */
+/** An endpoint whose engine died before it could unregister the endpoint's names (TALK-3). */
 export interface StaleEndpoint {
   readonly key: string;
   readonly network: LocalNetwork;
   readonly node: number;
   readonly containerID: string;
   readonly containerName: string;
-  /** CIDR; it stays taken. */
+  /** The address in CIDR notation, which stays allocated. */
   readonly address: string;
-  /** When its engine ended. */
+  /** The time at which the endpoint's engine died. */
   readonly since: Micros;
 }
 
-/** What machines of such an era share, as it is stored. */
 export interface StoredOldDiscovery extends StoredKeyValues {
   readonly stale: readonly StaleEndpoint[];
 }
 
-/** What the machines of an era before swarm mode share: a key-value store, and what unclean ends left behind. */
+/** The state that engines share before swarm mode: a key-value store, and the stale endpoints of crashed engines. */
 export class OldDiscovery {
   readonly era: Exclude<Era, '1.12'>;
   readonly store: KeyValueStore;
@@ -48,7 +47,6 @@ export class OldDiscovery {
     }
   }
 
-  /** An engine ended, and its endpoint stays in the names. */
   leave(endpoint: Omit<StaleEndpoint, 'since'>): void {
     this.#stale.set(endpoint.key, { ...endpoint, since: this.#sim.now });
   }
@@ -57,7 +55,7 @@ export class OldDiscovery {
     return this.#stale.get(key);
   }
 
-  /** What was left behind on a network, by a container of this ID or name if one is given. */
+  /** Returns a network's stale endpoints, optionally only for one container ID or name. */
   staleOn(networkID: string, container?: string): readonly StaleEndpoint[] {
     return [...this.#stale.values()].filter(
       (one) =>

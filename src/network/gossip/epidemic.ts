@@ -2,9 +2,9 @@ import { fractionOf } from './chance';
 import { gossipInterval, gossipNodes, packetTime, retransmissions, syncInterval } from './parameters';
 
 /**
- * How a message spreads by rounds of 200 ms in which every node that has it sends it to three random members
- * (DISC-82). The share of members reached after each round follows from the mean of that process; when a single node
- * is reached is then one draw on that curve. `curve[r]` is the share of the other members that has it after r rounds.
+ * Computes the mean spread of a message when each node that has it sends it to three random members every 200 ms
+ * (DISC-82). `curve[r]` is the share of the other members reached after r rounds. One node's arrival time is a random
+ * draw on that curve.
  */
 function curveOf(members: number, lossPercent: number): Float64Array {
   const others = members - 1;
@@ -12,8 +12,8 @@ function curveOf(members: number, lossPercent: number): Float64Array {
   const limit = retransmissions(members);
   const missed = 1 - Math.min(1, gossipNodes / others) * (1 - lossPercent / 100);
   const shares = [0];
-  // Senders stop after their retransmissions; with 4·log10(n) of them nobody is left over in practice unless packets
-  // get lost: whom gossip misses then learns it from the next bulk sync.
+  // Senders stop after 4·log10(n) retransmissions, which in practice reach every node unless packets are lost. Missed
+  // nodes learn from the next bulk sync.
   const rounds = lossPercent === 0 ? limit + 20 : limit;
   for (let knowing = 1, round = 0; round < rounds; round++) {
     knowing = members - (members - knowing) * missed ** knowing;
@@ -37,21 +37,21 @@ function curve(members: number, lossPercent: number): Float64Array {
   return found;
 }
 
-/** Rounds until the last member of a network of this size has a message. */
+/** Returns the number of gossip rounds until all members have a message. */
 export function roundsToAll(members: number): number {
   return members < 2 ? 0 : curve(members, 0).length - 1;
 }
 
-/** The next gossip round of a node, at its own phase, strictly after `at`. */
+/** Returns the time of a node's first gossip round strictly after `at`. Each node has its own phase. */
 export function nextRound(seed: number, node: number, at: number): number {
   const phase = Math.floor(fractionOf(seed, node, 0x70) * gossipInterval);
   return Math.floor((at - phase) / gossipInterval + 1) * gossipInterval + phase;
 }
 
 /**
- * When a message that `origin` queues at `at` reaches `node`, in a network of `members`. What a node queues before the
- * same round travels together, so the draw belongs to the round. `loss`: the share of packets that get lost on the way;
- * whom gossip misses has it from a bulk sync, which goes by TCP, within 30 s (DISC-83).
+ * Returns when a message that `origin` queues at `at` reaches `node`. Messages of the same round travel together and
+ * share one random draw. `loss` is the packet loss rate; a node that gossip misses gets the message by TCP bulk sync
+ * within 30 s (DISC-83).
  */
 export function spreadArrival(
   seed: number,
@@ -76,7 +76,7 @@ export function spreadArrival(
   return start + (round - 1) * gossipInterval + packetTime;
 }
 
-/** The latest that anybody in a network of this size can have a message queued at `at`. */
+/** Returns the time by which all members have a message queued at `at`. */
 export function settledBy(members: number, at: number, loss = 0): number {
   const gossiped = at + (roundsToAll(members) + 1) * gossipInterval + packetTime;
   return loss > 0 ? gossiped + retransmissions(members) * gossipInterval + syncInterval : gossiped;

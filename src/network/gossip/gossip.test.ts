@@ -10,7 +10,7 @@ import { detectionTime, suspicionTimeout } from './suspicion';
 
 const vip = '10.0.1.2';
 
-/** One task of `web` on each of the first `tasks` nodes; all nodes are on the network and everything has settled. */
+/** Creates a settled cluster with all nodes on one network, and a `web` task on each of the first `tasks` nodes. */
 function cluster(options: { nodes?: number; tasks?: number; seed?: number } = {}) {
   const bed = new Testbed({ nodes: options.nodes ?? 3, seed: options.seed ?? 1 });
   const net = overlay('net');
@@ -26,7 +26,7 @@ function addressOf(sandbox: Sandbox): string {
   return sandbox.endpoints[0]!.address.split('/')[0]!;
 }
 
-/** Milliseconds until a condition holds, in steps of 50 ms; fails after `limit` seconds. */
+/** Returns the milliseconds until a condition holds, polling every 50 ms. Fails after `limit` seconds. */
 function waitFor(bed: Testbed, condition: () => boolean, limit = 60): number {
   for (let waited = 0; waited <= limit * 1_000; waited += 50) {
     if (condition()) return waited;
@@ -99,7 +99,7 @@ describe('H: NetworkDB', () => {
   });
 
   it('DISC-83: what a part of the cluster knows by one member reaches the others of that part', () => {
-    // Cut while a write is on its way: it may have reached some of the others, which then tell the rest.
+    // Partition during a write: the nodes that it has already reached pass it on to the rest.
     for (let delay = 0; delay < 20; delay++) {
       const { bed, net, clients } = cluster({ nodes: 12, seed: delay + 1 });
       bed.task(bed.nodes[0]!, { name: 'new', vip: '10.0.1.20' }, net);
@@ -322,7 +322,7 @@ describe('I: memberlist', () => {
     expect(late(5)).toBeGreaterThan(201 * millisecond);
     expect(late(4, 0.9)).toBeGreaterThan(20 * second);
     expect(late(4, 0.9)).toBeLessThan(40 * second);
-    // Two nodes: one probe interval at most until it begins, one until it has failed, then the suspicion of 4 s.
+    // With two nodes, the probe starts within one interval and fails after another. Then the suspicion lasts 4 s.
     const noticed = Array.from({ length: 500 }, (_, seed) => detectionTime(seed, 0, [0], 1, 2));
     expect(Math.min(...noticed)).toBeLessThan(5.1 * second);
     expect(Math.min(...noticed)).toBeGreaterThanOrEqual(5 * second);
@@ -377,7 +377,7 @@ describe('agreement', () => {
     pause: fc.integer({ min: 0, max: 12_000 }),
   });
 
-  /** Runs a random history and ends it quiet, with everything healed and alive unless told otherwise. */
+  /** Runs a random history and lets it settle. By default it first heals all links and revives all nodes. */
   function run(steps: readonly Step[], seed: number, healed = true): Ended {
     const bed = new Testbed({ nodes: 5, seed });
     const net = overlay('net');

@@ -1,10 +1,10 @@
-/** Which nodes can talk to each other directly on one plane: cut nodes, groups of a partition, single cut links. */
+/** Tracks which nodes reach each other directly on one plane, given isolated nodes, partitions and broken links. */
 export class Links {
   readonly #cut = new Set<number>();
   readonly #groups = new Map<number, number>();
   readonly #broken = new Map<number, Set<number>>();
 
-  /** Whether nothing is cut. */
+  /** True if no node or link is cut. */
   get whole(): boolean {
     return this.#cut.size === 0 && this.#groups.size === 0 && this.#broken.size === 0;
   }
@@ -27,7 +27,6 @@ export class Links {
     });
   }
 
-  /** Takes back every cut, partition and broken link. */
   heal(): void {
     this.#cut.clear();
     this.#groups.clear();
@@ -41,7 +40,7 @@ export class Links {
     return !this.#broken.get(a)?.has(b);
   }
 
-  /** Number of the connected part of each of `count` nodes: third nodes relay what two cannot tell each other. */
+  /** Returns each node's connected component. Nodes without a direct link are connected if a third node can relay. */
   components(count: number, alive: (node: number) => boolean): Int32Array {
     if (this.#broken.size === 0) return this.#byGroup(count, alive);
     const component = new Int32Array(count).fill(-1);
@@ -63,7 +62,7 @@ export class Links {
     return component;
   }
 
-  /** Without single broken links the groups are the parts, and cut or dead nodes are alone. */
+  /** The fast path without broken links: each partition group is a component, and each cut or dead node is alone. */
   #byGroup(count: number, alive: (node: number) => boolean): Int32Array {
     const numbers = new Map<number, number>();
     const component = new Int32Array(count);

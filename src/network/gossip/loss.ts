@@ -1,6 +1,6 @@
 import type { Micros } from '../../sim';
 
-/** Shares of packets that get lost, from 0 to 1: everywhere, and on the way to and from single nodes. */
+/** Packet loss rates from 0 to 1: for all traffic, and for traffic to and from single nodes. */
 export interface LossRates {
   readonly everywhere: number;
   readonly nodes: ReadonlyMap<number, number>;
@@ -8,11 +8,11 @@ export interface LossRates {
 
 interface Change extends LossRates {
   readonly at: Micros;
-  /** The largest share on any way. */
+  /** The highest loss rate on any path. */
   readonly worst: number;
 }
 
-/** A change of what gets lost, as it is stored: nodes by their numbers. */
+/** A stored change of the loss rates. Nodes are identified by number. */
 export interface StoredLoss {
   readonly at: Micros;
   readonly everywhere: number;
@@ -21,16 +21,15 @@ export interface StoredLoss {
 
 const none: Change = { at: Number.NEGATIVE_INFINITY, everywhere: 0, nodes: new Map(), worst: 0 };
 
-/** How many packets were lost between nodes, and when: what was sent at a time fared as the ways were then. */
+/** The history of packet loss between nodes. A packet is subject to the rates at the time it was sent. */
 export class Loss {
   #changes: Change[] = [none];
 
-  /** Whether nothing was ever lost: the common case. */
+  /** True if no loss was ever configured, which is the common case. */
   get never(): boolean {
     return this.#changes.length === 1;
   }
 
-  /** All changes so far. */
   get state(): readonly StoredLoss[] {
     return this.#changes.slice(1).map(({ at, everywhere, nodes }) => ({ at, everywhere, nodes: [...nodes] }));
   }
@@ -39,21 +38,24 @@ export class Loss {
     for (const { at, everywhere, nodes } of changes) this.set(at, { everywhere, nodes: new Map(nodes) });
   }
 
-  /** From `at` on. */
+  /** Sets the loss rates from `at` on. */
   set(at: Micros, rates: LossRates): void {
     const worst = 1 - (1 - rates.everywhere) * (1 - Math.max(0, ...rates.nodes.values())) ** 2;
     while (this.#changes.length > 1 && this.#changes.at(-1)!.at >= at) this.#changes.pop();
     this.#changes.push({ at, ...rates, worst });
   }
 
-  /** The share of packets lost between two nodes; of one node: on its way to any other that loses none. */
+  /**
+   * Returns the loss rate between two nodes. If `a` equals `b`, returns the rate between that node and any lossless
+   * node.
+   */
   between(a: number, b: number, at: Micros): number {
     if (this.never) return 0;
     const { everywhere, nodes } = this.#at(at);
     return 1 - (1 - everywhere) * (1 - (nodes.get(a) ?? 0)) * (a === b ? 1 : 1 - (nodes.get(b) ?? 0));
   }
 
-  /** The largest share lost between any two nodes. */
+  /** Returns the highest loss rate between any two nodes. */
   worst(at: Micros): number {
     return this.never ? 0 : this.#at(at).worst;
   }

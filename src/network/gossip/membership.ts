@@ -7,43 +7,43 @@ import { Loss } from './loss';
 import { nodeReapInterval, nodeReapPeriod, packetTime, reconnectInterval, rejoinInterval } from './parameters';
 import { detectionTime } from './suspicion';
 
-/** A stretch of time in which the connected parts of the cluster were the same. */
+/** A period in which the cluster's connected components didn't change. */
 interface Era {
   readonly start: Micros;
-  /** Number of each node's part; undefined when all are in part 0. Dead nodes are parts of their own. */
+  /** Each node's component, or undefined if all are in component 0. A dead node is a component of its own. */
   readonly component: Int32Array | undefined;
-  /** All living nodes are in one part. */
+  /** True if all live nodes are in one component. */
   readonly whole: boolean;
 }
 
-/** What one node thinks of another: dead from `from` until `until`. */
+/** The period in which one node considers another dead. */
 interface Judgement {
   from: Micros;
   until: Micros;
 }
 
-/** An era as it is stored; without `start` it began with the cluster. */
+/** The stored form of an era. The first era has no `start`. */
 interface StoredEra {
   readonly start?: Micros;
-  /** Number of each node's part; absent when all are in one. */
+  /** Each node's connected component. Omitted if all are in the same component. */
   readonly parts?: readonly number[];
   readonly whole: boolean;
 }
 
-/** What the nodes know of one another, as it is stored: nodes by their numbers. */
+/** The stored membership state. Nodes are identified by number. */
 export interface StoredMembership {
-  /** Nodes without power, and those that left for good. */
+  /** `dead` lists the nodes without power, and `retired` the nodes that left permanently. */
   readonly dead: readonly number[];
   readonly retired: readonly number[];
   readonly eras: readonly StoredEra[];
-  /** `until` is null while a node is still taken for dead. */
+  /** `until` is null while `node` still considers `other` dead. */
   readonly judgements: readonly (readonly [node: number, other: number, from: Micros, until: Micros | null])[];
   readonly loss: readonly StoredLoss[];
 }
 
 /**
- * The lower layer of the gossip: who is in the cluster and who can be talked to (memberlist). Nothing is scheduled: at
- * every fault the times at which each side will have noticed are worked out, and later questions compare with now.
+ * A model of memberlist, the gossip layer that tracks members and their reachability. It schedules no events: each
+ * fault computes when each side will notice, and queries compare those times with the clock.
  */
 export class Membership {
   readonly links = new Links();
@@ -80,7 +80,7 @@ export class Membership {
     };
   }
 
-  /** Takes over what was stored, once all nodes are there. */
+  /** Restores the stored state. Call it after all nodes are added. */
   restore({ dead, retired, eras, judgements, loss }: StoredMembership): void {
     for (const node of dead) this.#alive[node] = false;
     for (const node of retired) this.#retired.add(node);
@@ -94,17 +94,17 @@ export class Membership {
     this.loss.restore(loss);
   }
 
-  /** Number of the present era. */
+  /** The index of the current era. */
   get era(): number {
     return this.#eras.length - 1;
   }
 
-  /** Whether all living nodes can hear of each other now. */
+  /** True if all live nodes are connected now. */
   get whole(): boolean {
     return this.#eras.at(-1)!.whole;
   }
 
-  /** Number of a new node. */
+  /** Adds a node and returns its number. */
   add(): number {
     this.#judgements.push(new Map());
     return this.#alive.push(true) - 1;
@@ -118,19 +118,19 @@ export class Membership {
     this.#alive[node] = alive;
   }
 
-  /** The node left for good: nobody is missed, and the cluster can be whole without it. */
+  /** Marks a node as gone permanently, so that other nodes don't report it as failed. */
   retire(node: number): void {
     this.#retired.add(node);
   }
 
-  /** The connected part that a node was in during an era. */
+  /** Returns a node's connected component during an era. */
   componentOf(node: number, era: number): number {
     const component = this.#eras[era]!.component;
     if (!component) return 0;
     return component[node] ?? 0;
   }
 
-  /** End of an era; positive infinity for the present one. */
+  /** Returns the end of an era, or infinity for the current era. */
   endOf(era: number): Micros {
     return this.#eras[era + 1]?.start ?? Number.POSITIVE_INFINITY;
   }
@@ -143,7 +143,9 @@ export class Membership {
     return a === b || this.componentOf(a, era) === this.componentOf(b, era);
   }
 
-  /** Begins a new era after links or lives changed, and works out who will miss whom, and who finds back when. */
+  /**
+   * Starts a new era after links or node liveness changed, and computes when nodes will detect failures and reconnect.
+   */
   change(now: Micros): void {
     const before = this.era;
     const count = this.size;
@@ -160,19 +162,19 @@ export class Membership {
     }
   }
 
-  /** Since when `node` takes `other` for dead, if it does at `now` (DISC-90). */
+  /** Returns since when `node` has considered `other` dead, or undefined if it doesn't at `now` (DISC-90). */
   deadSince(node: number, other: number, now: Micros): Micros | undefined {
     const judgement = this.#judgements[node]!.get(other);
     return judgement && judgement.from <= now && now < judgement.until ? judgement.from : undefined;
   }
 
-  /** When `node` found `other` again after taking it for dead, if that was by `now` (DISC-91). */
+  /** Returns when `node` reconnected to `other` after considering it dead, if that happened by `now` (DISC-91). */
   foundAgain(node: number, other: number, now: Micros): Micros | undefined {
     const judgement = this.#judgements[node]!.get(other);
     return judgement && judgement.until <= now ? judgement.until : undefined;
   }
 
-  /** When a node will next think otherwise of another, if nothing breaks: infinite mostly. */
+  /** Returns when a node will next consider a peer dead or alive again, barring new faults. Usually infinity. */
   nextJudgement(node: number, now: Micros): Micros {
     let next = Number.POSITIVE_INFINITY;
     for (const { from, until } of this.#judgements[node]!.values()) {
@@ -182,26 +184,26 @@ export class Membership {
     return next;
   }
 
-  /** Whether nobody was ever missed: the common case, in which questions need not look further. */
+  /** True if connectivity never changed. This is the common case, and lets queries take a fast path. */
   get undisturbed(): boolean {
     return this.#eras.length === 1;
   }
 
-  /** Whether `node` has forgotten `other`, which it took for dead for too long: nobody is tried again then (DISC-87). */
+  /** True if `node` has considered `other` dead for so long that it has stopped trying to reconnect (DISC-87). */
   hasForgotten(node: number, other: number, now: Micros): boolean {
     const since = this.deadSince(node, other, now);
     return since !== undefined && Math.ceil((since + nodeReapInterval) / nodeReapPeriod) * nodeReapPeriod <= now;
   }
 
-  /** The time at which a node that lost `other` hears of it again once they can talk (DISC-87). */
+  /** Returns when two separated nodes reconnect, if they can reach each other from `now` on (DISC-87). */
   reconnectTime(a: number, b: number, now: Micros): Micros {
     const [low, high] = a < b ? [a, b] : [b, a];
-    // Where both have forgotten each other, they meet when one of them joins its managers again.
+    // Nodes that have forgotten each other reconnect only when one rejoins its managers.
     const interval = this.hasForgotten(a, b, now) && this.hasForgotten(b, a, now) ? rejoinInterval : reconnectInterval;
     return now + packetTime + Math.floor(fractionOf(this.#seed, low * 65_536 + high, now % 1e9, 3) * interval);
   }
 
-  /** All that was known of a node that was replaced by a new one of the same name is void (DISC-88). */
+  /** Clears the failure records by and about a node that a new node of the same name replaced (DISC-88). */
   forget(node: number): void {
     this.#judgements[node]!.clear();
     for (const judgements of this.#judgements) judgements.delete(node);
@@ -223,12 +225,12 @@ export class Membership {
     const losing = observers.filter((observer) => {
       const known = this.#judgements[observer]!.get(target);
       if (!this.connected(observer, target, before)) {
-        // A node that came up in a part hears from its peers only of nodes that are not dead for them.
+        // A node that starts inside a partition learns only of the nodes that its peers consider alive.
         if (!known) this.#judgements[observer]!.set(target, { from: now, until: Number.POSITIVE_INFINITY });
         return false;
       }
       if (!known || known.until <= now) return true;
-      // Lost again before they had found each other: it stays dead for this observer.
+      // The link failed again before they reconnected, so the target stays dead for this observer.
       known.until = Number.POSITIVE_INFINITY;
       return false;
     });
@@ -247,7 +249,7 @@ export class Membership {
   #find(observer: number, target: number, now: Micros): void {
     const judgement = this.#judgements[observer]!.get(target);
     if (!judgement || judgement.until !== Number.POSITIVE_INFINITY) return;
-    // Suspected but not yet declared dead: the target refutes, and nothing has happened (DISC-104).
+    // The target was only suspected so far, so it refutes the suspicion without consequences (DISC-104).
     if (judgement.from > now) this.#judgements[observer]!.delete(target);
     else judgement.until = this.reconnectTime(observer, target, now);
   }

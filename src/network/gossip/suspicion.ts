@@ -2,8 +2,8 @@ import { fractionOf } from './chance';
 import { awarenessMax, probeInterval, suspicionMaxMultiplier, suspicionMultiplier } from './parameters';
 
 /**
- * How long a suspected node has to refute in a cluster of `nodes` with `confirmations` independent ones (DISC-102), in
- * microseconds: from six times the minimum down to it, logarithmically; the minimum at once where nobody could confirm.
+ * Returns the microseconds that a suspected node has to refute (DISC-102). Independent confirmations shrink the timeout
+ * logarithmically, from six times the minimum to the minimum. A cluster too small to confirm gets the minimum.
  */
 export function suspicionTimeout(nodes: number, confirmations: number): number {
   const scale = Math.max(1, Math.log10(Math.max(1, nodes)));
@@ -16,11 +16,11 @@ export function suspicionTimeout(nodes: number, confirmations: number): number {
 }
 
 /**
- * When a group of `observers` that can talk to each other declares `target` dead, which they lost at `at` (DISC-101 …
- * DISC-104). Every observer probes one member a second in an order of its own; the first that comes to the target
- * suspects it at the end of that interval. Others confirm as they come to it themselves; each confirmation brings the
- * end nearer. A lone observer gets no negative acknowledgements for its failed probes: its health score rises and
- * slows it down (DISC-104).
+ * Returns when connected `observers` declare `target` dead, after losing it at `at` (DISC-101 … DISC-104).
+ *
+ * Each observer probes one member a second, in its own order. The first to probe the target suspects it at the end of
+ * that interval, and each later probe confirms and shortens the timeout. A lone observer gets no NACKs, so its health
+ * score rises and slows it down (DISC-104).
  */
 export function detectionTime(
   seed: number,
@@ -50,12 +50,12 @@ export function detectionTime(
   return Math.floor(end);
 }
 
-/** How many others `observer` probes before it comes to `target`, from `at` on: its order is its own (DISC-101). */
+/** Returns how many other nodes `observer` probes after `at` before it probes `target` (DISC-101). */
 export function placeInOrder(seed: number, at: number, observer: number, target: number, nodes: number): number {
   return Math.floor(fractionOf(seed, observer * 65_536 + target, Math.floor(at / 1_000_000), 2) * (nodes - 1));
 }
 
-/** Time for `places` failed probes before this one when each raises the health score (DISC-104). */
+/** Returns the duration of `places` failed probes, each of which raises the health score (DISC-104). */
 function slowed(places: number): number {
   let time = 0;
   for (let place = 0; place < places; place++) time += (1 + Math.min(place, awarenessMax)) * probeInterval;

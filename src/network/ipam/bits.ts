@@ -3,22 +3,22 @@ const chunkSize = 2 ** chunkBits;
 const wordsInChunk = chunkSize / 32;
 const full = 0xffffffff;
 
-/** 65,536 numbers; `fullWords` has a bit for every word of `words` that is used up, so that a search skips them. */
+/** A bitmap of 65,536 numbers. `fullWords` has a bit for each full word of `words`, so that searches can skip it. */
 interface Chunk {
   readonly words: Uint32Array;
   readonly fullWords: Uint32Array;
   used: number;
 }
 
-/** The lowest clear bit of a 32-bit word at or after `from`; 32 when there is none. */
+/** Returns the lowest clear bit of a 32-bit word at or after `from`, or 32 if there is none. */
 function clearBit(word: number, from: number): number {
   const free = ~word & (full << from);
   return free === 0 ? 32 : 31 - Math.clz32(free & -free);
 }
 
 /**
- * A set of numbers from 0 that finds the next free one fast, however many are used: memory grows with the used
- * ranges only, and a search looks at words that have room, not at every number.
+ * A sparse bit set that finds the next free number quickly. Memory grows only with the used ranges, and searches skip
+ * full words.
  */
 export class Bits {
   readonly #chunks = new Map<number, Chunk>();
@@ -30,7 +30,7 @@ export class Bits {
     return ((chunk.words[at >>> 5]! >>> (at & 31)) & 1) === 1;
   }
 
-  /** False when it was used already. */
+  /** Returns false if the number was already in the set. */
   add(number: number): boolean {
     const key = Math.floor(number / chunkSize);
     let chunk = this.#chunks.get(key);
@@ -49,7 +49,7 @@ export class Bits {
     return true;
   }
 
-  /** False when it was not used. */
+  /** Returns false if the number wasn't in the set. */
   delete(number: number): boolean {
     if (!this.has(number)) return false;
     const key = Math.floor(number / chunkSize);
@@ -63,7 +63,7 @@ export class Bits {
     return true;
   }
 
-  /** How many numbers from `from` to `to`, both included, are used. */
+  /** Counts the used numbers from `from` to `to`, inclusive. */
   count(from: number, to: number): number {
     let used = 0;
     for (const [key, chunk] of this.#chunks) {
@@ -76,7 +76,7 @@ export class Bits {
     return used;
   }
 
-  /** The lowest free number from `from` to `to`, both included; undefined when all are used. */
+  /** Returns the lowest free number from `from` to `to`, inclusive, or undefined if all are used. */
   nextFree(from: number, to: number): number | undefined {
     for (let at = from; at <= to; ) {
       const key = Math.floor(at / chunkSize);

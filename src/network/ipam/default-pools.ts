@@ -1,15 +1,15 @@
 import type { Prefix } from './prefix';
 import { covers, parsePrefix, prefixAround, width } from './prefix';
 
-/** A block of addresses that is cut into subnets of one size. */
+/** A block of addresses that is split into subnets of one size. */
 export interface DefaultPool {
-  /** CIDR. */
+  /** The block in CIDR notation. */
   readonly base: string;
-  /** Prefix length of the subnets. */
+  /** The prefix length of the subnets. */
   readonly size: number;
 }
 
-/** What dockerd cuts its local networks from: sixteen-bit subnets of 172.17 to 172.31, then 192.168 in twenties. */
+/** dockerd's default pools for local networks: /16 subnets from 172.17 to 172.31, then /20 subnets of 192.168. */
 export const localDefaultPools: readonly DefaultPool[] = [
   { base: '172.17.0.0/16', size: 16 },
   { base: '172.18.0.0/16', size: 16 },
@@ -26,10 +26,10 @@ interface Block {
   readonly count: number;
 }
 
-/** The blocks of each list of pools: all machines have the same list. */
+/** Caches the parsed blocks, since all machines share one list of pools. */
 const known = new WeakMap<readonly DefaultPool[], readonly Block[]>();
 
-/** A pool that lies in an earlier one is dropped (ALLOC-14). Throws an Error for a base that is no CIDR. */
+/** Parses pools, and drops any that an earlier pool covers (ALLOC-14). Throws if a base isn't valid CIDR. */
 function blocksOf(pools: readonly DefaultPool[]): readonly Block[] {
   const made = known.get(pools);
   if (made) return made;
@@ -44,13 +44,13 @@ function blocksOf(pools: readonly DefaultPool[]): readonly Block[] {
   return blocks;
 }
 
-/** Chooses the next free subnet of the default pools (ALLOC-13, ALLOC-14). `blocked` names what overlaps a candidate. */
+/** Chooses the next free subnet of the default pools (ALLOC-13, ALLOC-14). */
 export class DefaultPools {
   readonly #blocks: readonly Block[];
-  /** Next-fit: which subnet, counted through all blocks, is tried first. */
+  /** The index, across all blocks, of the subnet that next-fit tries first. */
   #cursor = 0;
 
-  /** Throws an Error for a base that is no CIDR. */
+  /** Throws if a pool's base isn't valid CIDR. */
   constructor(
     pools: readonly DefaultPool[],
     readonly choice: 'lowest' | 'next-fit',
@@ -58,7 +58,7 @@ export class DefaultPools {
     this.#blocks = blocksOf(pools);
   }
 
-  /** Undefined when every subnet overlaps something. */
+  /** Returns a free subnet, or undefined if none is left. `blocked` returns the prefix that overlaps a candidate. */
   next(blocked: (candidate: Prefix) => Prefix | undefined): Prefix | undefined {
     return this.choice === 'lowest' ? this.#lowest(blocked) : this.#nextFit(blocked);
   }
@@ -69,7 +69,7 @@ export class DefaultPools {
         const candidate = subnet(block, index);
         const taken = blocked(candidate);
         if (!taken) return candidate;
-        // A foreign allocation may be wider than one subnet: go on behind its end.
+        // The overlapping prefix may span several subnets, so continue after its end.
         const behind = Number((taken.last - block.base.first) >> hostBits(block)) + 1;
         index = Math.max(index + 1, behind);
       }

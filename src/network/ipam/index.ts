@@ -1,4 +1,6 @@
-/** Address management: subnets without overlap, and the addresses in them. Not here: networks, endpoints, tasks. */
+/**
+ * IP address management: non-overlapping subnets and their addresses. It knows nothing of networks, endpoints or tasks.
+ */
 export { localDefaultPools } from './default-pools';
 export { type AssignedPool, Ipam, overlap, overlaps } from './ipam';
 export { overlaps as prefixesOverlap, type Prefix, parseAddress, parsePrefix } from './prefix';

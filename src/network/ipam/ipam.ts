@@ -10,27 +10,30 @@ import { covers, formatPrefix, parseAddress, parsePrefix } from './prefix';
 import { PrefixList } from './prefix-list';
 
 export interface IpamOptions {
-  /** What subnets are cut from when none is asked for; empty leaves that impossible. */
+  /** The pools for networks that request no subnet. If empty, every network must request one. */
   readonly defaults: readonly DefaultPool[];
-  /** The same for IPv6. */
+  /** The default pools for IPv6. */
   readonly defaults6?: readonly DefaultPool[];
   readonly profile: Pick<
     Profile,
     'subnetChoice' | 'poolsExhausted' | 'usesSmallSubnets' | 'choosesSubnetsBySize' | 'checksNetworks'
   >;
-  /** CIDRs that are in use outside, such as the host's own network: never chosen, but may be asked for (ALLOC-14). */
+  /**
+   * CIDRs in use elsewhere, such as the host's network. They are never chosen automatically, but may be requested
+   * (ALLOC-14).
+   */
   readonly reserved?: readonly string[];
-  /** Subnets of IPv6 are refused. */
+  /** True to reject IPv6 subnets. */
   readonly withoutIPv6?: boolean;
-  /** A subnet with a range may overlap others (ALLOC-15). On a node, the driver refuses that afterwards. */
+  /** True if a subnet with a range may overlap others (ALLOC-15). A node's driver rejects the overlap later. */
   readonly rangesOverlap?: boolean;
 }
 
-/** A subnet that a network got. */
+/** A subnet assigned to a network. */
 export interface AssignedPool {
-  /** Names the pool in further calls. */
+  /** The pool's ID for later calls. */
   readonly id: string;
-  /** CIDR with cleared host bits. */
+  /** The subnet in CIDR notation, with the host bits cleared. */
   readonly subnet: string;
 }
 
@@ -41,13 +44,13 @@ interface Claim {
 }
 
 /**
- * One address space of the default IPAM driver: the swarm's, or a node's own. It keeps subnets from overlapping and
- * hands out the addresses in them. All refusals are NetworkErrors with libnetwork's texts.
+ * One address space of the default IPAM driver, for the swarm or for a node. It keeps subnets from overlapping,
+ * allocates their addresses, and throws NetworkError with libnetwork's messages.
  */
 export class Ipam {
   #options: IpamOptions;
   #defaults: DefaultPools;
-  /** Made with the first network that asks for one. */
+  /** The IPv6 default pools, created on first use. */
   #defaults6: DefaultPools | undefined;
   readonly #assigned: Readonly<Record<4 | 6, PrefixList>> = { 4: new PrefixList(), 6: new PrefixList() };
   readonly #reserved: readonly Prefix[];
@@ -60,7 +63,7 @@ export class Ipam {
     this.#reserved = (options.reserved ?? []).flatMap((text) => parsePrefix(text) ?? []);
   }
 
-  /** Takes default subnets from other pools from now on. */
+  /** Replaces the default pools for future requests. */
   useDefaults(defaults: readonly DefaultPool[]): void {
     if (defaults === this.#options.defaults) return;
     this.#options = { ...this.#options, defaults };
@@ -92,7 +95,7 @@ export class Ipam {
     return { id, subnet };
   }
 
-  /** Gives a subnet back with all its addresses; harmless when it is not claimed. */
+  /** Releases a subnet with all its addresses. Does nothing if it isn't claimed. */
   releasePool(id: string): void {
     const claim = this.#claims.get(id);
     if (!claim) return;
@@ -105,9 +108,9 @@ export class Ipam {
   }
 
   /**
-   * An address of the pool as CIDR. `wanted` asks for that one, with or without prefix length (ALLOC-25); else
-   * `serial` goes on after the last one given (ALLOC-22), and without it the lowest free one is taken.
-   * The error's reason is `exhausted` when none is left, `invalid` when it is outside, `forbidden` when it is in use.
+   * Allocates an address, as CIDR: `wanted`, with or without prefix length (ALLOC-25); else with `serial` the next
+   * after the last allocated (ALLOC-22); else the lowest free. Throws `exhausted` if none is left, `invalid` if
+   * `wanted` is outside the pool, and `forbidden` if it is in use.
    */
   requestAddress(poolID: string, wanted?: string, options: { readonly serial?: boolean } = {}): string {
     const claim = this.#claims.get(poolID);
@@ -118,13 +121,13 @@ export class Ipam {
     return [claim.pool.take(claim.range, address, options.serial ?? false), claim.pool.prefix.length].join('/');
   }
 
-  /** What is in use of a pool, by its subnet; nothing for one that is not claimed. */
+  /** Returns a pool's usage, keyed by its subnet. Empty for an unclaimed pool. */
   usage(poolID: string): Readonly<Record<string, SubnetStatus>> {
     const claim = this.#claims.get(poolID);
     return claim ? { [formatPrefix(claim.pool.prefix)]: claim.pool.usage(claim.range) } : {};
   }
 
-  /** Gives an address back, with or without prefix length; harmless when it was not given. */
+  /** Releases an address, with or without prefix length. Does nothing if it isn't allocated. */
   releaseAddress(poolID: string, address: string): void {
     const parsed = parseAddress(hostOf(address));
     if (parsed) this.#claims.get(poolID)?.pool.give(parsed);
@@ -135,7 +138,7 @@ export class Ipam {
     const mayOverlap = rangesOverlap && rangeKey !== '';
     const existing = this.#pools.get(subnet);
     if (existing) {
-      // The whole subnet, or the same range of it, twice is an overlap.
+      // Claiming the whole subnet or the same range twice is an overlap.
       if (rangeKey === '' || (existing.ranges.has('') && !mayOverlap) || existing.ranges.has(rangeKey))
         throw overlap(profile);
       return existing;
@@ -155,7 +158,7 @@ export class Ipam {
     return this.#defaults6;
   }
 
-  /** The next default subnet of a family, or the first free one of a size. */
+  /** Returns the next default subnet of a family, or the first free subnet of `size`. */
   #nextDefault(family: 4 | 6, size?: string): Prefix {
     const { defaults, profile } = this.#options;
     const fitting = size ? defaults.filter(({ base }) => Number(base.split('/')[1]) <= Number(size)) : [];
@@ -177,13 +180,13 @@ export class Ipam {
   }
 }
 
-/** Whether two CIDRs have addresses in common. */
+/** True if two CIDRs have addresses in common. */
 export function overlaps(one: string, other: string): boolean {
   const [a, b] = [parsePrefix(one), parsePrefix(other)];
   return a !== undefined && b !== undefined && a.family === b.family && a.first <= b.last && b.first <= a.last;
 }
 
-/** The refusal of a subnet that is taken, or partly taken (ALLOC-15). */
+/** Builds the error for a subnet that is fully or partly in use (ALLOC-15). */
 export function overlap({ checksNetworks }: Pick<Profile, 'checksNetworks'>): NetworkError {
   const words = 'Pool overlaps with other one on this address space';
   return new NetworkError('forbidden', checksNetworks ? `invalid pool request: ${words}` : words);

@@ -4,27 +4,27 @@ import { Bits } from './bits';
 import type { Address, Prefix } from './prefix';
 import { formatAddress } from './prefix';
 
-/** Of a wide IPv6 subnet only this many addresses are handed out by themselves. */
+/** The number of addresses in a large IPv6 subnet that can be allocated automatically. */
 const dynamicLimit = 2n ** 32n;
 
-/** The greatest number that clients can read into 64 bits: a subnet of IPv6 has more addresses. */
+/** The largest count that clients can parse into 64 bits. An IPv6 subnet may have more addresses. */
 const mostAddresses = 2 ** 64 - 2 ** 11;
 
-/** The addresses of one subnet: which are given, and where the next serial request goes on (ALLOC-21 … ALLOC-25). */
+/** Tracks one subnet's allocated addresses, and the cursor for serial allocation (ALLOC-21 … ALLOC-25). */
 export class Pool {
   readonly #given = new Bits();
-  /** Given addresses of IPv6 subnets beyond the dynamic ones. */
+  /** The allocated IPv6 offsets beyond `dynamicLimit`. */
   readonly #far = new Set<bigint>();
-  /** One past the last address that was given without being asked for by name. */
+  /** The offset after the last automatically allocated address. */
   #cursor = 0;
-  /** The last address that is handed out by itself. */
+  /** The highest offset that can be allocated automatically. */
   readonly #last: number;
-  /** Ranges of the networks that share this subnet, as CIDR. */
+  /** The ranges of the networks that share this subnet, as CIDR. */
   readonly ranges = new Set<string>();
 
   /**
-   * Network and broadcast addresses are never given (ALLOC-21). `reserveSmall` keeps that up in IPv4 subnets of one
-   * and two addresses too, as engines up to 20.10 do, which leaves none in them.
+   * Reserves the network and broadcast addresses (ALLOC-21). `reserveSmall` does so even in IPv4 /31 and /32 subnets,
+   * which leaves them no addresses, as in engines up to 20.10.
    */
   constructor(
     readonly prefix: Prefix,
@@ -39,8 +39,8 @@ export class Pool {
   }
 
   /**
-   * Gives an address as text. With `wanted`, exactly that one; else the next free one of `range` after the last one
-   * given (`serial`, ALLOC-22) or the lowest free one.
+   * Allocates `wanted`, or else a free address of `range`: the next after the cursor if `serial` (ALLOC-22), otherwise
+   * the lowest.
    */
   take(range: Prefix, wanted: Address | undefined, serial: boolean): string {
     if (wanted) return this.#takeExactly(wanted);
@@ -56,7 +56,7 @@ export class Pool {
     return formatAddress(this.prefix.family, this.prefix.first + BigInt(offset));
   }
 
-  /** How many of the subnet's addresses are in use, and how many of the range are left to hand out. */
+  /** Counts the subnet's used addresses and the range's free addresses. */
   usage(range: Prefix): SubnetStatus {
     const [from, to] = [this.#offset(range.first), this.#offset(range.last)];
     return {
@@ -65,7 +65,7 @@ export class Pool {
     };
   }
 
-  /** Takes an address back; the cursor stays where it is (ALLOC-22). */
+  /** Releases an address without moving the cursor (ALLOC-22). */
   give(address: Address): void {
     if (!this.#contains(address)) return;
     const offset = address.value - this.prefix.first;

@@ -2,7 +2,7 @@ import { partitionPoint } from '../../formats/collections';
 import type { Prefix } from './prefix';
 import { overlaps } from './prefix';
 
-/** Prefixes of one family that do not overlap, in order, with a fast search for what overlaps another. */
+/** A sorted list of non-overlapping prefixes of one family, with a fast search for overlaps. */
 export class PrefixList {
   readonly #prefixes: Prefix[] = [];
 
@@ -16,7 +16,7 @@ export class PrefixList {
     if (first === prefix.first && last === prefix.last) this.#prefixes.splice(index, 1);
   }
 
-  /** The lowest listed prefix that overlaps `prefix`. */
+  /** Returns the lowest listed prefix that overlaps `prefix`. */
   overlapping(prefix: Prefix): Prefix | undefined {
     const candidate = this.#prefixes[this.#firstEndingAtOrAfter(prefix.first)];
     return candidate && overlaps(candidate, prefix) ? candidate : undefined;

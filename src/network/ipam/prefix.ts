@@ -2,7 +2,7 @@ import ipaddr from 'ipaddr.js';
 
 export type Family = 4 | 6;
 
-/** An address as a number of its family. */
+/** An IP address as an integer. */
 export interface Address {
   readonly family: Family;
   readonly value: bigint;
@@ -11,21 +11,21 @@ export interface Address {
 /** A range of addresses that share their first `length` bits. */
 export interface Prefix {
   readonly family: Family;
-  /** The lowest address. */
   readonly first: bigint;
-  /** The highest address. */
   readonly last: bigint;
   readonly length: number;
 }
 
 const quad = /^(?:(?:0|[1-9]\d{0,2})\.){3}(?:0|[1-9]\d{0,2})$/;
 
-/** Bits of an address. */
+/** Returns the number of bits in an address. */
 export function width(family: Family): number {
   return family === 4 ? 32 : 128;
 }
 
-/** Reads an address without prefix length; undefined when it is none. IPv4 needs four decimal parts without leading zeros. */
+/**
+ * Parses an address without prefix length, or returns undefined. IPv4 needs four decimal parts without leading zeros.
+ */
 export function parseAddress(text: string): Address | undefined {
   if (quad.test(text)) {
     let value = 0;
@@ -45,7 +45,7 @@ export function parseAddress(text: string): Address | undefined {
   return { family: 6, value: bytes.reduce((value, byte) => (value << 8n) | BigInt(byte), 0n) };
 }
 
-/** The address as text, IPv6 in its shortest form. */
+/** Formats an address. IPv6 gets its shortest form. */
 export function formatAddress(family: Family, value: bigint): string {
   if (family === 4) {
     const number = Number(value);
@@ -55,14 +55,14 @@ export function formatAddress(family: Family, value: bigint): string {
   return new ipaddr.IPv6(bytes).toString();
 }
 
-/** The prefix of that length around an address: its host bits are cleared. */
+/** Returns the prefix of `length` bits that contains an address. */
 export function prefixAround(address: Address, length: number): Prefix {
   const hostBits = BigInt(width(address.family) - length);
   const first = (address.value >> hostBits) << hostBits;
   return { family: address.family, first, last: first + (1n << hostBits) - 1n, length };
 }
 
-/** Reads a CIDR; host bits may be set, as in `10.58.0.5/24`, and are cleared. Undefined when it is none. */
+/** Parses a CIDR, or returns undefined. Host bits, as in `10.58.0.5/24`, are allowed and cleared. */
 export function parsePrefix(text: string): Prefix | undefined {
   const slash = text.indexOf('/');
   if (slash < 0) return undefined;
@@ -72,7 +72,6 @@ export function parsePrefix(text: string): Prefix | undefined {
   return prefixAround(address, Number(bits));
 }
 
-/** The prefix as CIDR. */
 export function formatPrefix(prefix: Prefix): string {
   return `${formatAddress(prefix.family, prefix.first)}/${prefix.length}`;
 }
@@ -81,12 +80,11 @@ export function overlaps(one: Prefix, other: Prefix): boolean {
   return one.family === other.family && one.first <= other.last && other.first <= one.last;
 }
 
-/** Whether all of `inner` lies in `outer`. */
+/** True if all of `inner` lies in `outer`. */
 export function covers(outer: Prefix, inner: Prefix): boolean {
   return outer.family === inner.family && outer.first <= inner.first && inner.last <= outer.last;
 }
 
-/** Whether an address lies in a prefix. */
 export function holds({ family, first, last }: Prefix, address: Address | undefined): boolean {
   return address !== undefined && family === address.family && first <= address.value && address.value <= last;
 }

@@ -4,19 +4,18 @@ import type { Binding } from '../records/endpoint-record';
 import type { BindingReader } from '../records/endpoint-table';
 import { EndpointTable } from '../records/endpoint-table';
 
-/** The time of the node on one network. */
+/** The period from a node's joining a network to its leaving. */
 interface Stay {
   readonly name: string;
   readonly table: EndpointTable;
   readonly joinedAt: Micros;
-  /** Once the node has left: what it met there and has not numbered. */
+  /** The bindings that had no mark yet when the node left the network. */
   unread?: readonly Binding[];
 }
 
-/** The marks of a node as they are stored. */
 export interface StoredMarks {
   readonly next: number;
-  /** The networks that the node is on; `read`: how many of their bindings have their numbers, or are none of the node's. */
+  /** The networks that the node is on. `read` counts the bindings that are already marked or skipped. */
   readonly networks: readonly {
     readonly id: string;
     readonly name?: string;
@@ -24,23 +23,23 @@ export interface StoredMarks {
     readonly read: number;
     readonly marks: readonly (readonly [serviceID: string, mark: number])[];
   }[];
-  /** When services that the node met on networks that it has left began; they take a number each. */
+  /** The start times of unmarked services on networks that the node has left. Each still uses up a mark. */
   readonly left: readonly Micros[];
 }
 
 const firstMark = 256;
-/** So many networks that the node has left may wait for their numbers, or as many as it is on. */
+/** The number of left networks that may wait for their marks, unless the node is on even more networks. */
 const mostLeft = 64;
 
 /**
- * The firewall marks of one node: each service on each network gets the next one, from 256, as the node meets it
- * (DISC-70). They are numbered when somebody asks, in an order that does not depend on when that is.
+ * One node's firewall marks. Each service on each network gets the next mark, from 256, when the node first sees it
+ * (DISC-70). Marks are assigned lazily, in an order that doesn't depend on when they are read.
  */
 export class FirewallMarks implements BindingReader {
   readonly #joined = new Map<string, Stay>();
-  /** In the order in which the node came: those that go on, and those with something to be numbered. */
+  /** The sessions that are current or still have unmarked bindings, in join order. */
   readonly #stays = new Set<Stay>();
-  /** Of open bindings, and of some that were closed since. */
+  /** The marks of open bindings, and of some that have closed since. */
   readonly #marks = new Map<Binding, number>();
   #next = firstMark;
 
@@ -65,7 +64,7 @@ export class FirewallMarks implements BindingReader {
     });
   }
 
-  /** Takes over what was stored; the tables have their bindings already. */
+  /** Restores the stored marks. Call it after the tables' bindings are restored. */
   restore({ next, networks, left }: StoredMarks, tableOf: (networkID: string) => EndpointTable): void {
     this.#next = next;
     for (const { id, name = '', joinedAt, read, marks } of networks) {
@@ -102,7 +101,7 @@ export class FirewallMarks implements BindingReader {
     else if (this.#stays.size - this.#joined.size > Math.max(mostLeft, this.#joined.size)) this.#number();
   }
 
-  /** The mark of a service on a network; 0 when it has none. */
+  /** Returns a service's mark on a network, or 0 if it has none. */
   markOf(networkID: string, serviceID: string): number {
     this.#number();
     const binding = this.#joined.get(networkID)?.table.binding(serviceID);
@@ -120,13 +119,13 @@ export class FirewallMarks implements BindingReader {
     for (const stay of this.#stays) {
       const { name, table, joinedAt, unread } = stay;
       for (const binding of unread ?? table.unread(this)) {
-        // Services that were gone before the node came are never met.
+        // Skip services that ended before the node joined.
         if (binding.closedAt < joinedAt) continue;
         fresh.push({ binding, at: Math.max(binding.openedAt, joinedAt), name, here: !unread });
       }
       if (unread) this.#stays.delete(stay);
     }
-    // A container brings its networks by name.
+    // Break ties by network name, the order in which a container joins its networks.
     fresh.sort((a, b) => a.at - b.at || (a.name < b.name ? -1 : Number(a.name > b.name)));
     for (const { binding, here } of fresh) {
       const mark = this.#next++;

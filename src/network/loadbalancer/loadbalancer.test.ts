@@ -8,7 +8,7 @@ function addressesBy(route: () => ReturnType<NetworkController['routePort']>, co
   return Array.from({ length: count }, () => route()?.containerAddress);
 }
 
-/** Three tasks of `web` on three nodes, published through ingress, with a client on each node. */
+/** Creates three `web` tasks on three nodes, published through ingress, with a client on each node. */
 function cluster() {
   const bed = new Testbed();
   const [net, ingress] = [overlay('net'), overlay('ingress', { ingress: true })];

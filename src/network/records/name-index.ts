@@ -2,7 +2,7 @@ import type { EndpointRecord, TableEntry } from './endpoint-record';
 
 type Bucket<T> = T | Set<T>;
 
-/** A map from texts to one or many things; most have one, which then needs no set of its own. */
+/** A multimap with string keys. Most keys have one value, which is stored without a set. */
 export class MultiMap<T extends object> {
   readonly #buckets = new Map<string, Bucket<T>>();
 
@@ -33,15 +33,15 @@ export class MultiMap<T extends object> {
   }
 }
 
-/** The backends of one service on one network, in the order in which they were written. */
+/** The backends of one service on one network, in write order. */
 export interface Backends {
   readonly serviceID: string;
   readonly entries: Set<TableEntry>;
-  /** Names and aliases of the service, with the number of backends that give them. */
+  /** The service's names and aliases, each with the number of backends that have it. */
   readonly names: Map<string, number>;
 }
 
-/** Names, addresses and services of a table's entries; all names in lower case (DISC-57). */
+/** Indexes a table's entries by name, address and service. All names are lower case (DISC-57). */
 export class NameIndex {
   readonly #containers = new MultiMap<TableEntry>();
   readonly #addresses = new MultiMap<TableEntry>();
@@ -82,17 +82,15 @@ export class NameIndex {
     if (backends.entries.size === 0) this.#services.delete(record.serviceID);
   }
 
-  /** Entries of containers that bear a name. */
   containers(name: string): Iterable<TableEntry> {
     return this.#containers.get(name);
   }
 
-  /** Entries with an address. */
   addresses(address: string): Iterable<TableEntry> {
     return this.#addresses.get(address);
   }
 
-  /** Services that bear a name or an alias. */
+  /** Returns the services with a name or alias. */
   services(name: string): Iterable<Backends> {
     return this.#serviceNames.get(name);
   }
@@ -106,12 +104,12 @@ export class NameIndex {
   }
 }
 
-/** Its addresses: of IPv4, IPv6 or both. */
+/** Returns a record's IPv4 and IPv6 addresses. */
 export function addressesOf({ endpointIP, endpointIP6 }: EndpointRecord): readonly string[] {
   return endpointIP6 === undefined ? [endpointIP] : [endpointIP, endpointIP6];
 }
 
-/** Names by which a container is found, lower case, each once (DISC-50). */
+/** Returns a container's DNS names, in lower case and without duplicates (DISC-50). */
 export function containerNames(record: EndpointRecord): readonly string[] {
   const name = record.name.toLowerCase();
   if (record.taskAliases.length === 0) return [name];
@@ -123,7 +121,7 @@ export function containerNames(record: EndpointRecord): readonly string[] {
   return names;
 }
 
-/** Names by which a service is found, lower case, each once (DISC-52). */
+/** Returns a service's DNS names, in lower case and without duplicates (DISC-52). */
 export function serviceNames(record: EndpointRecord): readonly string[] {
   const name = record.serviceName.toLowerCase();
   if (record.aliases.length === 0) return [name];

@@ -12,7 +12,7 @@ function reverseOf(address: string): string {
   return `${address.split('.').reverse().join('.')}.in-addr.arpa`;
 }
 
-/** Two nodes on one overlay, with a client on each. */
+/** Creates two nodes on one overlay, with a client on each. */
 function cluster(profile?: ProfileName) {
   const bed = new Testbed({ nodes: 2, ...(profile && { profile }) });
   const net = overlay('net');

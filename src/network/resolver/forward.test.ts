@@ -15,7 +15,7 @@ const bridge = {
   labels: {},
 };
 
-/** A container on a bridge with given servers, and the upstream that stands at two addresses. */
+/** Creates a container on a bridge with these DNS servers, and an upstream at two addresses. */
 function place(profile: ProfileName, dns: readonly string[] = ['192.168.99.1']) {
   const upstream = new Upstream(['192.168.99.1', '10.9.9.9']);
   const bed = new Testbed({ profile, nodes: 1, fabric: { upstream } });
@@ -65,7 +65,7 @@ describe('several servers', () => {
 });
 
 describe('questions under way', () => {
-  /** Fills all places with questions that take four seconds. */
+  /** Fills all forwarding slots with queries that take four seconds. */
   const crowded = (profile: ProfileName, dns?: readonly string[]) => {
     const all = place(profile, dns);
     for (let count = 0; count < maxOutstanding; count++) all.ask('slow.example.test');
@@ -83,7 +83,7 @@ describe('questions under way', () => {
 
   it('DISC-26: and says REFUSED when none gets through in that time', () => {
     const { ask, bed } = crowded('28', ['1.1.1.1', '192.168.99.1']);
-    // Each of them waits for two servers.
+    // Each pending query waits for two servers.
     expect(ask('slow.example.test').reply.rcode).toBe('REFUSED');
     expect(ask('www.example.test').reply.rcode).toBe('REFUSED');
     bed.settle(5 * second);
@@ -104,7 +104,7 @@ describe('questions under way', () => {
     expect(ask(sandbox.containerID.slice(0, 12)).reply.rcode).toBe('NOERROR');
     expect(ask('nosuch').reply.rcode).toBe('REFUSED');
     expect(place('28').ask('nosuch').reply.rcode).toBe('NXDOMAIN');
-    // Those who leave no mark do not find the places taken.
+    // Side-effect-free lookups have their own forwarding slots.
     expect(sandbox.lookup('www.example.test.', 'A').rcode).toBe('NOERROR');
   });
 

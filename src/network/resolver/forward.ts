@@ -7,12 +7,12 @@ import { failure, noWayOut } from './query';
 import type { ExternalServer } from './resolv-conf';
 import type { UpstreamAnswer } from './upstream';
 
-/** Servers that are tried for one question (DISC-25). */
+/** The maximum number of servers tried for one query (DISC-25). */
 const maxServers = 3;
-/** How long one server is waited for, and a place among the outstanding questions (DISC-25, DISC-26). */
+/** The timeout for one server's answer, and for a free forwarding slot (DISC-25, DISC-26). */
 const exchangeTimeout: Micros = 4 * second;
 
-/** Asks the external servers in order (DISC-20, DISC-25 … DISC-30). */
+/** Forwards a query to the external servers in order (DISC-20, DISC-25 … DISC-30). */
 export const forward: Link = (query) => {
   const { context } = query;
   const begun = context.now();
@@ -45,13 +45,13 @@ export const forward: Link = (query) => {
   return outcome;
 };
 
-/** The servers that a question may be forwarded to, in order (DISC-25, DISC-29). */
+/** Returns the servers that a query may be forwarded to, in order (DISC-25, DISC-29). */
 export function forwarders({ conf, internalOnly, profile }: ResolverContext): readonly ExternalServer[] {
   if (internalOnly && !profile.internalOnlyForwards) return [];
   return conf.servers.slice(0, maxServers).filter((server) => !internalOnly || !server.hostLoopback);
 }
 
-/** When the question may go out: later engines wait for a place, undefined when there is none in time (DISC-26). */
+/** Returns when the query may be sent. Newer engines wait for a free slot, and get undefined on timeout (DISC-26). */
 function roomFor({ context }: Query, now: Micros): Micros | undefined {
   if (context.profile.overflow === 'next server') return now;
   const room = context.outstanding.roomAt(now);
@@ -59,7 +59,7 @@ function roomFor({ context }: Query, now: Micros): Micros | undefined {
 }
 
 interface Course {
-  /** When it was over. */
+  /** The time at which forwarding ended. */
   readonly at: Micros;
   readonly last: UpstreamAnswer | undefined;
   readonly attempts: readonly DnsForwardAttempt[];
@@ -85,7 +85,7 @@ function askServers(query: Query, from: Micros): Course {
       tell(server, 'skipped', 0, `${maxOutstanding} questions are under way`);
       continue;
     }
-    // Internal networks have no gateway, so nothing beyond them answers: the kernel says so at once.
+    // Internal networks have no gateway, so the kernel reports "no route" at once.
     if (context.internalOnly) {
       tell(server, 'unreachable', 0, 'no route');
       continue;
@@ -95,7 +95,7 @@ function askServers(query: Query, from: Micros): Course {
     at += waited;
     if (!answer || took > exchangeTimeout) {
       tell(server, waited === 0 ? 'unreachable' : 'silent', waited);
-      // Recorded: of several servers the last one that was asked counts, and silence is what it said.
+      // The last server queried decides the outcome, even if it stays silent (recorded).
       if (query.transport === 'udp') last = undefined;
       continue;
     }
@@ -103,18 +103,18 @@ function askServers(query: Query, from: Micros): Course {
     last = answer;
     if (isFinal(answer, context.profile.nextServerOnNxdomain)) break;
   }
-  // 20.10 passes on the failure that the last server told; later engines count it as no answer (DISC-20, DISC-27).
+  // 20.10 relays the last server's failure. Later engines treat it as no answer (DISC-20, DISC-27).
   if (last && !context.profile.nextServerOnNxdomain && !isFinal(last, false)) last = undefined;
   return { at, last, attempts };
 }
 
-/** Codes after which no other server is asked (DISC-27). */
+/** True if the response code ends the search through the servers (DISC-27). */
 function isFinal({ rcode, authoritative }: UpstreamAnswer, nextOnNxdomain: boolean): boolean {
   if (nextOnNxdomain) return rcode === 'NOERROR' || (rcode === 'NXDOMAIN' && authoritative);
   return rcode !== 'SERVFAIL' && rcode !== 'REFUSED';
 }
 
-/** Without the embedded resolver there is nobody to say SERVFAIL. */
+/** Only the embedded resolver can answer SERVFAIL. Without it the client gets silence. */
 function unanswered(embedded: boolean, code: 'silence' | 'SERVFAIL'): 'silence' | 'SERVFAIL' {
   return embedded ? code : 'silence';
 }

@@ -6,14 +6,14 @@ import { local, localTtl } from './query';
 
 interface Candidate {
   readonly host: string;
-  /** Name of the one network to look in; undefined for all. */
+  /** The only network to search, or undefined for all. */
   readonly network: string | undefined;
 }
 
-/** What the search for one candidate came to. */
+/** The result of the search for one candidate. */
 type Found = { readonly addresses: readonly AddressRecord[] } | 'other family' | 'nothing';
 
-/** `a.b.c`: itself in any network, `a.b` in network `c`, `a` in network `b.c` (DISC-35). */
+/** Splits `a.b.c` into candidates: itself on any network, `a.b` on network `c`, and `a` on network `b.c` (DISC-35). */
 function candidatesOf(name: string): Candidate[] {
   const labels = name.split('.');
   const candidates: Candidate[] = [{ host: name, network: undefined }];
@@ -23,10 +23,10 @@ function candidatesOf(name: string): Candidate[] {
   return candidates;
 }
 
-/** First the names that only this container knows, then the networks' names (DISC-36). */
+/** The container's link aliases are searched before the networks' names (DISC-36). */
 const passes = [aliasPass, namePass];
 
-/** A, AAAA and MX of names that the container's networks know (DISC-12 … DISC-14, DISC-35 … DISC-40). */
+/** Answers A, AAAA and MX queries for names on the container's networks (DISC-12 … DISC-14, DISC-35 … DISC-40). */
 export const names: Link = (query) => {
   if (query.type !== 'A' && query.type !== 'AAAA' && query.type !== 'MX') return undefined;
   for (const candidate of candidatesOf(query.name)) {
@@ -60,8 +60,8 @@ function namePass(query: Query, host: string, networks: readonly ResolverNetwork
 }
 
 /**
- * The first network with an address of the family wins; results are never merged (DISC-37, DISC-40). To 28 the first one
- * that has the name at all is the last (DISC-13).
+ * Searches the networks in order. The first with an address of the family wins, and results are never merged (DISC-37,
+ * DISC-40). Engine 28 stops at the first network that has the name at all (DISC-13).
  */
 function search(
   query: Query,
@@ -108,13 +108,13 @@ function whyMissed(known: number, empty: boolean): string {
   return empty ? 'the name has no address of this family' : 'no address of this family: forwarded on an IPv6 network';
 }
 
-/** Whether a name that exists in the other family only ends the search (DISC-13). */
+/** True if a name that has addresses only in the other family ends the search (DISC-13). */
 function isAnsweredEmpty(query: Query, network: ResolverNetwork): boolean {
   if (query.context.profile.emptyForMissingFamily === 'always') return true;
   return query.type === 'AAAA' && !network.ipv6;
 }
 
-/** The records that a name has on a network, a hop for each kind. */
+/** Builds one trace hop for each kind of record that a name has on a network. */
 function recordHops(
   { context }: Query,
   network: string,

@@ -1,7 +1,7 @@
 import type { Link } from './query';
 import { failure, local, noWayOut } from './query';
 
-/** With an ndots option set, a single label that nobody knows has no addresses and goes no further (DISC-19). */
+/** With an ndots option, an unknown single-label name gets an empty answer and isn't forwarded (DISC-19). */
 const ndots: Link = (query) => {
   if (query.type !== 'A' && query.type !== 'AAAA') return undefined;
   if (!query.context.conf.ndotsSet || query.name.includes('.')) return undefined;
@@ -14,7 +14,7 @@ const ndots: Link = (query) => {
   return local([]);
 };
 
-/** A sandbox without a way out asks nobody (DISC-29). */
+/** A sandbox without external access forwards nothing (DISC-29). */
 const closedIn: Link = (query) => {
   const { profile, internalOnly } = query.context;
   if (!internalOnly || profile.internalOnlyForwards) return undefined;
@@ -27,6 +27,8 @@ const closedIn: Link = (query) => {
   return failure(profile.noUpstreamAnswer);
 };
 
-/** 20.10 looks for the way out first (DISC-19). */
+/**
+ * Decides whether a query may be forwarded. Engine 20.10 checks for external access before it checks ndots (DISC-19).
+ */
 export const policy: Link = (query) =>
   query.context.profile.internalOnlyForwards ? (ndots(query) ?? closedIn(query)) : (closedIn(query) ?? ndots(query));

@@ -1,6 +1,6 @@
 import type { Profile } from '../../api';
 
-/** /etc/resolv.conf of a node. */
+/** A node's /etc/resolv.conf. */
 export interface HostResolvConf {
   readonly nameservers: readonly string[];
   readonly search: readonly string[];
@@ -9,18 +9,21 @@ export interface HostResolvConf {
 
 export interface ExternalServer {
   readonly address: string;
-  /** Asked from the node, not from the container: newer engines do so with all of the node's own servers (DISC-4, DISC-30). */
+  /**
+   * True if the node queries this server, not the container. Newer engines do that for all of the node's own servers
+   * (DISC-4, DISC-30).
+   */
   readonly hostLoopback: boolean;
 }
 
-/** A container's resolver configuration: the file's text, and what the embedded resolver takes from it. */
+/** A container's resolv.conf, as text and as the settings that the embedded resolver uses. */
 export interface ResolvConf {
   readonly text: string;
   readonly nameservers: readonly string[];
   readonly search: readonly string[];
   readonly options: readonly string[];
   readonly servers: readonly ExternalServer[];
-  /** An ndots option came from the host or the user (DISC-5). */
+  /** True if the host or the user set an ndots option (DISC-5). */
   readonly ndotsSet: boolean;
 }
 
@@ -30,16 +33,16 @@ export interface ResolvConfRequest {
   readonly dns: readonly string[];
   readonly dnsSearch: readonly string[];
   readonly dnsOptions: readonly string[];
-  /** Whether the sandbox has an IPv6 address. */
+  /** True if the sandbox has an IPv6 address. */
   readonly ipv6: boolean;
 }
 
-/** Where the embedded resolver listens (DISC-1). */
+/** The embedded resolver's address (DISC-1). */
 export const embeddedServer = '127.0.0.11';
 const defaultServers = ['8.8.8.8', '8.8.4.4'];
 const defaultServers6 = ['2001:4860:4860::8888', '2001:4860:4860::8844'];
 
-/** The file for a container with the embedded resolver (DISC-2, DISC-3, DISC-4). */
+/** Builds resolv.conf for a container with the embedded resolver (DISC-2, DISC-3, DISC-4). */
 export function internalResolvConf(request: ResolvConfRequest): ResolvConf {
   const { profile, host } = request;
   const search = searchOf(request);
@@ -48,7 +51,7 @@ export function internalResolvConf(request: ResolvConfRequest): ResolvConf {
   const ndotsSet = valid.some(isNdots);
   const options = ndotsSet ? valid : [...valid, 'ndots:0'];
   const servers = externalServers(request);
-  // 20.10 leaves IPv6 servers in the file; they cannot be asked through the embedded resolver (DISC-3).
+  // Engine 20.10 leaves IPv6 servers in the file, as its embedded resolver can't query them (DISC-3).
   const given6 = (request.dns.length > 0 ? request.dns : host.nameservers).filter(isIPv6);
   const kept = profile.resolvConfComments ? [] : given6;
   const nameservers = [embeddedServer, ...kept];
@@ -67,8 +70,8 @@ export function internalResolvConf(request: ResolvConfRequest): ResolvConf {
 }
 
 /**
- * The file for a container without the embedded resolver: the node's own, with overrides. Servers that cannot be reached from
- * a container are left out, unless it is `onHost`, in the node's own network.
+ * Builds resolv.conf for a container without the embedded resolver: the node's file, with overrides. Servers that a
+ * container can't reach are omitted, unless it is on the host network (`onHost`).
  */
 export function hostResolvConf(request: ResolvConfRequest, onHost = false): ResolvConf {
   const { profile, host } = request;
@@ -91,7 +94,10 @@ export function hostResolvConf(request: ResolvConfRequest, onHost = false): Reso
   return { text, nameservers, search, options, servers, ndotsSet };
 }
 
-/** 20.10 looks at the node's servers only where the container has no wishes at all. */
+/**
+ * True if the servers are kept unfiltered. Engine 20.10 filters the node's servers only for a container without any DNS
+ * settings.
+ */
 function keepsServers({ profile, dns, dnsSearch, dnsOptions }: ResolvConfRequest): boolean {
   return dns.length > 0 || (!profile.resolvConfComments && dnsSearch.length + dnsOptions.length > 0);
 }
@@ -138,8 +144,8 @@ function ndotsOrigin({ dnsOptions }: ResolvConfRequest, ndotsSet: boolean): stri
 }
 
 /**
- * Whether 20.10 gives up on the embedded resolver of a container (DISC-2): the first option that speaks of ndots has no
- * number, or a negative one. The container then has the node's file, with its own options (recorded).
+ * True if engine 20.10 disables the embedded resolver, because the first ndots option has no number or a negative one
+ * (DISC-2). The container then gets the node's resolv.conf with its own options (recorded).
  */
 export function breaksResolver(profile: Profile, dnsOptions: readonly string[]): boolean {
   const ndots = dnsOptions.find((option) => option.includes('ndots'));
@@ -154,7 +160,7 @@ function isIPv6(address: string): boolean {
   return address.includes(':');
 }
 
-/** As 20.10 builds it: search first. */
+/** Formats resolv.conf as engine 20.10 does, with the search line first. */
 function oldLayout(nameservers: readonly string[], search: readonly string[], options: readonly string[]): string {
   const lines = search.length > 0 ? [`search ${search.join(' ')}`] : [];
   lines.push(...nameservers.map((address) => `nameserver ${address}`));
@@ -168,7 +174,7 @@ const header = [
   '# has been modified.',
 ];
 
-/** As later engines do: with comments before and after (DISC-3). */
+/** Formats resolv.conf as later engines do, with comments before and after (DISC-3). */
 function newLayout(
   nameservers: readonly string[],
   search: readonly string[],

@@ -5,7 +5,7 @@ import { Upstream } from './upstream';
 
 const both: readonly ProfileName[] = ['20.10', '28'];
 
-/** Two tasks of `web` (vip) and a client on one overlay of three nodes; everything has settled. */
+/** Creates a settled three-node cluster with two tasks of `web` (vip mode) and a client on one overlay. */
 function cluster(profile: ProfileName = '28') {
   const bed = new Testbed({ profile });
   const net = overlay('collabnet');
@@ -17,7 +17,7 @@ function cluster(profile: ProfileName = '28') {
   return { bed, net, client, web, webAddresses: [address(0), address(1)] };
 }
 
-/** A container on a user-defined bridge with given resolver options. */
+/** Creates a container with these resolver options on a user-defined bridge. */
 function bridged(profile: ProfileName, options: Parameters<Testbed['container']>[1] = {}, internal = false) {
   const bed = new Testbed({ profile, nodes: 1 });
   const node = bed.nodes[0]!;

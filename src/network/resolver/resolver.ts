@@ -9,16 +9,16 @@ import { reverse } from './reverse';
 import { Trace } from './trace';
 import { compressedSize, questionSize, recordSize, soaSaving } from './wire-size';
 
-/** The order in which a question is tried; the first link with an outcome ends it (DISC-10). */
+/** The resolver's handlers in order. The first to return an outcome ends the query (DISC-10). */
 const links: readonly Link[] = [names, reverse, policy, forward];
 
-/** Without the embedded resolver the question goes straight to the node's servers. */
+/** Without the embedded resolver, queries go directly to the node's servers. */
 const withoutEmbedded: readonly Link[] = [forward];
 
 const smallestUdp = 512;
 const largestTcp = 65_535;
 
-/** Finds the outcome of one question without telling how. */
+/** Resolves a query without recording a trace. */
 export function lookup(context: ResolverContext, question: string, type: string, options: QueryOptions = {}): Outcome {
   const { transport = 'udp', ednsSize } = options;
   const name = question.slice(0, -1);
@@ -33,7 +33,7 @@ function outcomeOf(query: Query): Outcome {
   throw new Error('the last link gives an outcome');
 }
 
-/** A reply, with the hops that it took; those are worked out when they are read. */
+/** A DNS reply with its trace, whose hops are built on first read. */
 export class Resolved {
   readonly #trace: Trace;
 
@@ -49,7 +49,7 @@ export class Resolved {
   }
 }
 
-/** Answers one question of a container, with the hops it took (TALK-8). Nothing is changed by asking. */
+/** Resolves a container's query and traces its hops (TALK-8). It changes no cluster state. */
 export function resolve(context: ResolverContext, asked: string, type: string, options: QueryOptions = {}): Resolved {
   const question = asked.endsWith('.') ? asked : `${asked}.`;
   const trace = new Trace();
@@ -73,7 +73,7 @@ export function resolve(context: ResolverContext, asked: string, type: string, o
   return new Resolved(reply, trace);
 }
 
-/** From the container, by its file, to the resolver that sees the question (TALK-8). */
+/** Builds a trace's first hops: from the container, through resolv.conf, to the resolver (TALK-8). */
 function wayOf({ context, transport, type }: Query, name: string): readonly DnsHop[] {
   const { nameservers, search, options } = context.conf;
   const way: DnsHop[] = [
@@ -121,7 +121,7 @@ function replyTo(query: Query, outcome: Outcome, options: QueryOptions): DnsRepl
   };
 }
 
-/** The resolver says itself that it failed: it builds such replies without its own flags. */
+/** True if the resolver itself reports the failure. Such replies lack its usual flags. */
 function isOwnFailure({ forwarded, rcode }: Outcome): boolean {
   return !forwarded && rcode !== 'NOERROR' && rcode !== 'silence';
 }
@@ -135,8 +135,8 @@ interface Fitted {
 }
 
 /**
- * As many whole records as fit. Newer engines compress them first where that is needed; older ones leave the rest out
- * without a word by TCP, where asking again would not help (DISC-18).
+ * Keeps as many whole records as fit. Newer engines compress them first if needed. Over TCP, where a retry wouldn't
+ * help, older engines drop the rest without setting the TC flag (DISC-18).
  */
 function localPart({ question, transport, context }: Query, answers: readonly DnsRecord[], limit: number): Fitted {
   const { compressesAnswers } = context.profile;
@@ -153,10 +153,10 @@ function localPart({ question, transport, context }: Query, answers: readonly Dn
   return { answers, size, truncated: false };
 }
 
-/** An upstream that cannot fit its answer says so and sends none (DISC-28). */
+/** Returns a forwarded answer whole, or empty and truncated if it doesn't fit (DISC-28). */
 function forwardedPart(query: Query, outcome: Outcome, limit: number): Fitted {
   const records = [...outcome.answers, ...outcome.authority];
-  // The embedded resolver packs the answer anew; that of older engines not as tightly.
+  // The embedded resolver re-encodes the answer, less compactly in older engines.
   const { embedded, profile } = query.context;
   const isLoose = embedded && !profile.compressesAnswers;
   const saved = isLoose ? 0 : records.reduce((sum, record) => sum + soaSaving(record), 0);

@@ -4,7 +4,10 @@ import { failure, local, localTtl } from './query';
 
 const longestLabel = 63;
 
-/** PTR: `<container>.<network>.` of an address in one of the container's networks (DISC-15, DISC-56). */
+/**
+ * Answers a PTR query for an address on one of the container's networks with `<container>.<network>.` (DISC-15,
+ * DISC-56).
+ */
 export const reverse: Link = (query) => {
   if (query.type !== 'PTR') return undefined;
   const { profile, networks } = query.context;
@@ -39,7 +42,7 @@ export const reverse: Link = (query) => {
         },
       ],
     }));
-    // Such a reply cannot be packed (DISC-15, DISC-17).
+    // A label longer than 63 bytes can't be encoded (DISC-15, DISC-17).
     if (data.split('.').some((label) => label.length > longestLabel)) return failure(profile.noUpstreamAnswer);
     return local([{ name: query.question, type: 'PTR', ttl: localTtl, data }]);
   }

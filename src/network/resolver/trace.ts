@@ -3,8 +3,8 @@ import type { DnsHop } from '../../api';
 type Note = () => DnsHop | readonly DnsHop[];
 
 /**
- * How a question went (TALK-8). What happens is noted down as it happens, from facts that do not change any more; the
- * hops are made of it when somebody reads them, so that those who want the answer alone do not pay for them.
+ * The trace of a DNS query (TALK-8). Each step is recorded as a callback over immutable facts. The hops are built only
+ * when read, so callers that want just the answer don't pay for them.
  */
 export class Trace {
   #notes: Note[] = [];

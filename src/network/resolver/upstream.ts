@@ -8,29 +8,29 @@ export interface UpstreamRecord {
   readonly data: string;
 }
 
-/** What an upstream says to a name: records, a code of failure, or nothing at all. */
+/** An upstream server's response for a name: records, an error code or silence. */
 export type UpstreamEntry = readonly UpstreamRecord[] | 'SERVFAIL' | 'REFUSED' | 'silence';
 
 export interface UpstreamAnswer {
   readonly rcode: DnsRcode;
   readonly answers: readonly DnsRecord[];
   readonly authority: readonly DnsRecord[];
-  /** The AA flag: 20.10 believes such an NXDOMAIN (DISC-27). */
+  /** The AA flag. Engine 20.10 accepts an authoritative NXDOMAIN as final (DISC-27). */
   readonly authoritative: boolean;
 }
 
-/** What became of a question to one server. */
+/** The result of a query to one server. */
 export interface Exchange {
-  /** Undefined when none comes. */
+  /** Undefined if no answer arrives. */
   readonly answer: UpstreamAnswer | undefined;
-  /** Until the answer, or until it is known that there will be none; infinite when nothing ever comes. */
+  /** The time until the answer or an error arrives. Infinity if the query is lost. */
   readonly took: Micros;
 }
 
-/** Whether servers answer, are not there at all (the client is told at once), or swallow questions. */
+/** Whether the upstream servers answer (`on`), fail at once (`off`) or drop queries (`silent`). */
 export type UpstreamMode = 'on' | 'off' | 'silent';
 
-/** The names that the resolvers of the recorded clusters knew. */
+/** The names that the upstream resolvers of the recorded clusters served. */
 const exampleNames: Readonly<Record<string, UpstreamEntry>> = (() => {
   const site: readonly UpstreamRecord[] = [
     { type: 'A', ttl: 300, data: '203.0.113.10' },
@@ -50,7 +50,7 @@ const exampleNames: Readonly<Record<string, UpstreamEntry>> = (() => {
     'servfail.example.test.': 'SERVFAIL',
     'refused.example.test.': 'REFUSED',
     'slow.example.test.': 'silence',
-    // Docker's own tutorial begins with a service that pings it.
+    // Docker's own tutorial starts with a service that pings docker.com.
     'docker.com.': docker,
     'download.docker.com.': docker,
     'get.docker.com.': docker,
@@ -59,16 +59,16 @@ const exampleNames: Readonly<Record<string, UpstreamEntry>> = (() => {
   };
 })();
 
-/** Names of sites as people type them: whether there really is one isn't known here, so there is. */
+/** Matches plausible public site names. The simulation can't check them, so it assumes that they exist. */
 const site =
   /^(?:[a-z0-9-]+\.){1,3}(?:com|org|net|edu|gov|info|io|dev|app|co|ai|cloud|sh|tech|xyz|eu|us|uk|de|fr|nl|es|it|pl|br|in|cn|jp|kr|ru|at|au|be|ca|ch|cz|dk|fi|no|pt|se|ar|bg|by|cl|ee|gr|hk|hr|hu|id|ie|il|ir|kz|lt|lv|me|mx|ng|nz|pe|ph|pk|ro|rs|sg|si|sk|th|tr|tv|tw|ua|vn|za|(?:ac|co|com|edu|gov|net|org)\.[a-z]{2})\.$/;
 
-/** The address of a site of the world, the same each time; undefined for what is no such name. */
+/** Returns a stable made-up address for a public site name, or undefined for other names. */
 export function siteAddress(name: string): string | undefined {
   return site.test(name) ? `203.0.113.${30 + (hashText(name) % 50)}` : undefined;
 }
 
-/** The address that a domain for tests gives to all its names: the one within the name, as in `shop.10.0.0.5.nip.io`, or the loopback. */
+/** Resolves a name in a wildcard test domain: to its embedded address, as in `shop.10.0.0.5.nip.io`, or to loopback. */
 export function wildcardAddress(name: string): string | undefined {
   const within = /(?:^|[.-])((?:\d{1,3}[.-]){3}\d{1,3})\.(?:(?:nip|sslip|xip)\.io|traefik\.me)$/.exec(name)?.[1];
   const isHome = /\.localhost$|(?:^|\.)(?:localtest|lvh|traefik|vcap)\.me$/.test(name);
@@ -76,14 +76,15 @@ export function wildcardAddress(name: string): string | undefined {
 }
 
 const usualServer = '192.168.99.1';
-/** Public resolvers, which people name with `--dns`. They answer until a user names the servers. */
+/**
+ * Matches the public resolvers that users pass to `--dns`. They answer unless custom upstream servers are configured.
+ */
 export const ofWorld =
   /^(?:8\.8\.(?:8\.8|4\.4)|1\.(?:1\.1|0\.0)\.1|9\.9\.9\.9|114\.114\.114\.114|223\.5\.5\.5|208\.67\.222\.222)$/;
 
-/** Aliases that are followed within the zone, at most. */
+/** The maximum length of a CNAME chain within the zone. */
 const longestChain = 8;
 
-/** The outside resolvers as they are stored. */
 export interface StoredUpstream {
   readonly servers: readonly string[];
   readonly mode: UpstreamMode;
@@ -93,24 +94,24 @@ export interface StoredUpstream {
 }
 
 /**
- * The resolvers outside of the cluster. They know the names of one zone and say NXDOMAIN to all others: nobody else
- * ever does (DISC-21). Nodes may be cut off from them, and they may be switched off altogether.
+ * The DNS servers outside the cluster. They serve one zone, and are the only source of NXDOMAIN for other names
+ * (DISC-21). They can be switched off, or cut off from single nodes.
  */
 export class Upstream {
-  /** Addresses at which it answers; other servers swallow what they are asked. */
+  /** The addresses that answer. Queries to other addresses are dropped. */
   servers: readonly string[];
-  /** A fault: nobody can reach any server while it is false. */
+  /** False while a fault makes all upstream servers unreachable. */
   on = true;
   mode: UpstreamMode = 'on';
-  /** Time from question to answer. */
+  /** The time from query to answer. */
   latency: Micros = 0;
   authoritative = false;
   #names = new Map<string, UpstreamEntry>();
-  /** Names that exist only because others end in them: NOERROR without records. */
+  /** The parent domains of known names, which answer NOERROR without records. */
   #parents = new Set<string>();
-  /** Questions get lost on their way, so the resolver waits for each server in vain (DISC-25). */
+  /** True if queries get lost, so that the resolver times out on each server (DISC-25). */
   isUnreachable = false;
-  /** Public resolvers such as 9.9.9.9 answer too. */
+  /** True if public resolvers such as 9.9.9.9 answer too. */
   hasPublicServers = true;
   readonly #unreachableFrom = new Set<string>();
 
@@ -129,7 +130,7 @@ export class Upstream {
     this.setNames(new Map(Object.entries(names)));
   }
 
-  /** The zone, by name in lower case with the final dot. */
+  /** The zone's entries, by lower-case name with its final dot. */
   get names(): ReadonlyMap<string, UpstreamEntry> {
     return this.#names;
   }
@@ -144,7 +145,7 @@ export class Upstream {
     }
   }
 
-  /** Whether a node reaches the world outside. */
+  /** True if a node can reach the outside network. */
   reaches(node: string): boolean {
     return this.on && this.mode === 'on' && !this.#unreachableFrom.has(node);
   }
@@ -154,7 +155,7 @@ export class Upstream {
     else this.#unreachableFrom.add(node);
   }
 
-  /** What one server says to a question from a node. */
+  /** Returns one server's response to a node's query. */
   ask(node: string, server: string, name: string, type: string): Exchange {
     if (this.isUnreachable) return lost;
     if (!this.on || this.mode === 'off' || this.#unreachableFrom.has(node)) return { answer: undefined, took: 0 };
@@ -166,7 +167,7 @@ export class Upstream {
     return answer ? { answer, took: this.latency } : lost;
   }
 
-  /** A site of the world. Below a name that is known, there are only those that are known. */
+  /** Makes up a record for a public site. Unknown subdomains of a known name don't exist. */
   #site(name: string): UpstreamEntry | undefined {
     const parts = name.split('.');
     const isBelow = parts.some((_, at) => this.#names.has(parts.slice(at).join('.')));

@@ -1,24 +1,24 @@
 import type { DnsRecord } from '../../api';
 
 const header = 12;
-/** Type, class, TTL and length of a record. */
+/** The bytes of a record's type, class, TTL and length fields. */
 const fixed = 10;
 const pointer = 2;
-/** An OPT record without options. */
+/** The size of an OPT record without options. */
 const optSize = 11;
 
-/** Octets of a name on the wire, uncompressed. */
+/** Returns a name's uncompressed size in bytes. */
 function nameSize(name: string): number {
   const plain = name.endsWith('.') ? name.slice(0, -1) : name;
   return plain === '' ? 1 : plain.length + 2;
 }
 
-/** Size of a message with a question alone. */
+/** Returns the size of a message that has only a question. */
 export function questionSize(name: string): number {
   return header + nameSize(name) + 4;
 }
 
-/** Size of a record, without compression (as the embedded DNS writes it). */
+/** Returns a record's uncompressed size, as the embedded DNS writes it. */
 export function recordSize(record: DnsRecord): number {
   return nameSize(record.name) + fixed + dataSize(record);
 }
@@ -44,7 +44,10 @@ function dataSize({ type, data }: DnsRecord): number {
   }
 }
 
-/** Octets that the second name of an SOA record saves by ending as the first one does; only upstreams themselves do so. */
+/**
+ * Returns the bytes saved by compressing the suffix that an SOA record's two names share. Only upstream servers do
+ * that.
+ */
 export function soaSaving({ type, data }: DnsRecord): number {
   if (type !== 'SOA') return 0;
   const [primary = '', mailbox = ''] = data.split(' ');
@@ -55,7 +58,10 @@ export function soaSaving({ type, data }: DnsRecord): number {
   return 0;
 }
 
-/** Size of an upstream's message: owner names and mail hosts that end in the question's name are compressed. */
+/**
+ * Returns the size of an upstream server's message, which compresses owner names and mail hosts that end in the queried
+ * name.
+ */
 export function compressedSize(question: string, records: readonly DnsRecord[], edns: boolean): number {
   let size = questionSize(question) + (edns ? optSize : 0);
   const asked = question.toLowerCase();

@@ -7,7 +7,7 @@ import type { FabricOptions, NetworkFabric } from '../fabric';
 import { createNetworkFabric } from '../fabric';
 import type { LocalNetwork, NetworkController, Sandbox, SandboxOptions, ServiceBinding } from '../libnetwork';
 
-/** A small cluster for tests of this folder: nodes, overlays, tasks, with everything that is not under test chosen. */
+/** A small cluster of nodes, overlays and tasks for this folder's tests, with defaults for all settings. */
 export class Testbed {
   readonly sim: Simulation;
   readonly fabric: NetworkFabric;
@@ -28,7 +28,7 @@ export class Testbed {
     );
   }
 
-  /** Lets time pass, as long as every message needs by default. */
+  /** Advances the clock, by default long enough for all gossip to arrive. */
   settle(duration: Micros = 5 * second): void {
     this.sim.runFor(duration);
   }
@@ -41,7 +41,7 @@ export class Testbed {
     }
   }
 
-  /** A container of a service on overlays, connected and started; `active` unless told otherwise. */
+  /** Creates a service's container and connects it to overlays. It is activated unless `active` is false. */
   task(node: NetworkController, service: TestService, ...networks: readonly LocalNetwork[]): Sandbox {
     const slot = ++this.#tasks;
     const name = `${service.name}.${slot}.${String(slot).padStart(25, 't')}`;
@@ -54,7 +54,7 @@ export class Testbed {
     return sandbox;
   }
 
-  /** A sandbox without endpoints. Its ID counts up; the hostname is the short ID. */
+  /** Creates a sandbox without endpoints. IDs are sequential, and the hostname is the short ID. */
   container(node: NetworkController, options: Partial<SandboxOptions> = {}): Sandbox {
     const containerID = (++this.#containers).toString(16).padStart(12, 'c').padEnd(64, '0');
     return node.createSandbox({
@@ -65,7 +65,7 @@ export class Testbed {
     });
   }
 
-  /** The next address of a network, from .3 upwards, as CIDR. */
+  /** Returns a network's next address, from .3 upwards, as CIDR. */
   address(network: LocalNetwork): string {
     const next = (this.#addresses.get(network.id) ?? 2) + 1;
     this.#addresses.set(network.id, next);
@@ -83,7 +83,7 @@ export interface TestbedOptions {
 export interface TestService {
   readonly name: string;
   readonly id?: string;
-  /** Absent: dnsrr. */
+  /** The virtual IP. Omit it for dnsrr mode. */
   readonly vip?: string;
   readonly aliases?: readonly string[];
   readonly ports?: ServiceBinding['ingressPorts'];
@@ -104,7 +104,7 @@ function bindingOf(service: TestService, networks: readonly LocalNetwork[]): Ser
   };
 }
 
-/** An overlay as a node would be told of it; its subnet follows from its name. */
+/** Builds an overlay's description, with a subnet derived from its name. */
 export function overlay(name: string, change: Partial<LocalNetwork> = {}): LocalNetwork {
   const number = hashText(name) % 250;
   return {
@@ -125,7 +125,7 @@ export function overlay(name: string, change: Partial<LocalNetwork> = {}): Local
   };
 }
 
-/** Addresses of an answer in the order of text. */
+/** Resolves a name and returns its addresses, sorted as text. */
 export function addressesOf(sandbox: Sandbox, name: string, type = 'A'): string[] {
   const { reply } = sandbox.resolve(name, type);
   return reply.answers.map((record) => record.data).sort();

@@ -24,7 +24,7 @@ import { pipedScript, withFirstLine } from './script-file';
 import { StandardInput } from './standard-input';
 import { connected, simulated, simulatedAside } from './world';
 
-/** What leads the user's docker elsewhere: to an engine that isn't meant here unless it is named. */
+/** The variables that would point the user's docker at another engine, which must only be used if named explicitly. */
 const leading = ['DOCKER_HOST', 'DOCKER_CONTEXT', 'DOCKER_TLS', 'DOCKER_TLS_VERIFY', 'DOCKER_CERT_PATH'];
 
 const windows = process.platform === 'win32';
@@ -36,7 +36,9 @@ function environment(simulated: boolean): Record<string, string> {
   return Object.fromEntries(Object.entries(env).filter(([name]) => !leading.includes(name)));
 }
 
-/** `limit`: microseconds. The clock may stand before it, but then nothing happens until the limit. */
+/**
+ * Builds the timeout message. `limit` is in microseconds; the clock may be short of it if no event is due before then.
+ */
 function waitedTooLong(limit: number): string {
   const shown = (time: number): string => formatDuration(time * 1_000).replace(/(?<=[hm])(?:0m)?0s$/, '');
   return `swarmscope sh: the script still waits after ${shown(limit)} of the swarm's time, so it was ended. Look at what it waits for, or allow more with --limit ${shown(4 * limit)}.\n`;
@@ -44,7 +46,7 @@ function waitedTooLong(limit: number): string {
 
 const withoutSwarm = 'The simulated swarm is there already. To begin without one: swarmscope sh --no-init';
 
-/** Where the shell begins, and where its words go. */
+/** The shell's working directory and output streams. */
 export interface ShellPlace {
   readonly cwd: string;
   stdout(bytes: Uint8Array): void;
@@ -59,16 +61,16 @@ const here: ShellPlace = {
   isTerminal: (descriptor) => process[descriptor === 1 ? 'stdout' : 'stderr'].isTTY,
 };
 
-/** Milliseconds of the swarm's time that a script's last commands in the background have after its end. */
+/** The virtual milliseconds that background commands may keep running after the script ends. */
 const afterwards = 60_000;
 
-/** Resolves when nothing of a script is left in the background, or goes on for ever. */
+/** Resolves when the script's background processes have ended or are idle, or when the grace period is over. */
 async function settled({ process: { pid, processes } }: Running, { clock }: ShellMachine): Promise<void> {
   const end = clock.now() + afterwards;
   while (processes.list().some((one) => one.pid > pid && !one.isIdle) && clock.now() < end) await clock.sleep(100);
 }
 
-/** `swarmscope sh`: runs a script. Gives the shell's exit status. */
+/** Runs `swarmscope sh` and returns the shell's exit status. */
 export async function sh(args: readonly string[], place: ShellPlace = here): Promise<number> {
   const given = readShellOptions(args);
   if (!given) {
@@ -78,14 +80,14 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
   useShellLibrary();
   const piped = pipedScript(given.argv, place.cwd);
   if (given.writesFiles) checkWritable(place.cwd);
-  // Without a script, and with a person at the terminal, there is a prompt.
+  // Without a script, a terminal gets an interactive prompt.
   const prompts = given.argv.length === 1 && process.stdin.isTTY && process.stdout.isTTY;
   let isInMeter = false;
   const print = (text: string): void => {
     isInMeter = text.lastIndexOf('\r') > text.lastIndexOf('\n');
     place.stderr(bytesOf(text));
   };
-  // A note begins below a line that a program draws again and again, as curl's meter.
+  // Prints a note, on a new line if a program is redrawing a progress meter, as curl does.
   const say = (text: string): void => print(isInMeter ? `\n${text}` : text);
   const rehearsal = given.isStrict ? new Rehearsal() : undefined;
   const script = rehearsal ? undefined : new FittedScript(given, place.cwd, piped, say);
@@ -153,7 +155,7 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
   const words = withFirstLine(wanted.argv, place.cwd, piped);
   const start = { argv: windows ? shellWords(words) : words, env, cwd };
   try {
-    // The machine's own files are there from the beginning. The first command reports an engine that fails.
+    // Sync the machine's files before the shell starts. If the engine fails, the first command reports it.
     await sync().catch(() => {});
     if (prompts) return await interactive(machine, { env, cwd, place: wanted.host ?? machine.hostname });
     const { programs, advised } = withAdvice(machine, false);
@@ -179,7 +181,7 @@ export async function sh(args: readonly string[], place: ShellPlace = here): Pro
         },
       );
       void world.late?.then(() => {
-        // Who types takes their time.
+        // Don't time out while the script waits for the user's input.
         if (input.awaited || isCut) return;
         isCut = true;
         say(waitedTooLong(wanted.limit));

@@ -1,32 +1,32 @@
 import type { OpenSimulation } from '../../client/simulation';
 
-/** Turns of the event loop without a request after which everybody is taken to wait. */
+/** The number of event-loop turns without a request after which the script counts as waiting. */
 const quietTurns = 4;
-/** How many milliseconds nothing may happen on this machine before a script is taken to wait for ever. */
+/** The real milliseconds without activity after which a script counts as stuck. */
 const stuckAfter = 500;
 
 /**
- * Lets virtual time pass only while a script waits for it: it jumps from event to event when nothing else goes on. So a
- * script is over as soon as it can be, and the same script prints the same times again.
+ * Advances virtual time only while a script waits, by jumping from event to event. So a script ends as early as
+ * possible, and prints the same times on every run.
  */
 export class FastForward {
   #stopped = false;
   #held = 0;
   #tell!: () => void;
-  /** Resolves when the script has waited for longer than it may, or for what never comes. */
+  /** Resolves when the script has exceeded its time limit or is stuck. */
   readonly late = new Promise<void>((resolve) => {
     this.#tell = resolve;
   });
 
-  /** `limit`: microseconds of virtual time. */
+  /** `limit` is in microseconds of virtual time. */
   constructor(
     private readonly simulation: OpenSimulation,
     private readonly limit: number,
-    /** A number that grows while the script computes. */
+    /** Returns a counter that grows while the script computes. */
     private readonly work: () => number,
   ) {}
 
-  /** Goes on until `stop`. */
+  /** Advances the clock until `stop` is called. */
   async run(): Promise<void> {
     const { live } = this.simulation;
     const end = live.cluster.sim.now + this.limit;
@@ -36,7 +36,7 @@ export class FastForward {
       const before = live.touches;
       for (let turn = 0; turn < quietTurns; turn++) await live.host.drain();
       const { next } = live.cluster.sim;
-      // A sleep that still waits for its turn has set no timer yet.
+      // Don't advance while the pacer is busy: a queued sleep hasn't set its timer yet.
       if (this.#stopped || live.touches !== before || live.pacer.isBusy) continue;
       if (this.#held > 0) {
         await new Promise<void>((resolve) => void live.host.schedule(1, resolve));
@@ -47,7 +47,7 @@ export class FastForward {
         await live.pacer.advanceTo(next);
         continue;
       }
-      // Something of this machine may still answer: its disk, or who types.
+      // The script may still be waiting for the real disk or for the user's input.
       if (this.work() !== done) still = 0;
       done = this.work();
       if (++still === stuckAfter) this.#tell();
@@ -55,7 +55,7 @@ export class FastForward {
     }
   }
 
-  /** No time passes until a promise that this machine's threads keep. */
+  /** Freezes virtual time until `work`, a promise for real work on this machine, settles. */
   async hold<Result>(work: Promise<Result>): Promise<Result> {
     this.#held++;
     try {

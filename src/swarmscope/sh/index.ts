@@ -1,4 +1,4 @@
-// The commands around the shell: one file of the built program.
+// The commands that use the shell, built as one bundle.
 export { restore } from '../restore';
 export { test } from '../test';
 export { sh } from './command';

@@ -8,7 +8,10 @@ import { makeFolder } from '../../engine/listeners/make-folder';
 import type { HistoryStore } from '../../unix/line-editor/history';
 import { History } from '../../unix/line-editor/history';
 
-/** What was typed, in a file of the user's; where it cannot be written, it is for this session only. */
+/**
+ * Stores the shell's history in the user's state folder. If that isn't writable, the history lasts only for this
+ * session.
+ */
 function historyFile(): HistoryStore {
   const file = path.join(stateFolder(), 'history.json');
   return {
@@ -25,13 +28,13 @@ function historyFile(): HistoryStore {
         makeFolder(path.dirname(file), 0o700);
         fs.writeFileSync(file, JSON.stringify(entries), { mode: 0o600 });
       } catch {
-        // Typing goes on without it.
+        // The shell works without a saved history.
       }
     },
   };
 }
 
-/** The shell on the terminal that the program was started in, until it ends. Gives its exit status. */
+/** Runs an interactive shell on the program's terminal, and returns its exit status. */
 export async function interactive(
   machine: ShellMachine,
   options: { readonly env: Readonly<Record<string, string>>; readonly cwd: string; readonly place: string },

@@ -18,7 +18,7 @@ const texts: Readonly<Record<LabUnchecked['kind'], (subject: string) => string>>
   other: (sentence) => sentence,
 };
 
-/** A line for each thing, in the order of their kinds. */
+/** Formats one line for each unchecked item, grouped by kind. */
 export const uncheckedLines = (all: readonly LabUnchecked[]): readonly string[] => [
   ...new Set(
     Object.entries(texts).flatMap(([kind, text]) =>
@@ -27,16 +27,19 @@ export const uncheckedLines = (all: readonly LabUnchecked[]): readonly string[] 
   ),
 ];
 
-/** Imitations name their limits in such lines. */
+/** Matches the `#` remarks in which imitated programs state their limits. */
 const remark = /(?<=^# )(?!.*simulated internet).*(?:\bsimulat|\btakes .* as |isn't mounted).*/gm;
 
-/** Notes a machine tool that only imitates its work. The result notes the program's remarks, also where the script hides them. */
+/**
+ * Records a machine tool as unchecked if it only imitates its work. The returned process also records the program's
+ * remarks, even if the script hides them.
+ */
 export function observed(process: Process, machine: ShellMachine): Process {
   const { argv, sim } = process;
   const name = toolName(argv[0] ?? '');
   if (Object.hasOwn(machine.tools.programs, name) && refusalOf(name, argv.slice(1), machine)) noteImitated(process);
   const stderr = (text: string): void => {
-    // A whole command may have a password.
+    // Shorten a quoted command to two words, since it may contain a password.
     for (const line of text.match(remark) ?? [])
       noteUnchecked(sim, 'other', line.replace(/^"(\S+ \S+) .*":/, '"$1 …":'));
     process.stderr(text);

@@ -33,22 +33,24 @@ Options:
                     scripts end as early as possible
 `;
 
-/** What a command line of `swarmscope sh` asks for. */
+/** The parsed command line of `swarmscope sh`. */
 export interface Wanted extends Given {
-  /** Microseconds of virtual time that a script may take. */
+  /** The script's time limit, in microseconds of virtual time. */
   readonly limit: number;
   readonly speed?: number;
   readonly isStrict: boolean;
-  /** The file that describes the swarm, in place of the options for its machines. */
+  /** A file that describes the swarm, used instead of the options for nodes. */
   readonly cluster?: string | undefined;
-  /** The user has named the engine's version. */
+  /** True if the user passed `--profile`. */
   readonly hasProfile: boolean;
   readonly tty: boolean;
-  /** Changes of containers below the current folder reach the real files. */
+  /** True if containers' writes below the current folder change the real files. */
   readonly writesFiles: boolean;
 }
 
-/** Reads it; the shell's own words begin behind `-c` or with the script. Undefined: help was asked for. Throws UsageError. */
+/**
+ * Parses the options of `sh`, up to `-c` or the script's name. Returns undefined for `--help`, and throws UsageError.
+ */
 export function readShellOptions(args: readonly string[]): Wanted | undefined {
   const options = {
     strict: { type: 'boolean' },

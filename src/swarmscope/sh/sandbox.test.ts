@@ -1,4 +1,5 @@
-// Scripts that were written for a real swarm are tried on a simulated one. A real engine and the user's home look on.
+// Runs scripts for a real swarm on a simulated one, and checks that a stand-in for the real engine and the user's home
+// stay untouched.
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import http from 'node:http';
@@ -20,7 +21,7 @@ let tcp: string;
 const asked: string[] = [];
 const engines: http.Server[] = [];
 
-/** An engine that says yes to everything, and remembers it. Only a simulated one has paths under `/lab`. */
+/** Starts a fake engine that accepts and records every request. Only a simulated engine has `/lab` routes. */
 async function engine(place: string | number, builds = '{}'): Promise<http.Server> {
   const server = http.createServer(({ method, url = '' }, response) => {
     asked.push(`${method} ${url}`);
@@ -70,7 +71,7 @@ async function run(script: string, ...options: string[]): Promise<{ readonly sta
   return { status: await sh([...options, '-c', script], place), said };
 }
 
-/** Every file and folder of the home with its content and time. */
+/** Lists every file and folder in the home folder, with its content and modification time. */
 function picture(place = home): string[] {
   return fs.readdirSync(place, { withFileTypes: true }).flatMap((entry) => {
     const one = path.join(place, entry.name);
@@ -159,7 +160,7 @@ it('a real engine gets the commands that a simulation does in another way', asyn
 it('beside a real engine, the shell refuses the commands that imitate a machine', async () => {
   const server = await engine(0, '');
   const host = `tcp://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  // These only read, so they change no real file where the refusal is missing.
+  // These commands only read, so they change no real file even if the refusal is broken.
   const refused = ['systemctl is-active docker', 'sudo ufw status', 'env /bin/df', 'hostname -I', 'git -C . pull'];
   const allowed = ['hostname -s', 'sudo ls', 'git --version'];
   const script = [...refused, ...allowed].map((command) => `${command} >/dev/null; echo $?`).join('\n');

@@ -33,7 +33,7 @@ it('a command that waits for what never comes ends with its cause', async () => 
 });
 
 it('beside a real engine, curl goes into the real world, and dig says who can be asked', async () => {
-  // It has the routes of docker's API alone, and a page beside them.
+  // This server imitates a real engine without `/lab` routes, and also serves one web page.
   const server = http.createServer(({ url }, response) => {
     const isPage = url === '/hello';
     response.writeHead(isPage ? 200 : 404, { 'Content-Type': isPage ? 'text/plain' : 'application/json' });

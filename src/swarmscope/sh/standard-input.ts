@@ -1,18 +1,18 @@
 import { TextQueue } from '../../unix/pipe';
 
-/** Milliseconds after which input that hasn't ended is taken for a pipe that stays open. */
+/** The milliseconds after which unfinished input counts as a pipe that stays open. */
 const longestRead = 500;
 
-/** What comes on standard input; nothing is read before somebody asks for it. */
+/** The process's standard input, which is read only once a program requests it. */
 export class StandardInput extends TextQueue {
   #begun = false;
 
-  /** `hold` keeps the swarm's time from passing. */
+  /** `hold` freezes the swarm's clock until a promise settles. */
   constructor(private readonly hold?: (work: Promise<void>) => Promise<void>) {
     super();
   }
 
-  /** A program waits for what comes here. */
+  /** True if a program has started to read the input, and the input hasn't ended. */
   get awaited(): boolean {
     return this.#begun && !this.ended;
   }
@@ -25,7 +25,7 @@ export class StandardInput extends TextQueue {
     process.stdin.on('data', (text: string) => this.write(text));
     process.stdin.on('end', () => this.end());
     if (process.stdin.isTTY) return;
-    // The text of a file or a closed pipe is there at once, however long this machine takes to read it.
+    // Reading a file or a closed pipe takes no virtual time, however slow this machine is.
     void this.hold?.(
       new Promise((resolve) => {
         process.stdin.on('end', resolve);
@@ -34,7 +34,7 @@ export class StandardInput extends TextQueue {
     );
   }
 
-  /** The program may end although more could come. */
+  /** Closes stdin, so that the program can exit even if more input could arrive. */
   close(): void {
     if (this.#begun) process.stdin.destroy();
   }

@@ -1,6 +1,6 @@
 import { vi } from 'vitest';
 
-/** For tests: hands over what a command prints, until all mocks are restored. */
+/** Passes stdout and stderr to callbacks until the test's mocks are restored. */
 export function catchOutput(out: (text: string) => void, err: (text: string) => void): void {
   for (const [stream, take] of [
     [process.stdout, out],

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { afterEach } from 'vitest';
 import { runShell, scriptFolder } from './run';
 
-/** A folder for scripts that each test finds empty. `runText` saves a text as the file `page` and runs that. */
+/** Creates a script folder that is emptied after each test. `runText` saves a text as the file `page` and runs it. */
 export function emptyFolder() {
   const { cwd, run } = scriptFolder();
   afterEach(() => {
@@ -15,7 +15,9 @@ export function emptyFolder() {
   };
   const page = (text: string, ...options: string[]) => runText(text.replace(/^ +/gm, ''), ...options);
   let folders = 0;
-  /** The output of a script on one node. Its `start` runs the container `app`, and waits. */
+  /**
+   * Runs a script on one node and returns its output. The script's `start` function runs the container `app` and waits.
+   */
   const printed = async (script: string) => {
     const start = 'start() { docker run -d --name app "$@"; sleep 30; } &> /dev/null';
     return (await run(`#!/bin/bash\nmkdir ${++folders}; cd ${folders}; ${start}\n${script}`, '--nodes', '1')).out;

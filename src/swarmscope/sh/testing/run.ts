@@ -15,11 +15,11 @@ export interface Ran {
 export const runScript = (cwd: string, script: string, ...options: string[]): Promise<Ran> =>
   runShell(cwd, [...options, '-c', script]);
 
-/** Remarks that any script may get, and that have tests of their own. */
+/** Matches remarks that any script may print, and that have their own tests. */
 const usualRemarks =
   /# This run changed \d+ existing .*\n|# The simulation runs programs in .*\n|# This file .* reads it as a page.*\n| \(a guess: .*\)/g;
 
-/** Runs `swarmscope sh` in a folder. Its errors come without the usual remarks. */
+/** Runs `swarmscope sh` in a folder, and strips the usual remarks from stderr. */
 export async function runShell(cwd: string, args: readonly string[]): Promise<Ran> {
   const ran = await runVerbatim(cwd, args);
   return { ...ran, err: ran.err.replace(usualRemarks, '') };
@@ -36,7 +36,7 @@ export async function runVerbatim(cwd: string, args: readonly string[]): Promise
   return { status: await sh(args, { cwd, stdout, stderr }), out, err };
 }
 
-/** Makes a folder for a test file, which is gone after its tests, and a function that runs scripts there. */
+/** Creates a temporary folder for a test file, and a function that runs scripts there. */
 export function scriptFolder(): { cwd: string; run: (script: string, ...options: string[]) => Promise<Ran> } {
   const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'script-'));
   afterAll(() => fs.rmSync(cwd, { recursive: true }));
