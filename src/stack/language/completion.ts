@@ -119,12 +119,13 @@ function constraints(nodes: readonly Node[]): Name[] {
   });
   const count = (role: string) => nodes.filter(({ Spec }) => Spec.Role === role).length;
   const roles = ['manager', 'worker'].map(
-    (role): Name => ({ label: `node.role == ${role}`, kind: 'node', detail: say('{0} nodes', count(role)) }),
+    (role): Name => ({ label: `node.role == ${role}`, kind: 'node', detail: nodeCount(count(role)) }),
   );
   return [...roles, ...labelled(nodes).map(([label, some]) => nameOf(label, some)), ...hostnames];
 }
 
-const nameOf = (label: string, nodes: number): Name => ({ label, kind: 'label', detail: say('{0} nodes', nodes) });
+const nameOf = (label: string, nodes: number): Name => ({ label, kind: 'label', detail: nodeCount(nodes) });
+const nodeCount = (count: number): Message => (count === 1 ? say('1 node') : say('{0} nodes', count));
 
 /** Returns each label constraint, such as `node.labels.zone == a`, with the number of matching nodes. */
 function labelled(nodes: readonly Node[]): [string, number][] {

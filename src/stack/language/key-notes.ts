@@ -10,7 +10,7 @@ const notes: Readonly<Record<string, Message>> = {
   ),
   'deploy.restart_policy.delay': say('Time between the end of a task and the start of the next; 5 seconds by default.'),
   'deploy.restart_policy.max_attempts': say(
-    'The most restarts of each slot, including those after a node goes down. With a window, only recent restarts count.',
+    'Maximum number of restarts of each slot, including those after a node goes down. With a window, only recent restarts count.',
   ),
   'deploy.restart_policy.window': say('Only restarts within this time count as attempts.'),
   // The notes on updates follow ORCH-85 to ORCH-91 and ORCH-93.
@@ -56,7 +56,7 @@ const notes: Readonly<Record<string, Message>> = {
     'Time after the start in which failures don’t count, until the first check succeeds.',
   ),
   stop_grace_period: say(
-    'Time between the stop signal and the kill; 10 seconds by default. The name of the task goes away 2 seconds before the signal. Open connections last until the task ends.',
+    'Time between the stop signal and the kill; 10 seconds by default. The task leaves the DNS 2 seconds before the signal. Open connections last until the task ends.',
   ),
   hostname: say('One more name on all networks of the service. You can use templates such as "{{.Task.Slot}}".'),
   // The notes on networks follow API-101.

@@ -154,7 +154,7 @@ export function snippetList(names: FileNames): StackSnippet[] {
     },
     {
       prefix: 'swarm-dnsrr',
-      detail: say('The name gives the addresses of all tasks. Ingress ports don’t work with it.'),
+      detail: say('The name resolves to the addresses of all tasks. Ingress ports don’t work with it.'),
       under: deploy,
       lines: ['endpoint_mode: dnsrr'],
       avoidsIngress: true,

@@ -18,7 +18,7 @@ describe('a description of a cluster', () => {
   it.each([
     ['nodes: [{name: w, count: three}]', 'line 1, column 19: "count" must be a whole number from 1 to 2000'],
     ['nodes:\n  - name: w\n    labels: zone=a', 'line 3, column 5: "labels" must be a mapping such as {zone: a}'],
-    ['nodes: [{name: w, platform: arm64}]', '"platform" must be such as linux/arm64'],
+    ['nodes: [{name: w, platform: arm64}]', '"platform" must be a platform such as linux/arm64'],
     ['nodes: {w: worker}', 'line 1, column 9: "w" must be a mapping'],
     ['nodes: [{name: w, availability: drained}]', '"availability" must be active, pause or drain'],
     ['nodes: [{name: w, memory: lots}]', '"memory" can\'t be read: invalid size'],

@@ -216,7 +216,7 @@ function platform(value: Value): Node['Description']['Platform'] {
   const [os = '', name = '', ...variant] = value.text().split('/');
   const architecture = architectureOf(name);
   if (architecture && variant.length <= 1) return { OS: os, Architecture: kernelName(architecture) };
-  return value.fail(`must be such as linux/arm64; the architectures are ${allArchitectures.join(', ')}`);
+  return value.fail(`must be a platform such as linux/arm64; the architectures are ${allArchitectures.join(', ')}`);
 }
 
 function node(

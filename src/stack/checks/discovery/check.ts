@@ -110,7 +110,7 @@ class ServiceCheck {
 
   #reportLogging(reference: Reference): void {
     const message = say(
-      '"{0}" doesn’t resolve here, because the engine itself connects to this address and knows no service names. Publish a port and use the address of the node.',
+      '"{0}" doesn’t resolve here, because the engine itself connects to this address and can’t resolve service names. Publish a port and use the address of the node.',
       reference.host,
     );
     this.#add(reference, 'error', 'engine-side-name', message);
@@ -137,7 +137,7 @@ class ServiceCheck {
         )
       : bothPublish
         ? say(
-            '"{0}" doesn’t resolve from "{1}", because they share only the ingress network, which has no names. "{0}" is on {2}, "{1}" on {3}.',
+            '"{0}" doesn’t resolve from "{1}", because they share only the ingress network, which has no DNS names. "{0}" is on {2}, "{1}" on {3}.',
             reference.host,
             this.name,
             theirs.join(', '),

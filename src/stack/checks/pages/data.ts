@@ -53,7 +53,7 @@ export const dataPages = {
     example: 'deploy:\n  placement: {constraints: [node.role == manager]}',
   },
   'no-socket': {
-    title: 'The service can’t ask the engine',
+    title: 'The service can’t reach the engine',
     what: 'The program runs and finds no services: a proxy has no routes, and a scheduler does nothing.',
     rule: 'A container reaches the engine of its node through a socket, and has it only if its service mounts it.',
     mend: 'Mount the socket, or give the program the address of an engine.',
@@ -62,7 +62,7 @@ export const dataPages = {
   'old-client': {
     title: 'The engine refuses this program',
     what: 'The program starts, but each of its requests fails with "client version is too old". A proxy has no routes, and a program that updates services does nothing.',
-    rule: 'A client asks for a version of the Engine API. Docker 29 has 1.40 and later, and its first releases, up to 29.2, have 1.44 and later. Docker 28 has 1.24 and later.',
+    rule: 'A client asks for a version of the Engine API. Docker 29 accepts 1.40 and later, but its releases up to 29.2 need 1.44. Docker 28 accepts 1.24 and later.',
     mend: 'Use a newer version of the program, such as Traefik 2.11.31 or 3.6.1, or remove the variable that sets the version. Until then, `"min-api-version": "1.24"` in the `daemon.json` of each node lets it in.',
     example: 'image: traefik:v3.6',
   },
@@ -90,7 +90,7 @@ export const dataPages = {
   'bad-name-server': {
     title: 'A name server needs an address',
     what: 'Engine 28 creates the service and starts none of its tasks. Newer versions of docker leave the entry out without a message.',
-    rule: '`dns` has addresses: a container without a name server can’t look up the name of one.',
+    rule: '`dns` takes IP addresses: a container can’t look up the name of its own name server.',
     mend: 'Write the address of the server.',
     example: 'dns: [192.0.2.53]',
   },
@@ -117,7 +117,7 @@ export const dataPages = {
   'no-volume': {
     title: 'The server saves its data, but no volume keeps it',
     what: 'The data is gone after each update and each crash.',
-    rule: 'A swarm never starts a container again. Each new task gets a new container with empty folders.',
+    rule: 'A swarm never restarts a container. Each new task gets a new container with empty folders.',
     mend: 'Mount a named volume at the folder of the data, and keep the service on its node.',
   },
 } as const satisfies Record<string, Page>;

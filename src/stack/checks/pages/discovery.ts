@@ -4,7 +4,7 @@ export const discoveryPages = {
   'no-shared-network': {
     title: 'The name does not resolve from here',
     what: 'The service looks for another service that is on none of its networks. The connection fails with "no such host".',
-    rule: 'Names belong to networks: only services on the same network find each other. A service without `networks` is on the default network of the stack. A service with `networks` is not. The network of published ports, `ingress`, has no names.',
+    rule: 'Names belong to networks: only services on the same network find each other. A service without `networks` is on the default network of the stack. A service with `networks` is not. The network of published ports, `ingress`, has no DNS names.',
     mend: 'Add both services to the same network.',
     example: 'services:\n  app:\n    networks: [front, back]\n  db:\n    networks: [back]',
   },
@@ -64,7 +64,7 @@ export const discoveryPages = {
   'missing-port-label': {
     title: 'Traefik does not know the port of the service',
     what: 'Traefik leaves the service out, and answers "404 page not found".',
-    rule: 'On a single machine, Traefik takes the port from the image. A swarm does not tell it, so a label must name the port: also for the dashboard, where any number will do.',
+    rule: 'On a single machine, Traefik takes the port from the image. In a swarm it can’t, so a label must name the port. Even the dashboard needs one, with any number.',
     mend: 'Add the label with the port on which the container answers.',
     example: 'deploy:\n  labels:\n    - traefik.http.services.shop.loadbalancer.server.port=80',
   },

@@ -61,7 +61,7 @@ export const filePages = {
   },
   'bad-name': {
     title: 'The engine refuses this name',
-    what: 'The deployment stops at this service. Objects from before that stay.',
+    what: 'The deployment stops at this service. Objects that it has already created stay.',
     rule: 'The full name of a service is the name of the stack, an underscore and the name of the service. It has letters, digits, dashes and underscores, starts and ends with a letter or digit, and has at most 63 characters.',
     mend: 'Choose a shorter name without dots.',
   },
@@ -102,13 +102,13 @@ export const filePages = {
   'ignored-address': {
     title: 'A swarm ignores this address',
     what: 'In a swarm, `127.0.0.1:8080:80` opens port 8080 on all addresses of all nodes, also for the outside world.',
-    rule: 'The routing mesh listens on every node. Tasks get their addresses from their networks, and you can’t fix them.',
+    rule: 'The routing mesh listens on every node. Tasks get their addresses from their networks, and you can’t choose them.',
     mend: 'Don’t publish ports that only other services need: services on the same network reach all ports. Or close the port in the firewall.',
   },
   'old-form': {
     title: 'This entry has a newer form',
     what: 'Docker still reads it, with a warning.',
-    rule: 'The key `name` has the name of a network, volume, secret or config that exists outside the stack.',
+    rule: 'The key `name` holds the name of a network, volume, secret or config that exists outside the stack.',
     mend: 'Write `external: true`, and the name next to it.',
     example: 'networks:\n  web:\n    external: true\n    name: edge_web',
   },
@@ -152,7 +152,7 @@ export const filePages = {
   },
   'refused-service': {
     title: 'Docker refuses this service',
-    what: 'The deployment stops at this service. Objects from before that stay.',
+    what: 'The deployment stops at this service. Objects that it has already created stay.',
     rule: 'The message is the one from docker stack deploy or the engine.',
     mend: 'Change the entry in the message.',
   },

@@ -99,9 +99,9 @@ export const swarmPages = {
     example: 'healthcheck:\n  test: curl -f http://localhost/ || exit 1',
   },
   'localhost-ipv6': {
-    title: 'The health check asks localhost over IPv6',
+    title: 'The health check connects to localhost over IPv6',
     what: 'A server that listens on IPv4 only refuses the check, so Docker stops each task as unhealthy although it works.',
-    rule: 'Since Docker 26, `localhost` also has the address `::1` in containers. The `wget` of Alpine asks that address first, and tries no other.',
+    rule: 'Since Docker 26, `localhost` also has the address `::1` in containers. Alpine’s `wget` connects to that address, and tries no other.',
     mend: 'Write `127.0.0.1` in place of `localhost`.',
     example: 'healthcheck:\n  test: wget -qO- http://127.0.0.1/ || exit 1',
   },
@@ -109,7 +109,7 @@ export const swarmPages = {
     title: 'Services wait for each other',
     what: 'No task becomes ready. If health checks wait for each other, Docker kills each task after its retries, and starts it again.',
     rule: 'The name of a service resolves after one of its tasks is healthy. A health check that needs this name can’t succeed the first time. The same is true for a service that waits in turn.',
-    mend: 'Use only the own container in a health check, at `localhost`.',
+    mend: 'Let a health check test only its own container, at `localhost`.',
     example: 'healthcheck:\n  test: curl -f http://localhost/ || exit 1',
   },
   'anonymous-volume': {

@@ -42,7 +42,7 @@ function checkWords(view: StackView, report: Report, path: Path, words: readonly
   const at = words.findIndex((word) => operators.has(word) || /\s(\|\||&&)\s/.test(word));
   if (at < 0 || words.includes('-c')) return;
   const message = say(
-    'CMD runs no shell, so "{0}" gets "{1}" as an argument. Use CMD-SHELL and one text.',
+    'CMD runs no shell, so "{0}" gets "{1}" as an argument. Use CMD-SHELL with a single string.',
     program,
     words[at]!,
   );
@@ -59,7 +59,7 @@ function checkShell(view: StackView, report: Report, path: Path, words: readonly
   const [command = ''] = words;
   if (words.length < 2) return;
   const kind = [...path, 0];
-  const message = say('CMD-SHELL runs only the first text: "{0}". Join the others with it.', command);
+  const message = say('CMD-SHELL runs only the first item: "{0}". Join all items into one string.', command);
   const isPlain = !/\s/.test(command) && !words.some((word) => operators.has(word));
   const fixes = isPlain ? [changeTo(view, kind, 'CMD')] : [];
   report.add(view, [...path, 2], 'warning', 'bad-health-check', message, { fixes });

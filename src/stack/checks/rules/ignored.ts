@@ -34,7 +34,7 @@ const instead: Readonly<Record<string, Message>> = {
   depends_on: say('A swarm ignores "depends_on". All services start at the same time, and start again when they fail.'),
   links: say('A swarm ignores "links". Services on the same network find each other by name.'),
   oom_score_adj: say('docker stack deploy ignores "oom_score_adj" without a message.'),
-  privileged: say('A swarm ignores "privileged". Use "cap_add" to give containers single capabilities.'),
+  privileged: say('A swarm ignores "privileged". Use "cap_add" to give containers individual capabilities.'),
   tmpfs: say('docker stack deploy ignores "tmpfs" without a message. Use a volume of the type tmpfs.'),
   devices: say('A swarm ignores "devices". Its containers can’t use devices of their node.'),
 };

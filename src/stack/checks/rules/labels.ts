@@ -51,7 +51,7 @@ export function checkLabelPlaces(view: StackView, report: Report, neighbours: Ne
     if (!own.startsWith('com.df.') && (readsContainers || (!follows && !deploy))) continue;
     const severity = own.startsWith('com.df.') || follows ? 'warning' : 'information';
     const message = say(
-      'This label "{0}" is on the containers of "{1}", but in a swarm, proxies read the labels of services. Move it to "deploy.labels".',
+      'The label "{0}" is on the containers of "{1}", but in a swarm, proxies read the labels of services. Move it to "deploy.labels".',
       own,
       name,
     );

@@ -34,7 +34,7 @@ export function checkLocalhostProbes(view: StackView, report: Report, engine: Pr
     // In a list of words, `wget` and the address are separate strings.
     const part = { offset: text.text.indexOf('localhost', text.text.indexOf('wget')), length: 'localhost'.length };
     const message = say(
-      'The wget of Alpine asks ::1 for "localhost", so the health check of "{0}" fails if its server listens on IPv4 only. Use 127.0.0.1.',
+      'Alpine’s wget connects to ::1 for "localhost", so the health check of "{0}" fails if its server listens on IPv4 only. Use 127.0.0.1.',
       name,
     );
     const fixes = changePartTo(view, text.path, part, '127.0.0.1');

@@ -70,7 +70,7 @@ export function checkNameServers(view: StackView, report: Report): void {
     const wrong = dns.find((server) => !isValid(server) && !server.includes(unsetText));
     if (wrong === undefined) continue;
     const message = say(
-      '"{0}" isn’t an address. Engine 28 starts no task then, and newer versions of docker leave it out.',
+      '"{0}" isn’t an address. With it, engine 28 starts no task; newer versions of docker drop the entry.',
       wrong,
     );
     report.add(view, ['services', name, 'dns'], 'error', 'bad-name-server', message);

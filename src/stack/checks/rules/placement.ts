@@ -24,11 +24,11 @@ function checkReservations(view: StackView, report: Report, name: string, { depl
   const path = ['services', name, 'deploy', 'resources', 'reservations'];
   if (limits.memory && (reservations.memory ?? 0) > limits.memory) {
     const [reserved, limit] = [formatSize(reservations.memory!), formatSize(limits.memory)];
-    const message = say('"{0}" reserves {1} of memory and may use {2}.', name, reserved, limit);
+    const message = say('"{0}" reserves {1} of memory, but its limit is {2}.', name, reserved, limit);
     report.add(view, [...path, 'memory'], 'warning', 'reservation-above-limit', message);
   }
   if (limits.cpus && reservations.cpus && cpusOf(reservations.cpus) > cpusOf(limits.cpus)) {
-    const message = say('"{0}" reserves {1} CPUs and may use {2}.', name, reservations.cpus, limits.cpus);
+    const message = say('"{0}" reserves {1} CPUs, but its limit is {2}.', name, reservations.cpus, limits.cpus);
     report.add(view, [...path, 'cpus'], 'warning', 'reservation-above-limit', message);
   }
 }
@@ -89,7 +89,7 @@ function checkRoom(
 
 /** Returns the reason why each node can't run the service, cutting a long list after six nodes. */
 function matrix(rooms: readonly NodeRoom[]): Message[] {
-  const reasons = rooms.map(({ hostname, why }) => why ?? say('{0} has too little', hostname));
+  const reasons = rooms.map(({ hostname, why }) => why ?? say('{0} has too few resources', hostname));
   const rest = reasons.length - 6;
   return rest > 1 ? [...reasons.slice(0, 6), say('and {0} more', rest)] : reasons;
 }

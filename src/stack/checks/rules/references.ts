@@ -49,7 +49,7 @@ function checkGone(view: StackView, report: Report, name: string, image: string)
   const there = `bitnamilegacy/${moved}`;
   const part = { offset: 0, length: image.length };
   const fixes = changePartTo(view, path, part, there);
-  const message = say('Docker Hub no longer has "{0}". Its maker has moved it to "{1}".', image, there);
+  const message = say('Docker Hub no longer has "{0}". Its publisher has moved it to "{1}".', image, there);
   report.add(view, path, 'warning', 'gone-image', message, { part, fixes });
 }
 

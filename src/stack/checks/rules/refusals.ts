@@ -58,7 +58,7 @@ function syntaxMessage({ message, range }: LoadProblem, text: string): Message {
   const told = firstLine(message);
   if (range && /^-\s/.test(text.slice(range.start)) && /did not find expected/.test(told)) {
     return say(
-      'This dash doesn’t stand below the other dashes of its list, or it begins a list where a name is expected. ({0})',
+      'This dash isn’t aligned with the other dashes of its list, or it starts a list where a key is expected. ({0})',
       told,
     );
   }

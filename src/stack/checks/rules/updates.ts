@@ -67,7 +67,7 @@ function checkStartFirst(
   }
   const message = port
     ? say(
-        'Updates of "{0}" never end unless there are more nodes than {1}: each new task needs a node whose port {2} is free.',
+        'Updates of "{0}" never end unless the number of nodes exceeds {1}: each new task needs a node whose port {2} is free.',
         name,
         replicas,
         port.published!,

@@ -62,7 +62,7 @@ function checkHashes(view: StackView, report: Report, text: string, path: Path):
     const at = verbatim?.text.indexOf(found) ?? -1;
     const range = at < 0 ? undefined : { start: verbatim!.start + at, end: verbatim!.start + at + found.length };
     const message = say(
-      'docker stack deploy takes parts of this password hash for variables, so no password fits it. Write two dollar signs for each one.',
+      'docker stack deploy reads parts of this password hash as variables, so no password matches it. Write two dollar signs for each one.',
     );
     const edits = range ? [{ ...range, text: found.replaceAll('$', '$$$$') }] : [];
     report.add(view, path, 'warning', 'lost-dollar', message, {
@@ -116,7 +116,7 @@ function checkDollars(view: StackView, report: Report, text: string, path: Path)
   for (const { name, start, end, fallback } of uses) {
     if (!fallback?.includes('${')) continue;
     const message = say(
-      'docker stack deploy reads no variables in a default: without "{0}", the value is "{1}" as it stands here.',
+      'docker stack deploy doesn’t expand variables in a default: without "{0}", the value is literally "{1}".',
       name,
       `${fallback}}`,
     );
@@ -128,9 +128,7 @@ function checkDollars(view: StackView, report: Report, text: string, path: Path)
   for (const { index } of text.matchAll(/(?<!\$)(?:\$\$)*(?<bare>\$)(?![$_a-z{])/gi)) {
     const at = text.indexOf('$', index + (/^\$*/.exec(text.slice(index))![0].length - 1));
     if (at > last) continue;
-    const message = say(
-      'docker stack deploy drops this dollar sign without a message. Write two for one that is to stay.',
-    );
+    const message = say('docker stack deploy drops this dollar sign without a message. Double it to keep it.');
     const range = place(at, at + 1);
     const fixes = range ? [{ title: say('Double the dollar sign'), edits: [{ ...range, text: '$$' }] }] : [];
     report.add(view, path, 'warning', 'lost-dollar', message, { range, fixes });
