@@ -27,7 +27,7 @@ const pages = {
 };
 
 /** The causes that a trace can show, by the code that `lab` and scenarios use. */
-const traced = {
+export const traced = {
   'node-unreachable': {
     page: pages.nodes,
     explain: ({ from, to }) => say('{0} can’t reach {1} at all.', from, to),
@@ -43,7 +43,7 @@ const traced = {
         to,
         port,
       ),
-    fix: ({ port }) => say('Open {0}/udp between all nodes, for example: ufw allow {0}/udp', port),
+    fix: ({ port }: { port: number }) => say('Open {0}/udp between all nodes, for example: ufw allow {0}/udp', port),
   },
   'gossip-port-closed': {
     doctor: ['gossip-blocked', 'name-missing'],
@@ -66,7 +66,10 @@ const traced = {
         to,
         network,
       ),
-    fix: () => say('Allow IP protocol 50 between all nodes, for example: ufw allow proto esp from any'),
+    fix: () =>
+      say(
+        "Allow IP protocol 50 (ESP) between all nodes, also in the provider's firewall. For example: ufw allow proto esp from any",
+      ),
   },
   'large-packets': {
     doctor: ['mtu-too-large'],
@@ -78,7 +81,7 @@ const traced = {
         to,
         largest,
       ),
-    fix: ({ network, largest }) =>
+    fix: ({ network, largest }: { network: string; largest: number }) =>
       say('Create the network {0} again with the option com.docker.network.driver.mtu={1}', network, largest),
   },
   'checksum-offload': {
@@ -95,7 +98,7 @@ const traced = {
         'The kernel of {0} has no IPVS. Names resolve, but virtual IPs and the routing mesh refuse connections there.',
         node,
       ),
-    fix: ({ node }) =>
+    fix: ({ node }: { node: string }) =>
       say(
         'Load the modules on {0} (for an LXC container, on its host) with modprobe -a ip_vs ip_vs_rr xt_ipvs, and restart the engine. Or use endpoint_mode: dnsrr, and publish ports with mode: host.',
         node,
@@ -173,8 +176,8 @@ const traced = {
         subnet,
         network,
       ),
-    fix: ({ network }) =>
-      say('To reach a machine with this address, create {0} again with a subnet that your LAN doesn’t use.', network),
+    fix: ({ network }: { network: string }) =>
+      say('To reach a machine in that subnet, create {0} again with a subnet that your LAN doesn’t use.', network),
   },
   'subnet-overlap': {
     check: ['subnet-overlap'],
@@ -195,7 +198,8 @@ const traced = {
     page: pages.addresses,
     explain: ({ network, service }) =>
       say('The network {0} has no free address, so tasks of {1} don’t start.', network, service),
-    fix: ({ network }) => say('Create {0} again with a larger subnet, or run fewer tasks on it.', network),
+    fix: ({ network }: { network: string }) =>
+      say("A subnet can't grow. Create {0} again with a larger subnet, or run fewer tasks on it.", network),
   },
   'ambiguous-name': {
     doctor: ['ambiguous-name'],
@@ -208,8 +212,11 @@ const traced = {
         network,
         services.join(', '),
       ),
-    fix: ({ services }) =>
-      say('Use a full name such as {0}, or take these services off the shared network.', services[0]!),
+    fix: ({ name, services }) =>
+      say(
+        'Use a full name such as {0}, or take these services off the shared network.',
+        services.find((service) => service !== name) ?? name,
+      ),
   },
   'no-registry-auth': {
     page: pages.addresses,
@@ -222,7 +229,8 @@ const traced = {
     page: pages.nodes,
     explain: ({ node, service, address }) =>
       say('{0} missed the end of a task of {1}, and still gives out its address {2}.', node, service, address),
-    fix: ({ node }) => say('Restart the engine of {0}: systemctl restart docker', node),
+    fix: ({ node }: { node: string }) =>
+      say('If the record stays for minutes, drain {0} and restart its engine: systemctl restart docker', node),
   },
   'search-skipped': {
     check: ['search-domain'],
@@ -243,43 +251,195 @@ const traced = {
   },
 } as const satisfies Traced;
 
-/** The other causes, by the code that `doctor` prints. Their rules choose the words, which depend on the evidence. */
+function entry<Facts extends unknown[]>(
+  explain: (...facts: Facts) => Message,
+  fix: Message | NoInfer<(...facts: Facts) => Message>,
+  codes?: Partial<Codes>,
+) {
+  return { page: pages.doctor, ...codes, explain, fix };
+}
+
+const readOutput = say('Look for the error in its output.');
+const tryAgain = say('Correct that, and try again.');
+const addManagers = say('Run three managers.');
+const startNode = (node: string) =>
+  say(
+    'Start {0} and its engine, and check that it reaches the managers on 2377/tcp. If it is gone for good, remove it from the swarm.',
+    node,
+  );
+
+/** The other causes, by the code that `doctor` prints. */
 const observed = {
-  'crash-loop': { page: pages.doctor },
-  'task-failed': { page: pages.doctor },
-  'exit-loop': { page: pages.doctor },
-  unhealthy: { page: pages.doctor },
-  'image-missing': { check: ['gone-image'], page: pages.doctor },
-  'disk-full': { page: pages.doctor },
-  'bind-path-missing': { page: pages.doctor },
-  'start-failed': { page: pages.doctor },
-  'start-stalled': { page: pages.doctor },
-  'no-suitable-node': { check: ['no-suitable-node', 'impossible-constraint', 'too-many-replicas'], page: pages.doctor },
-  'no-address': { page: pages.doctor },
-  'tasks-missing': { page: pages.doctor },
-  'runs-nowhere': { page: pages.doctor },
-  'update-paused': { page: pages.doctor },
-  'update-stuck': { check: ['update-deadlock'], page: pages.doctor },
-  'rolled-back': { page: pages.doctor },
-  'node-down': { page: pages.doctor },
-  'node-replaced': { page: pages.doctor },
-  'labels-lost': { page: pages.doctor },
-  'manager-down': { page: pages.doctor },
-  'quorum-lost': { page: pages.doctor },
-  'single-manager': { page: pages.doctor },
-  'two-managers': { page: pages.doctor },
-  'no-manager': { page: pages.doctor },
-  'swarm-locked': { page: pages.doctor },
-  'certificate-expiry': { page: pages.doctor },
-  'no-ingress': { page: pages.doctor },
-  'engine-fault': { page: 'upgrade-29.md#engines-with-known-faults' },
-  'vip-failed': { page: pages.doctor },
-  'mesh-failed': { page: pages.doctor },
-  'probe-leftovers': { page: pages.doctor },
-  'probe-failed': { page: pages.doctor },
-  'wait-timeout': { page: pages.doctor },
-  'what-if-failed': { page: pages.doctor },
-} as const satisfies Readonly<Record<string, Codes>>;
+  'crash-loop': entry(
+    (service: string, status: number, count: number) =>
+      say('{0} keeps crashing: it exited with {1} at least {2} times.', service, status, count),
+    readOutput,
+  ),
+  'task-failed': entry(
+    (service: string, status: number) => say('A task of {0} exited with {1}.', service, status),
+    readOutput,
+  ),
+  'exit-loop': entry(
+    (service: string) =>
+      say("{0} keeps exiting with 0: its command ends, or its image's health check stops it.", service),
+    say(
+      'A server needs a command that stays in the foreground. Work that repeats needs a longer restart delay, and work that runs once needs the restart condition on-failure.',
+    ),
+  ),
+  unhealthy: entry(
+    (service: string) => say('The health check of {0} fails, so the engine stops its tasks.', service),
+    say("Read the check's output on the task's node. Correct the check, or give it a longer start period."),
+  ),
+  'image-missing': entry(
+    (image: string, service: string, nodes: string) =>
+      say("The image {0} of {1} can't be pulled on {2}.", image, service, nodes),
+    say('Check the name and the tag. For a private registry, log in and pass the login to the nodes.'),
+    { check: ['gone-image'] },
+  ),
+  'disk-full': entry(
+    (nodes: string, service: string) =>
+      say("The containers of {0} can't start on {1}, because the disk is full.", service, nodes),
+    (nodes) => say('Free some space on {0}. See there what Docker has stored.', nodes),
+  ),
+  'bind-path-missing': entry(
+    (nodes: string, service: string, path: string) =>
+      say("{0} has a bind mount of {1}, which doesn't exist on {2}.", service, path, nodes),
+    (nodes) =>
+      say(
+        'Copy the file or folder to {0}, or constrain the service to the nodes that have it. A config reaches all nodes.',
+        nodes,
+      ),
+  ),
+  'start-failed': entry(
+    (service: string, nodes: string) => say("The containers of {0} can't start on {1}.", service, nodes),
+    say("Correct the cause that the task's error names."),
+  ),
+  'start-stalled': entry(
+    (_node: string, service: string, state: string, minutes: number) =>
+      minutes < 120
+        ? say('A task of {0} has been "{1}" for {2} minutes.', service, state, minutes)
+        : say('A task of {0} has been "{1}" for {2} hours.', service, state, Math.floor(minutes / 60)),
+    (node) => say("Look for a pull or a mount that hangs in the engine's log on {0}.", node),
+  ),
+  'no-suitable-node': entry(
+    (service: string, count: number, reason: Message) =>
+      count > 1
+        ? say('{0} tasks of {1} are pending: {2}.', count, service, [reason])
+        : say('A task of {0} is pending: {1}.', service, [reason]),
+    say('Add a node that has what the task needs.'),
+    { check: ['no-suitable-node', 'impossible-constraint', 'too-many-replicas'] },
+  ),
+  'no-address': entry(
+    (service: string, count: number) => say('{0} gets no network address for {1} of its tasks.', service, count),
+    say("Look for a full or overlapping subnet. The leader's engine logs the allocator's error."),
+  ),
+  'tasks-missing': entry(
+    (service: string, count: number) => say('{0} has no task for {1} of its replicas.', service, count),
+    say('Start its tasks again. If it should always run, give it the restart condition "any".'),
+  ),
+  'runs-nowhere': entry(
+    (service: string) => say('The global service {0} runs nowhere: no node meets its constraints.', service),
+    say('Change the constraint, or add a node that meets it.'),
+  ),
+  'update-paused': entry(
+    (service: string) => say('The update of {0} is paused, because a new task failed.', service),
+    say('Roll back, or correct the cause and update again.'),
+  ),
+  'update-stuck': entry(
+    (service: string, reason?: Message) =>
+      reason
+        ? say('The update of {0} is stuck: {1}.', service, [reason])
+        : say('The update of {0} makes no progress.', service),
+    say("Look for the cause in the log of the leader's engine."),
+    { check: ['update-deadlock'] },
+  ),
+  'rolled-back': entry(
+    (service: string) => say('The last update of {0} was rolled back, so it runs the version before.', service),
+    say('Find the cause before you deploy it again.'),
+  ),
+  'node-down': entry((node: string) => say('The node {0} is down.', node), startNode),
+  'node-replaced': entry(
+    (node: string) => say('{0} has joined again, and its old entry is still listed.', node),
+    say('Remove the old entry.'),
+  ),
+  'labels-lost': entry(
+    (node: string, labels: string) =>
+      say('{0} has left the swarm and joined again, so it has lost its labels: {1}.', node, labels),
+    say('Give the new entry its labels again. Then remove the old one.'),
+  ),
+  'manager-down': entry(
+    (node: string, isDown: boolean) =>
+      isDown ? say('The manager {0} is down.', node) : say('The manager {0} is unreachable.', node),
+    startNode,
+  ),
+  'quorum-lost': entry(
+    () =>
+      say('The managers have lost their quorum. Tasks keep running, but the swarm replaces none and takes no change.'),
+    say(
+      'Bring managers back until more than half reach each other on 2377/tcp. Only if they are gone for good, back up /var/lib/docker/swarm and make this manager the only one.',
+    ),
+  ),
+  'single-manager': entry(
+    () => say('The swarm has a single manager. While it is down, no task is replaced.'),
+    addManagers,
+  ),
+  'two-managers': entry(
+    () => say('The swarm has two managers, so it loses its quorum when either one fails.'),
+    addManagers,
+  ),
+  'no-manager': entry(
+    () => say('This node has no connection to its swarm.'),
+    say("Check that the managers run, and read this engine's log."),
+  ),
+  'swarm-locked': entry(() => say('This manager is locked.'), say('Unlock it with the unlock key.')),
+  'certificate-expiry': entry(
+    (day: string, hasExpired: boolean) =>
+      hasExpired
+        ? say("The swarm's root certificate has expired, so nodes can't connect.")
+        : say("The swarm's root certificate expires on {0}. After that, nodes can't connect.", day),
+    say('Rotate the certificate while all nodes are up. This changes the join tokens.'),
+  ),
+  'no-ingress': entry(
+    () => say('The swarm has no ingress network, so Docker refuses services that publish a port on the routing mesh.'),
+    say('Create it again, unless you publish all ports in host mode.'),
+  ),
+  // Each known fault has its own texts, beside the releases that have it.
+  'engine-fault': entry(
+    (fault: { message(networks: string): Message; fix: Message }, networks: string) => fault.message(networks),
+    ({ fix }) => fix,
+    { page: 'upgrade-29.md#engines-with-known-faults' },
+  ),
+  'vip-failed': entry(
+    (nodes: string) => say('Requests from {0} to a virtual IP get lost.', nodes),
+    say(
+      'Look for a balancer without net.ipv4.ip_forward, a kernel without xt_ipvs, or a stale record. Or use endpoint_mode: dnsrr.',
+    ),
+  ),
+  'mesh-failed': entry(
+    (nodes: string) => say('The routing mesh fails on {0}.', nodes),
+    say(
+      'Look for a firewall that removed the chain DOCKER-INGRESS, a LAN within the subnet of ingress, or an ingress_sbox without net.ipv4.ip_forward.',
+    ),
+  ),
+  'probe-leftovers': entry(
+    (names: string) => say('An earlier probe has left objects behind: {0}.', names),
+    say('Remove them, unless that probe is still running.'),
+  ),
+  'probe-failed': entry(() => say("The probe didn't finish."), tryAgain),
+  'wait-timeout': entry(
+    (service: string, progress: Message) => say("{0} isn't ready yet: {1}.", service, [progress]),
+    say('Look at its tasks. If it only needs more time, raise --timeout.'),
+  ),
+  'what-if-failed': entry(() => say("The swarm couldn't be copied."), tryAgain),
+};
+
+type Observed = typeof observed;
+
+/** Returns a finding's code, explanation and usual fix. A rule overrides a text only where its evidence calls for another. */
+export function causeOf<Code extends keyof Observed>(code: Code, ...facts: Parameters<Observed[Code]['explain']>) {
+  const { explain, fix } = observed[code] as unknown as ReturnType<typeof entry<typeof facts>>;
+  return { code, message: explain(...facts), fix: typeof fix === 'function' ? fix(...facts) : fix };
+}
 
 /** The codes of the doctor's findings. */
 export type FindingCode = keyof typeof observed | Extract<(typeof traced)[Kind], { doctor: unknown }>['doctor'][number];
@@ -304,6 +464,9 @@ export function codesIn(tool: Tool, spelling: string): readonly string[] {
     .flatMap((cause) => cause[tool]);
   return codes.length === 0 || codes.includes(spelling) ? [spelling] : codes;
 }
+
+/** Returns the manual's page for a code of `doctor`. */
+export const pageOf = (code: string): string | undefined => causes.find(({ doctor }) => doctor.includes(code))?.page;
 
 /** The explanation and the fix of a trouble that a trace has met. */
 export function describeTrouble(trouble: Trouble): { readonly cause: Message; readonly fix: Message } {

@@ -306,6 +306,31 @@ describe('a command that changes something makes the swarm well', () => {
     ]);
     await expectWell(swarm, code);
   });
+
+  it.each([
+    ['subnet-full', '10.20.0.0/29'],
+    ['subnet-overlap', '192.168.99.0/24'],
+  ])('%s of the ingress network', async (code, subnet) => {
+    const removal = ['echo y | docker network rm ingress', 10];
+    const steps = [
+      ...removal,
+      `docker network create -d overlay --ingress --subnet ${subnet} ingress`,
+      create('--replicas 4 -p 80:80'),
+    ];
+    const { swarm, command } = await commandOf({ steps, code, words: { SUBNET: '10.30.0.0/24', NAME: 'ingress' } });
+    expect(troubles(diagnose(await read(swarm.client)).findings).join()).toContain(
+      'off the routing mesh, and remove ingress',
+    );
+    expect((await swarm.run(command)).code).toBe(1);
+    await take(swarm, [
+      update('--publish-rm 80 --update-parallelism 0'),
+      60,
+      ...removal,
+      command,
+      update('--publish-add 80:80'),
+    ]);
+    await expectWell(swarm, code);
+  });
 });
 
 describe('a command that only looks shows the cause', () => {
@@ -354,5 +379,35 @@ describe('a command that only looks shows the cause', () => {
     const { swarm, command } = await commandOf(fault);
     const { out, err } = await swarm.run(command, fault.on);
     expect(out + err).toMatch(fault.shows);
+  });
+
+  it("the journal has the allocator's error", async () => {
+    const swarm = await swarmWithShell();
+    await take(swarm, [
+      'docker network create -d overlay --subnet 10.20.0.0/29 old',
+      create('--replicas 6 --network old'),
+      40,
+    ]);
+    const seen = await read(swarm.client);
+    const { command } = stateOf(seen.services![0]!, seen.tasks, seen).findings.find(
+      ({ code }) => code === 'no-address',
+    )!;
+    expect(await swarm.run(command!, 'swarm-1')).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(/allocat.*could not find an available IP/),
+    });
+  });
+
+  // The simulation has no full disk and no mount that hangs, so the test gives the task that status.
+  it.each([
+    ['disk-full', { State: 'rejected', Err: 'write /var/lib/docker/tmp: no space left on device' }, /^Images +1 /m],
+    ['start-stalled', { State: 'preparing', Timestamp: '2001-01-01T00:00:00Z' }, /dockerd/],
+  ] as const)('the node shows its storage or its journal: %s', async (code, status, shows) => {
+    const swarm = await swarmWithShell();
+    await take(swarm, [create(on2), 20]);
+    const seen = await read(swarm.client);
+    const tasks = seen.tasks!.map((task) => ({ ...task, Status: { ...task.Status, ...status } }));
+    const { command } = diagnose({ ...seen, tasks }).findings.find((finding) => finding.code === code)!;
+    expect(await swarm.run(command!, 'swarm-2')).toMatchObject({ code: 0, out: expect.stringMatching(shows) });
   });
 });

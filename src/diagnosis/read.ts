@@ -1,6 +1,6 @@
 import type { NetworkResource, Node, Service, Swarm, SystemInfo, Task } from '../api';
 import type { EngineClient } from '../client/engine-client';
-import { refusalOf } from '../client/transport';
+import { isBrokenAnswer, refusalOf } from '../client/transport';
 import { say } from '../formats/message';
 import { quoted } from '../formats/words';
 import { sameSpec } from '../swarm/orchestrator/spec-equality';
@@ -24,7 +24,7 @@ export interface ReadOptions {
 
 /**
  * Reads a swarm with GET requests: seven, one for each overlay network, and one for each service that crashes. A request
- * that fails or hangs goes into `unread`. Throws only when the engine answers none.
+ * that fails or hangs goes into `unread`. Throws when the engine answers none, or a list isn't a Docker engine's.
  */
 export async function read(
   client: EngineClient,
@@ -44,6 +44,7 @@ export async function read(
       return await within(limit, request, signal);
     } catch (error) {
       signal?.throwIfAborted();
+      if (isBrokenAnswer(error) && limit === patience) throw error;
       firstError ??= error as Error;
       if (error instanceof NoAnswer) hung++;
       unread.push({

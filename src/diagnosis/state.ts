@@ -2,6 +2,7 @@
 import type { Service, Task } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
+import { causeOf } from './causes';
 import { isStoppedServer, lifeOf, minute, repeatsOnPurpose, restartDelayOf, restarts } from './ends';
 import type { ServiceFinding } from './finding';
 import { verbatim } from './finding';
@@ -132,18 +133,13 @@ function stalled({ name, wanted }: ServiceView, missing: number, slot: Slot | un
   return {
     severity: 'error',
     evidence: State ? [verbatim(`${State}: ${Err || Message}`)] : [],
-    fix: say("Look for the cause in the log of the leader's engine."),
-    ...(missing > 0
-      ? {
-          code: 'tasks-missing',
-          reason: say('tasks missing'),
-          message: say('{0} lacks {1} of {2} tasks, and makes no progress.', name, missing, wanted),
-        }
-      : {
-          code: 'update-stuck',
-          reason: say('update stuck'),
-          message: say('The update of {0} makes no progress.', name),
-        }),
+    ...causeOf('update-stuck', name),
+    reason: say('update stuck'),
+    ...(missing > 0 && {
+      code: 'tasks-missing',
+      reason: say('tasks missing'),
+      message: say('{0} lacks {1} of {2} tasks, and makes no progress.', name, missing, wanted),
+    }),
   };
 }
 

@@ -1,8 +1,10 @@
 import type { NetworkResource, Service } from '../api';
 import { isTerminal } from '../api';
+import { say } from '../formats/message';
 import { hostOf } from '../network/address';
 import { parsePrefix } from '../network/ipam/prefix';
 import { once } from '../sim/once';
+import { traced } from './causes';
 import type { Observation } from './observation';
 import { attachmentsOf } from './observation';
 
@@ -87,6 +89,11 @@ export function fullNetworkOf(service: Service, swarm: Observation): NetworkReso
 export const servicesOn = (network: NetworkResource, { services = [] }: Observation): string[] =>
   services.filter((service) => isOn(network, service)).map(({ ID }) => ID);
 
-/** The command that creates a network in the place of this one. */
-export const replacementOf = ({ Ingress }: NetworkResource): string =>
-  `docker network create --driver overlay ${Ingress ? '--ingress ' : ''}--subnet SUBNET NAME`;
+/** Returns the fix that replaces a network. A swarm can have only one ingress network at a time. */
+export function replacementOf({ Name, Ingress }: NetworkResource, cause: 'subnet-full' | 'subnet-hides-address') {
+  const fix = traced[cause].fix({ network: Name });
+  return {
+    fix: Ingress ? say('{0} First take all published ports off the routing mesh, and remove {1}.', [fix], Name) : fix,
+    command: `docker network create --driver overlay ${Ingress ? '--ingress ' : ''}--subnet SUBNET NAME`,
+  };
+}

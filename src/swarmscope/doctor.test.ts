@@ -1,12 +1,13 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { EngineClient } from '../client/engine-client';
 import { openSimulation } from '../client/simulation';
 import { nodeTimers } from '../engine/listeners/host-timers';
 import { listenHttp } from '../engine/listeners/http-listener';
 import { doctor } from './doctor';
+import { exportCommand as runExport } from './export';
 import { catchOutput } from './testing/testbed';
 
 describe('swarmscope doctor', () => {
@@ -14,6 +15,7 @@ describe('swarmscope doctor', () => {
   let host: string;
   let methods: Set<string>;
   let answer: unknown;
+  let broken: { readonly route: RegExp; readonly type: string } | undefined;
   let out: string;
   let err: string;
 
@@ -22,8 +24,11 @@ describe('swarmscope doctor', () => {
     const simulation = await openSimulation({ host: nodeTimers, paused: true });
     client = new EngineClient(simulation.transportFor('swarm-1'));
     [host, methods, answer, out, err] = [`unix://${folder}/s`, new Set(), undefined, '', ''];
+    broken = undefined;
     const listener = await listenHttp({ kind: 'unix', path: `${folder}/s` }, async (request) => {
       methods.add(request.method);
+      if (broken?.route.test(request.path))
+        return { status: 200, headers: { 'Content-Type': broken.type }, json: [null] };
       return answer
         ? { status: 200, headers: { 'Content-Type': 'application/json' }, json: answer }
         : simulation.live.request('swarm-1', request);
@@ -59,6 +64,7 @@ describe('swarmscope doctor', () => {
       message: 'The node swarm-2 is down.',
       evidence: [expect.stringContaining('heartbeat failure')],
       fix: expect.stringMatching(/\nsudo systemctl start docker$/),
+      page: 'doctor.md#findings',
     });
     expect([...methods].filter((method) => method !== 'HEAD')).toEqual(['GET']);
   });
@@ -68,6 +74,51 @@ describe('swarmscope doctor', () => {
     answer = [null];
     expect(await doctor(['--host', host])).toBe(2);
     expect([out, err]).toEqual(['', expect.stringMatching(/s-missing.*isn't that of a Docker engine/s)]);
+  });
+
+  it.each([
+    ['a login page', /\/(?!_ping)/, 'text/html', /GET \/\w+ isn't that of a Docker engine: it is a web page/],
+    ['a broken list of networks', /\/networks/, 'application/json', /GET \/networks isn't that of a Docker engine/],
+    ['broken facts of the engine', /\/info/, 'application/json', /GET \/info isn't that of a Docker engine/],
+  ])('ends with 2 and names the route for %s, also when a node is down', async (_, route, type, message) => {
+    await client.lab.power('swarm-2', 'off');
+    await client.lab.step({ milliseconds: 30_000 });
+    broken = { route, type };
+    expect(await doctor(['--host', host])).toBe(2);
+    expect([out, err]).toEqual(['', expect.stringMatching(message)]);
+  });
+
+  it('keeps the progress of a wait in one line of a terminal, and clears it', async () => {
+    const Labels = { 'com.docker.stack.namespace': 'shop' };
+    for (const Name of ['shop_api', 'shop_web'])
+      await client.services.create({ Name, Labels, TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
+    const { isTTY, columns } = process.stderr;
+    onTestFinished(() => void Object.assign(process.stderr, { isTTY, columns }));
+    Object.assign(process.stderr, { isTTY: true, columns: 44 });
+    expect(await doctor(['--host', host, '--wait', 'shop', '--timeout', '0s'])).toBe(1);
+    expect(err.split('\r\x1b[K')).toEqual([
+      '',
+      expect.stringMatching(/^(?=.{43}$)\d+s {2}0\/2 well {2}shop_api: 0\/1, starting/),
+      '',
+    ]);
+  });
+
+  it('prints an export command that shows the risk of a note', async () => {
+    const Labels = { 'com.docker.stack.namespace': 'shop' };
+    const Mounts = [{ Type: 'volume', Source: 'shop_data', Target: '/data', VolumeOptions: { Labels } }] as const;
+    await client.services.create({
+      Name: 'shop_db',
+      Labels,
+      TaskTemplate: { ContainerSpec: { Image: 'nginx', Mounts } },
+    });
+    await client.lab.step({ milliseconds: 30_000 });
+    await doctor(['--host', host, '--format', 'json']);
+    const { fix } = JSON.parse(out).findings.find(({ code }: { code: string }) => code === 'local-data');
+    const [program, verb, ...args] = fix.split('\n')[1].split(' ');
+    expect([program, verb]).toEqual(['swarmscope', 'export']);
+    out = '';
+    expect(await runExport([...args, '--host', host])).toBe(0);
+    expect(out).toMatch(/ db:\n.*volumes:.*\/data/s);
   });
 
   it('waits for a stack, with a line for each change', async () => {

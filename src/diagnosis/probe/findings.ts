@@ -1,11 +1,12 @@
 import type { Node } from '../../api';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
-import { describeTrouble } from '../causes';
+import { causeOf, traced } from '../causes';
 import type { Finding } from '../finding';
 import { aboutNode, hostnameOf, someOf, theSwarm } from '../finding';
-import { addressesOf, isEncrypted } from '../observation';
+import { isEncrypted } from '../observation';
 import { agreeOnEncryption, encryptionFault } from '../rules/engine-faults';
+import { gossipFix } from '../rules/gossip';
 import type { Matrix, ProbePlan } from './probe';
 import type { Balanced, Step } from './script';
 
@@ -68,16 +69,13 @@ export function pathFindings(
 }
 
 function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, where: Finding['evidence']) {
-  const [address = 'ADDRESS'] = addressesOf(node);
   const options = network?.Options ?? {};
   switch (step) {
     case 'name':
       return {
         code: 'gossip-blocked',
         message: say("Names don't resolve {0}: the gossip doesn't get through.", where),
-        fix: say('Open 7946/tcp and 7946/udp {0}, both ways.', where),
-        command: `nc -zv ${address} 7946`,
-        cause: node.ID,
+        ...gossipFix(node),
       };
     case 'small':
       return {
@@ -85,14 +83,14 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
         message: say('Names resolve, but no answer arrives {0}: VXLAN packets get lost.', where),
         fix: isEncrypted(network)
           ? say('Open {0}/udp and, as the network is encrypted, IP protocol 50 (ESP) {1}.', port, where)
-          : say('Open {0}/udp {1}, both ways. If it is open, watch where the packets stop.', port, where),
+          : say('{0}. If it is open, watch where the packets stop.', [traced['data-port-closed'].fix({ port })]),
         command: `sudo tcpdump -ni any udp port ${Number(port)} or esp`,
       };
     case 'esp':
       return {
         code: 'esp-blocked',
         message: say('A plain network works {0}, but the encrypted one carries nothing: ESP is blocked.', where),
-        fix: say("Allow IP protocol 50 (ESP) {0}, both ways, also in the provider's firewall.", where),
+        fix: traced['esp-blocked'].fix(),
         command: 'sudo iptables -I INPUT -p esp -j ACCEPT',
       };
     case 'engines':
@@ -109,7 +107,9 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
           where,
           mtu,
         ),
-        fix: say('Create the overlay networks again with an MTU that the path carries, and probe one with --network.'),
+        fix: say('{0}. Do so for each overlay network, and probe one with --network.', [
+          traced['large-packets'].fix({ network: network?.Name ?? 'NAME', largest: mtu - 100 }),
+        ]),
         command: `docker network create --driver overlay --opt com.docker.network.driver.mtu=${mtu - 100} NAME`,
       };
     }
@@ -148,24 +148,16 @@ const noIpvs = (names: string): Advice => ({
   code: 'no-ipvs',
   message: say('Virtual IPs refuse connections from {0}: IPVS is missing there, or its table was emptied.', names),
   evidence: [say("The probe's name resolves there, and its task answers at its own address.")],
-  fix: describeTrouble({ kind: 'no-ipvs', node: names }).fix,
+  fix: traced['no-ipvs'].fix({ node: names }),
   command: 'sudo modprobe -a ip_vs ip_vs_rr xt_ipvs && sudo systemctl restart docker',
 });
 
 const lostAtVirtualIP = (names: string): Advice => ({
-  code: 'vip-failed',
-  message: say('Requests from {0} to a virtual IP get lost.', names),
+  ...causeOf('vip-failed', names),
   evidence: [say("The probe's name resolves there, and its task answers at its own address.")],
-  fix: say(
-    'Look for a balancer without net.ipv4.ip_forward, a kernel without xt_ipvs, or a stale record. Or use endpoint_mode: dnsrr.',
-  ),
 });
 
 const lostInMesh = (names: string, port: number): Advice => ({
-  code: 'mesh-failed',
-  message: say('The routing mesh fails on {0}.', names),
+  ...causeOf('mesh-failed', names),
   evidence: [say('Requests to port {0} failed there, although its virtual IPs work.', port)],
-  fix: say(
-    'Look for a firewall that removed the chain DOCKER-INGRESS, a LAN within the subnet of ingress, or an ingress_sbox without net.ipv4.ip_forward.',
-  ),
 });

@@ -1,8 +1,9 @@
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { quoted } from '../../formats/words';
+import { describeTrouble } from '../causes';
 import type { Finding } from '../finding';
-import { aboutNetwork, someOf } from '../finding';
+import { aboutNetwork } from '../finding';
 import type { Observation } from '../observation';
 import { attachmentsOf, isJob, stackOf } from '../observation';
 import { replicasOf } from '../slots';
@@ -23,17 +24,20 @@ export function ambiguousName({ services = [], networks = [] }: Observation): Fi
     if (new Set(group.map(({ service }) => stackOf(service))).size < 2) return [];
     const { name, network } = group[0]!;
     const owners = group.map(({ service }) => service.Spec.Name).sort();
+    const { cause: message, fix } = describeTrouble({
+      kind: 'ambiguous-name',
+      name,
+      network: network.Name,
+      services: owners,
+    });
     return [
       {
         code: 'ambiguous-name',
         severity: 'warning',
         subject: aboutNetwork(network),
-        message: say('The name {0} is ambiguous on {1}: a client gets any of {2}.', name, network.Name, someOf(owners)),
+        message,
         evidence: [say('Each of them has the name or alias {0} on that network.', name)],
-        fix: say(
-          "Let clients use a full name such as {0}, or take a service off the network if it isn't needed there.",
-          owners.find((one) => one !== name) ?? name,
-        ),
+        fix,
         command: `docker service update --network-rm ${quoted(network.Name)} SERVICE`,
         services: group.map(({ service }) => service.ID),
       },

@@ -1,5 +1,6 @@
 import { say } from '../../formats/message';
 import { expiryOf } from '../../swarm/ca/authority';
+import { causeOf } from '../causes';
 import type { Finding } from '../finding';
 import { theSwarm } from '../finding';
 import type { Observation } from '../observation';
@@ -13,15 +14,10 @@ export function certificate({ trustRoot = '', now }: Observation): Finding[] {
   const time = new Date(end).toISOString();
   return [
     {
-      code: 'certificate-expiry',
+      ...causeOf('certificate-expiry', time.slice(0, 10), end < now),
       severity: end < now ? 'error' : 'warning',
       subject: theSwarm,
-      message:
-        end < now
-          ? say("The swarm's root certificate has expired, so nodes can't connect.")
-          : say("The swarm's root certificate expires on {0}. After that, nodes can't connect.", time.slice(0, 10)),
       evidence: [say("Valid until {0}; the engine's time is {1}.", time, new Date(now).toISOString())],
-      fix: say('Rotate the certificate while all nodes are up. This changes the join tokens.'),
       command: 'docker swarm ca --rotate',
     },
   ];

@@ -3,6 +3,7 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
+import { causeOf } from '../causes';
 import type { Finding } from '../finding';
 import { hostnameOf, someOf, theSwarm } from '../finding';
 import type { Observation } from '../observation';
@@ -66,7 +67,10 @@ function has(node: Node, { releases }: EngineFault): boolean {
 export const agreeOnEncryption = (a: Node, b: Node): boolean =>
   !versionOf(a) || !versionOf(b) || has(a, otherEncryption) === has(b, otherEncryption);
 
-const findingOf = ({ report, fix }: EngineFault) => ({ code: 'engine-fault', cause: report, fix }) as const;
+const findingOf = (fault: EngineFault, networks = '') => ({
+  ...causeOf('engine-fault', fault, networks),
+  cause: fault.report,
+});
 
 /** The probe's finding shares these parts, so that both become one. */
 export const encryptionFault = findingOf(otherEncryption);
@@ -99,10 +103,9 @@ export function engineFaults({ nodes = [], networks = [], tasks = [] }: Observat
     );
     return [
       {
-        ...findingOf(fault),
+        ...findingOf(fault, someOf(hit.map(({ Name }) => Name))),
         severity: 'warning',
         subject: theSwarm,
-        message: fault.message(someOf(hit.map(({ Name }) => Name))),
         evidence: [...versions, say('Known fault: {0}', fault.report)],
         services: [...new Set(hit.flatMap(({ Id }) => usesOf.get(Id)!.map(({ service }) => service)))],
       },

@@ -1,6 +1,7 @@
 import type { Node } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { traced } from '../causes';
 import type { Finding } from '../finding';
 import { aboutNode, hostnameOf, someOf } from '../finding';
 import { restartedNodes } from '../nodes';
@@ -93,6 +94,12 @@ function absentPeers(nodes: readonly Node[], swarm: Observation): Set<Node> {
   return new Set(nodes.filter((node) => !addressesOf(node).some((address) => peers.has(address))));
 }
 
+export const gossipFix = (node: Node) => ({
+  fix: say('{0}. Test it from another node.', [traced['gossip-port-closed'].fix()]),
+  command: `nc -zv -w 5 ${addressesOf(node)[0] ?? 'ADDRESS'} 7946`,
+  cause: node.ID,
+});
+
 function gossipBlocked(node: Node, evidence: readonly Message[]): Finding {
   return {
     code: 'gossip-blocked',
@@ -103,11 +110,6 @@ function gossipBlocked(node: Node, evidence: readonly Message[]): Finding {
       hostnameOf(node),
     ),
     evidence,
-    fix: say(
-      'Open 7946/tcp and 7946/udp between {0} and the other nodes, both ways. Test it from another node.',
-      hostnameOf(node),
-    ),
-    command: `nc -zv -w 5 ${addressesOf(node)[0] ?? 'ADDRESS'} 7946`,
-    cause: node.ID,
+    ...gossipFix(node),
   };
 }

@@ -1,4 +1,5 @@
 import { say } from '../../formats/message';
+import { causeOf } from '../causes';
 import type { Finding } from '../finding';
 import { someOf, theSwarm } from '../finding';
 import type { Observation } from '../observation';
@@ -19,12 +20,10 @@ export function leftovers({ services = [], networks = [] }: Observation): Findin
   if (objects.length === 0) return [];
   return [
     {
-      code: 'probe-leftovers',
+      ...causeOf('probe-leftovers', someOf(objects.map(({ name }) => name))),
       severity: 'warning',
       subject: theSwarm,
-      message: say('An earlier probe has left objects behind: {0}.', someOf(objects.map(({ name }) => name))),
       evidence: objects.map(({ kind, name, time }) => say('{0}, created at {1}', `${kind} ${name}`, time)),
-      fix: say('Remove them, unless that probe is still running.'),
       command: objects.map(({ kind, id }) => `docker ${kind} rm ${id}`).join('; '),
     },
   ];

@@ -1,4 +1,5 @@
 import { say } from '../../formats/message';
+import { causeOf } from '../causes';
 import type { Finding } from '../finding';
 import { someOf } from '../finding';
 import type { Observation } from '../observation';
@@ -11,15 +12,11 @@ export function noIngress({ networks, nodes, services }: Observation): Finding[]
   );
   return [
     {
-      code: 'no-ingress',
+      ...causeOf('no-ingress'),
       severity: publishing.length > 0 ? 'error' : 'warning',
       subject: { kind: 'network', id: '', name: 'ingress' },
-      message: say(
-        'The swarm has no ingress network, so Docker refuses services that publish a port on the routing mesh.',
-      ),
       evidence:
         publishing.length > 0 ? [say('Also affected: {0}', someOf(publishing.map(({ Spec }) => Spec.Name)))] : [],
-      fix: say('Create it again, unless you publish all ports in host mode.'),
       command: 'docker network create --driver overlay --ingress ingress',
     },
   ];

@@ -1,4 +1,5 @@
 import { say } from '../../formats/message';
+import { causeOf } from '../causes';
 import type { Finding } from '../finding';
 import { someOf, theSwarm, verbatim } from '../finding';
 import type { Observation } from '../observation';
@@ -7,22 +8,14 @@ import type { Observation } from '../observation';
 export function noManager({ self }: Observation): Finding[] {
   if (!self || self.ControlAvailable) return [];
   const common = {
-    code: 'no-manager',
+    ...causeOf('no-manager'),
     severity: 'error',
     subject: theSwarm,
     evidence: [verbatim(self.Error || `Swarm: ${self.LocalNodeState}`)],
   } as const;
   switch (self.LocalNodeState) {
     case 'locked':
-      return [
-        {
-          ...common,
-          code: 'swarm-locked',
-          message: say('This manager is locked.'),
-          fix: say('Unlock it with the unlock key.'),
-          command: 'docker swarm unlock',
-        },
-      ];
+      return [{ ...common, ...causeOf('swarm-locked'), command: 'docker swarm unlock' }];
     case 'active': {
       const managers = someOf((self.RemoteManagers ?? []).map(({ Addr }) => Addr.replace(/:\d+$/, '')));
       return [
@@ -43,13 +36,6 @@ export function noManager({ self }: Observation): Finding[] {
         },
       ];
     default:
-      return [
-        {
-          ...common,
-          message: say('This node has no connection to its swarm.'),
-          fix: say("Check that the managers run, and read this engine's log."),
-          command: 'journalctl -u docker -n 100',
-        },
-      ];
+      return [{ ...common, command: 'journalctl -u docker -n 100' }];
   }
 }

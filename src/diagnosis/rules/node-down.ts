@@ -1,5 +1,6 @@
 import type { Node } from '../../api';
 import { say } from '../../formats/message';
+import { causeOf } from '../causes';
 import type { Finding } from '../finding';
 import { aboutNode, hostnameOf, someOf, verbatim } from '../finding';
 import { labelCommand, lostLabels, successorOf } from '../nodes';
@@ -23,16 +24,7 @@ function findingOf(node: Node, swarm: Observation): Finding {
   const evidence = [verbatim(state.filter(Boolean).join(', '))];
   if (isDown(node) && stranded.length > 0)
     evidence.push(say('It ran tasks of {0}.', someOf(stranded.map(({ Spec }) => Spec.Name).sort())));
-  const common = {
-    subject: aboutNode(node),
-    cause: node.ID,
-    evidence,
-    fix: say(
-      'Start {0} and its engine, and check that it reaches the managers on 2377/tcp. If it is gone for good, remove it from the swarm.',
-      name,
-    ),
-    command: 'sudo systemctl start docker',
-  };
+  const common = { subject: aboutNode(node), cause: node.ID, evidence, command: 'sudo systemctl start docker' };
   const services = stranded.map(({ ID }) => ID);
   const successor = successorOf(node, swarm);
   const labels = successor ? lostLabels(node, successor) : [];
@@ -40,10 +32,8 @@ function findingOf(node: Node, swarm: Observation): Finding {
     return {
       ...common,
       services,
-      code: 'labels-lost',
+      ...causeOf('labels-lost', name, labels.join(', ')),
       severity: 'warning',
-      message: say('{0} has left the swarm and joined again, so it has lost its labels: {1}.', name, labels.join(', ')),
-      fix: say('Give the new entry its labels again. Then remove the old one.'),
       command: `${labelCommand(labels, successor)} && docker node rm ${node.ID}`,
     };
   }
@@ -59,21 +49,14 @@ function findingOf(node: Node, swarm: Observation): Finding {
         Math.floor(managers.length / 2) + 1,
       ),
     );
-    return {
-      ...common,
-      code: 'manager-down',
-      severity: 'error',
-      message: isDown(node) ? say('The manager {0} is down.', name) : say('The manager {0} is unreachable.', name),
-    };
+    return { ...common, ...causeOf('manager-down', name, isDown(node)), severity: 'error' };
   }
   if (successor) {
     return {
       ...common,
       services,
-      code: 'node-replaced',
+      ...causeOf('node-replaced', name),
       severity: 'note',
-      message: say('{0} has joined again, and its old entry is still listed.', name),
-      fix: say('Remove the old entry.'),
       command: `docker node rm ${node.ID}`,
     };
   }
@@ -81,8 +64,7 @@ function findingOf(node: Node, swarm: Observation): Finding {
   return {
     ...common,
     services,
-    code: 'node-down',
+    ...causeOf('node-down', name),
     severity: node.Spec.Availability === 'drain' ? 'note' : 'error',
-    message: say('The node {0} is down.', name),
   };
 }

@@ -1,4 +1,5 @@
 import { english, say } from '../../formats/message';
+import { causeOf } from '../causes';
 import type { Finding } from '../finding';
 import { hostnameOf, someOf, theSwarm, verbatim } from '../finding';
 import type { Observation } from '../observation';
@@ -18,21 +19,14 @@ export function quorum({ self, nodes, services, unread = [] }: Observation): Fin
   const said = refusal ?? timeout;
   return [
     {
-      code: 'quorum-lost',
+      ...causeOf('quorum-lost'),
       severity: 'error',
       subject: theSwarm,
-      message: isSure
-        ? say(
-            'The managers have lost their quorum. Tasks keep running, but the swarm replaces none and takes no change.',
-          )
-        : say('The manager gets no answer from a leader. The quorum is probably lost.'),
+      ...(!isSure && { message: say('The manager gets no answer from a leader. The quorum is probably lost.') }),
       evidence: [
         said ? verbatim(said) : say('Unreachable managers: {0}', someOf(gone.map(hostnameOf))),
         ...(others.length > 0 ? [say('Other managers: {0}', someOf(others, 7))] : []),
       ],
-      fix: say(
-        'Bring managers back until more than half reach each other on 2377/tcp. Only if they are gone for good, back up /var/lib/docker/swarm and make this manager the only one.',
-      ),
       command: `docker swarm init --force-new-cluster --advertise-addr ${self?.NodeAddr || 'ADDRESS'}`,
     },
   ];

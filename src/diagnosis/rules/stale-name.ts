@@ -1,5 +1,6 @@
 import { isTerminal } from '../../api';
 import { say } from '../../formats/message';
+import { traced } from '../causes';
 import type { Finding } from '../finding';
 import { aboutNetwork, hostnameOf, someOf } from '../finding';
 import { restartedNodes } from '../nodes';
@@ -33,10 +34,9 @@ export function staleName(swarm: Observation): Finding[] {
         evidence: stale
           .slice(0, 5)
           .map(({ EndpointIP, Name }, index) => say('{0} belonged to {1} on {2}.', EndpointIP, Name, hosts[index]!)),
-        fix: say(
-          'If the record stays for minutes, drain each node that has it and restart its engine. This report comes from {0}.',
-          self ? hostnameOf(self) : '?',
-        ),
+        fix: say('{0}. Other nodes may have the record too.', [
+          traced['stale-record'].fix({ node: self ? hostnameOf(self) : 'NODE' }),
+        ]),
         command: 'sudo systemctl restart docker',
         services: (swarm.services ?? []).filter(({ Spec }) => names.has(Spec.Name)).map(({ ID }) => ID),
         cause: swarm.nodes?.find((node) => isDown(node) && hosts.every((host) => addressesOf(node).includes(host)))?.ID,

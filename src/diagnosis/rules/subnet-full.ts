@@ -28,8 +28,7 @@ export function subnetFull(swarm: Observation): Finding[] {
             nodes,
           ),
         ],
-        fix: say("A subnet can't grow. Run fewer tasks on it, or replace the network with a larger one."),
-        command: replacementOf(network),
+        ...replacementOf(network, 'subnet-full'),
         services: servicesOn(network, swarm),
         cause: network.Id,
       };

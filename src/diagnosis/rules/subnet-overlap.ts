@@ -29,8 +29,7 @@ export function subnetOverlap(swarm: Observation): Finding[] {
               network.Name,
             ),
             evidence: [say('It covers {0}.', someOf(covered.map(({ label }) => label).sort(), 3))],
-            fix: say("Replace the network with one whose subnet your machines don't use."),
-            command: replacementOf(network),
+            ...replacementOf(network, 'subnet-hides-address'),
             services: servicesOn(network, swarm),
           },
         ];

@@ -1,5 +1,6 @@
 import { say } from '../../formats/message';
 import { formatSize } from '../../formats/size';
+import { causeOf } from '../causes';
 import type { Failures } from '../failures';
 import { exitsWith, failuresBy, showsError } from '../failures';
 import { nodeNameOf } from '../observation';
@@ -14,13 +15,9 @@ export const crash: ServiceRule = (view) => {
   const status = Number(/exit \((-?\d+)\)/.exec(last.Status.Err ?? '')?.[1] ?? last.Status.ContainerStatus?.ExitCode);
   const limit = status === 137 ? last.Spec.Resources?.Limits?.MemoryBytes : undefined;
   return {
-    code: count > 1 ? 'crash-loop' : 'task-failed',
+    ...(count > 1 ? causeOf('crash-loop', view.name, status, count) : causeOf('task-failed', view.name, status)),
     severity,
     reason: count > 1 ? exitsWith(status, found) : say('exited with {0}', status),
-    message:
-      count > 1
-        ? say('{0} keeps crashing: it exited with {1} at least {2} times.', view.name, status, count)
-        : say('A task of {0} exited with {1}.', view.name, status),
     evidence,
     task: last.ID,
     ...(limit
@@ -37,7 +34,7 @@ function adviceFor(
   { last, count }: Failures,
   status: number,
   { service, name, swarm }: ServiceView,
-): Pick<Symptom, 'fix' | 'command'> {
+): Partial<Pick<Symptom, 'fix' | 'command'>> {
   const log = swarm.logs?.get(last.ID);
   const node = nodeNameOf(swarm, last);
   const command = `docker service logs --tail 20 ${name}`;
@@ -58,5 +55,5 @@ function adviceFor(
     return { fix: say("The swarm can't show its output. Look for it on {0}, or where its log driver sends it.", node) };
   if (log && !log.some((line) => line.trim()))
     return { fix: say('The program wrote nothing. Run its command by hand, with the same environment and mounts.') };
-  return { fix: say('Look for the error in its output.'), command };
+  return { command };
 }

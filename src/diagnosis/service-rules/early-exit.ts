@@ -1,4 +1,5 @@
 import { say } from '../../formats/message';
+import { causeOf } from '../causes';
 import { lifeOf, minute, publishesPorts, repeatsOnPurpose, restartDelayOf } from '../ends';
 import { exitsWith, failuresBy } from '../failures';
 import type { ServiceRule, ServiceView, Symptom } from '../slots';
@@ -9,17 +10,12 @@ export const earlyExit: ServiceRule = (view) => {
   if (found?.severity !== 'error') return repeats(view);
   const { last, evidence } = found;
   return {
-    code: 'exit-loop',
+    ...causeOf('exit-loop', view.name),
     severity: lifeOf(last) < minute ? 'error' : 'warning',
     reason: exitsWith(0, found),
-    message: say("{0} keeps exiting with 0: its command ends, or its image's health check stops it.", view.name),
     evidence,
     task: last.ID,
-    fix: publishesPorts(view.service)
-      ? say('Give it a command that stays in the foreground.')
-      : say(
-          'A server needs a command that stays in the foreground. Work that repeats needs a longer restart delay, and work that runs once needs the restart condition on-failure.',
-        ),
+    ...(publishesPorts(view.service) && { fix: say('Give it a command that stays in the foreground.') }),
   };
 };
 

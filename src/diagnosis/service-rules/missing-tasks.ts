@@ -2,6 +2,7 @@ import type { Service, Task } from '../../api';
 import { isTerminal } from '../../api';
 import { say } from '../../formats/message';
 import { quoted } from '../../formats/words';
+import { causeOf } from '../causes';
 import { isInterrupted, isStoppedServer, outlivedHealthCheck, publishesPorts } from '../ends';
 import { evidenceOf } from '../failures';
 import { verbatim } from '../finding';
@@ -25,17 +26,17 @@ export const missingTasks: ServiceRule = ({ service, name, slots, wanted, swarm 
   const condition = task?.Spec.RestartPolicy?.Condition || 'any';
   const isServer = condition !== 'any' && publishesPorts(service);
   return {
-    code: 'tasks-missing',
+    ...causeOf('tasks-missing', name, missing),
     severity: 'error',
     reason: say('not restarted'),
-    message:
-      task && isInterrupted(task, swarm)
-        ? say(
-            "{0} stopped when {1} rebooted or its engine restarted, and the swarm doesn't start it again.",
-            name,
-            nodeNameOf(swarm, task),
-          )
-        : say('{0} has no task for {1} of its replicas.', name, missing),
+    ...(task &&
+      isInterrupted(task, swarm) && {
+        message: say(
+          "{0} stopped when {1} rebooted or its engine restarted, and the swarm doesn't start it again.",
+          name,
+          nodeNameOf(swarm, task),
+        ),
+      }),
     evidence: task
       ? [
           ...evidenceOf(task, swarm),
@@ -45,9 +46,7 @@ export const missingTasks: ServiceRule = ({ service, name, slots, wanted, swarm 
           say('The restart policy (condition {0}) starts no further task.', condition),
         ]
       : [],
-    fix: isServer
-      ? say('It publishes a port, so it should always run. Let the swarm restart it.')
-      : say('Start its tasks again. If it should always run, give it the restart condition "any".'),
+    ...(isServer && { fix: say('It publishes a port, so it should always run. Let the swarm restart it.') }),
     command: restartCommand(service, isServer ? '--restart-condition any' : '--force'),
     cause: isDown(byID(swarm.nodes, task?.NodeID)) ? task?.NodeID : undefined,
   };
@@ -66,13 +65,11 @@ export const runsNowhere: ServiceRule = ({ service, name, slots, swarm: { nodes 
   if (!isGlobal(service) || slots.length > 0 || !nodes?.length || nodes.some((node) => meets(constraints, node)))
     return undefined;
   return {
-    code: 'runs-nowhere',
+    ...causeOf('runs-nowhere', name),
     // Stacks often bring one agent for each platform.
     severity: isJob(service) || constraints.some((one) => one.includes('node.platform.')) ? 'note' : 'warning',
     reason: say('no node meets {0}', constraints.join(', ')),
-    message: say('The global service {0} runs nowhere: no node meets its constraints.', name),
     evidence: constraints.map(verbatim),
-    fix: say('Change the constraint, or add a node that meets it.'),
     command: `docker service update --constraint-rm ${quoted(constraints.find((constraint) => !nodes.some((node) => meets([constraint], node))) ?? constraints[0]!)} ${name}`,
   };
 };

@@ -1,4 +1,5 @@
 import { say } from '../../formats/message';
+import { causeOf } from '../causes';
 import { since } from '../observation';
 import type { ServiceRule } from '../slots';
 import { isLive } from '../slots';
@@ -11,12 +12,10 @@ export const noAddress: ServiceRule = ({ service, name, slots, swarm }) => {
   const cause = fullNetworkOf(service, swarm);
   if (waiting.every(({ current }) => since(swarm, current.CreatedAt) < (cause ? 1_000 : 10_000))) return undefined;
   return {
-    code: 'no-address',
+    ...causeOf('no-address', name, waiting.length),
     severity: 'error',
     reason: cause ? say('no free address in {0}', cause.Name) : say('gets no address'),
-    message: say('{0} gets no network address for {1} of its tasks.', name, waiting.length),
     evidence: [say('The tasks stay in the state "new", without an error.')],
-    fix: say("Look for a full or overlapping subnet. The leader's engine logs the allocator's error."),
     command: 'journalctl -u docker --grep allocat',
     cause: cause?.Id,
   };

@@ -4,6 +4,7 @@ import { formatCpus, formatSize } from '../../formats/size';
 import { quoted } from '../../formats/words';
 import { freeCPUs, freeMemory } from '../../swarm/scheduler/node-info';
 import type { Requirements } from '../../swarm/scheduler/requirements';
+import { causeOf } from '../causes';
 import { hostnameOf, verbatim } from '../finding';
 import { labelCommand, lostLabels, successorOf } from '../nodes';
 import { byID, isDown } from '../observation';
@@ -12,7 +13,7 @@ import { candidatesFor, suitsWhenEmpty } from '../room';
 import type { ServiceRule, ServiceView, Slot, Symptom } from '../slots';
 import { isLive, meets } from '../slots';
 
-type Obstacle = Pick<Symptom, 'reason' | 'fix' | 'command' | 'cause'> & Partial<Pick<Symptom, 'evidence'>>;
+type Obstacle = Pick<Symptom, 'reason'> & Partial<Pick<Symptom, 'fix' | 'command' | 'cause' | 'evidence'>>;
 
 /** The scheduler finds no node. */
 export const pending: ServiceRule = (view) => {
@@ -37,14 +38,10 @@ export const pending: ServiceRule = (view) => {
     .slice(0, 3)
     .map(({ node, failed }) => verbatim(`${hostnameOf(node)}: ${[...failed.values()].join('; ')}`));
   return {
+    ...causeOf('no-suitable-node', view.name, waiting.length, obstacle.reason),
     ...obstacle,
-    code: 'no-suitable-node',
     severity: 'error',
     needsRoom: candidates.some(({ info }) => suitsWhenEmpty(needs, info)),
-    message:
-      waiting.length > 1
-        ? say('{0} tasks of {1} are pending: {2}.', waiting.length, view.name, [obstacle.reason])
-        : say('A task of {0} is pending: {1}.', view.name, [obstacle.reason]),
     evidence: [...(obstacle.evidence ?? verdicts), verbatim(task.Status.Err ?? '')],
   };
 };
@@ -69,7 +66,6 @@ function obstacleOf(
   }
   const other = {
     reason: say('no suitable node'),
-    fix: say('Add a node that has what the task needs.'),
     command: `docker service ps --no-trunc ${name}`,
   };
   const [nearest] = candidates;

@@ -1,6 +1,7 @@
 import type { Task } from '../../api';
 import { say } from '../../formats/message';
 import { quoted } from '../../formats/words';
+import { causeOf } from '../causes';
 import { failuresBy } from '../failures';
 import { someOf } from '../finding';
 import type { Observation } from '../observation';
@@ -20,10 +21,8 @@ export const rejected: ServiceRule = (view) => {
     return {
       ...common,
       cause: `disk ${nodes}`,
-      code: 'disk-full',
+      ...causeOf('disk-full', nodes, name),
       reason: say('disk full'),
-      message: say("The containers of {0} can't start on {1}, because the disk is full.", name, nodes),
-      fix: say('Free some space on {0}. See there what Docker has stored.', nodes),
       command: 'docker system df',
     };
   }
@@ -32,15 +31,8 @@ export const rejected: ServiceRule = (view) => {
     if (holders) return { ...common, cause: `${error} ${nodes}`, ...missingOnSomeNodes(last, name, nodes, holders) };
     return {
       ...common,
-      code: 'image-missing',
+      ...causeOf('image-missing', last.Spec.ContainerSpec?.Image?.split('@')[0] ?? '', name, nodes),
       reason: say('no such image'),
-      message: say(
-        "The image {0} of {1} can't be pulled on {2}.",
-        last.Spec.ContainerSpec?.Image?.split('@')[0] ?? '',
-        name,
-        nodes,
-      ),
-      fix: say('Check the name and the tag. For a private registry, log in and pass the login to the nodes.'),
       command: `docker service update --with-registry-auth --image IMAGE ${name}`,
     };
   }
@@ -49,20 +41,12 @@ export const rejected: ServiceRule = (view) => {
     return {
       ...common,
       cause: `${error} ${nodes}`,
-      code: 'bind-path-missing',
+      ...causeOf('bind-path-missing', nodes, name, path),
       reason: say('no path {0}', path),
-      message: say("{0} has a bind mount of {1}, which doesn't exist on {2}.", name, path, nodes),
-      ...(isFolder(path, last)
-        ? {
-            fix: say('Create the folder on {0}, or constrain the service to the nodes that have it.', nodes),
-            command: `mkdir -p ${quoted(path)}`,
-          }
-        : {
-            fix: say(
-              'Copy the file or folder to {0}, or constrain the service to the nodes that have it. A config reaches all nodes.',
-              nodes,
-            ),
-          }),
+      ...(isFolder(path, last) && {
+        fix: say('Create the folder on {0}, or constrain the service to the nodes that have it.', nodes),
+        command: `mkdir -p ${quoted(path)}`,
+      }),
     };
   }
   const isPort = /port is already allocated|address already in use/.test(error);
@@ -71,10 +55,8 @@ export const rejected: ServiceRule = (view) => {
     ...common,
     // A node needs an address of its own on each network.
     cause: (error.includes('missing network attachments') && fullNetworkOf(view.service, view.swarm)?.Id) || error,
-    code: 'start-failed',
+    ...causeOf('start-failed', name, nodes),
     reason: isPort ? say('host port in use') : isCommand ? say('no such command') : say("can't start"),
-    message: say("The containers of {0} can't start on {1}.", name, nodes),
-    fix: say("Correct the cause that the task's error names."),
     command: `docker service ps --no-trunc ${name}`,
   };
 };

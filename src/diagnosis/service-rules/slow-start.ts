@@ -1,6 +1,7 @@
 import type { Task } from '../../api';
 import { compareTaskStates } from '../../api';
 import { say } from '../../formats/message';
+import { causeOf } from '../causes';
 import { healthCheckTimes, minute, restartDelayOf } from '../ends';
 import { evidenceOf } from '../failures';
 import { nodeNameOf, since } from '../observation';
@@ -31,17 +32,9 @@ export const slowStart: ServiceRule = ({ name, slots, swarm }) => {
   const hours = Math.floor(age(task) / hour);
   const node = nodeNameOf(swarm, task);
   return {
-    code: 'start-stalled',
+    ...causeOf('start-stalled', node, name, State, minutes),
     severity: age(task) > allowanceOf(task).error ? 'error' : 'warning',
-    ...(hours < 2
-      ? {
-          reason: say('{0} for {1} minutes', State, minutes),
-          message: say('A task of {0} has been "{1}" for {2} minutes.', name, State, minutes),
-        }
-      : {
-          reason: say('{0} for {1} hours', State, hours),
-          message: say('A task of {0} has been "{1}" for {2} hours.', name, State, hours),
-        }),
+    reason: hours < 2 ? say('{0} for {1} minutes', State, minutes) : say('{0} for {1} hours', State, hours),
     // A task is "starting" until its health check passes.
     ...(State === 'starting'
       ? {
@@ -50,10 +43,6 @@ export const slowStart: ServiceRule = ({ name, slots, swarm }) => {
           fix: say("Its health check hasn't passed yet. Read the check's output on {0}.", node),
           command: healthCommandOf(task),
         }
-      : {
-          evidence: evidenceOf(task, swarm),
-          fix: say("Look for a pull or a mount that hangs in the engine's log on {0}.", node),
-          command: 'journalctl -u docker -n 100',
-        }),
+      : { evidence: evidenceOf(task, swarm), command: 'journalctl -u docker -n 100' }),
   };
 };

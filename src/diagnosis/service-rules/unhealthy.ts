@@ -1,6 +1,7 @@
 import type { Task } from '../../api';
-import { shownWords } from '../../formats/credentials';
+import { withoutCredentials } from '../../formats/credentials';
 import { say } from '../../formats/message';
+import { causeOf } from '../causes';
 import { outlivedHealthCheck, publishesPorts, restarts } from '../ends';
 import { evidenceOf, failuresBy } from '../failures';
 import { localhostAdvice } from '../localhost';
@@ -13,8 +14,9 @@ export const unhealthy: ServiceRule = (view) => {
   if (!found) return undefined;
   const { last, severity, evidence } = found;
   const isInferred = last.Status.State === 'complete';
+  const cause = causeOf('unhealthy', view.name);
   return {
-    code: 'unhealthy',
+    ...cause,
     severity,
     reason: isInferred ? say('probably unhealthy') : say('unhealthy'),
     message: isInferred
@@ -22,12 +24,10 @@ export const unhealthy: ServiceRule = (view) => {
           'The health check of {0} probably fails: its tasks end with 0 once the check has had time to fail.',
           view.name,
         )
-      : say('The health check of {0} fails, so the engine stops its tasks.', view.name),
+      : cause.message,
     evidence: [checkOf(last), ...evidence],
     task: last.ID,
-    fix:
-      localhostAdvice(last) ??
-      say("Read the check's output on the task's node. Correct the check, or give it a longer start period."),
+    fix: localhostAdvice(last) ?? cause.fix,
     command: healthCommandOf(last),
   };
 };
@@ -51,8 +51,6 @@ export const healthCommandOf = ({ Status }: Task): string =>
   `docker inspect --format '{{json .State.Health}}' ${Status.ContainerStatus?.ContainerID?.slice(0, 12) || 'CONTAINER'}`;
 
 export function checkOf({ Spec }: Task) {
-  const test = shownWords(Spec.ContainerSpec?.Healthcheck?.Test ?? [])
-    .slice(1)
-    .join(' ');
+  const test = withoutCredentials(Spec).ContainerSpec?.Healthcheck?.Test?.slice(1).join(' ');
   return test ? say('Health check: {0}', test) : say('The health check comes from the image.');
 }

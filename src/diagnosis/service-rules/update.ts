@@ -1,5 +1,6 @@
 import type { Task } from '../../api';
 import { say } from '../../formats/message';
+import { causeOf } from '../causes';
 import { restarts } from '../ends';
 import { evidenceOf } from '../failures';
 import { verbatim } from '../finding';
@@ -48,16 +49,12 @@ function paused(view: ServiceView, symptom: Symptom | undefined): Symptom {
   const why = symptom ? [symptom.message, ...symptom.evidence] : failed ? evidenceOf(failed, swarm) : [];
   const isPartial = slots.some(({ current }) => !hasSpec(current, service.Spec.TaskTemplate));
   return {
-    code: 'update-paused',
+    ...causeOf('update-paused', name),
     severity: symptom || isPartial ? 'error' : 'warning',
     evidence: [...why, verbatim(Message)],
     task: symptom ? symptom.task : failed?.Status.State === 'failed' ? failed.ID : undefined,
     ...(State === 'paused'
-      ? {
-          reason: say('update paused'),
-          message: say('The update of {0} is paused, because a new task failed.', name),
-          ...afterPausedUpdate(view, symptom),
-        }
+      ? { reason: say('update paused'), ...afterPausedUpdate(view, symptom) }
       : {
           reason: say('rollback paused'),
           message: say('The rollback of {0} is paused, because a task failed.', name),
@@ -66,7 +63,7 @@ function paused(view: ServiceView, symptom: Symptom | undefined): Symptom {
   };
 }
 
-type Advice = Pick<Symptom, 'fix' | 'command' | 'mayRollBack'>;
+type Advice = Partial<Pick<Symptom, 'fix' | 'command' | 'mayRollBack'>>;
 
 /** A rollback needs evidence that the previous spec ran. The swarm keeps only the last few tasks of a slot. */
 function afterPausedUpdate(view: ServiceView, symptom: Symptom | undefined): Advice {
@@ -85,10 +82,7 @@ function afterPausedUpdate(view: ServiceView, symptom: Symptom | undefined): Adv
       fix: say("Correct the cause and update again. The previous version failed too, so a rollback won't help."),
     };
   if (earlier.some((task) => hasRun(task) || runsNow(task, swarm)))
-    return {
-      fix: say('Roll back, or correct the cause and update again.'),
-      command: `docker service rollback ${name}`,
-    };
+    return { command: `docker service rollback ${name}` };
   return {
     mayRollBack: true,
     fix: say(
@@ -117,9 +111,9 @@ function stuck({ service, name, slots }: ServiceView, symptom: Symptom): Symptom
     symptom.needsRoom && slots.some(({ current, tasks }) => !isRunning(current) && tasks.some(isRunning));
   return {
     ...symptom,
-    code: 'update-stuck',
+    ...causeOf('update-stuck', name, symptom.reason),
+    fix: symptom.fix,
     reason: say('update stuck: {0}', [symptom.reason]),
-    message: say('The update of {0} is stuck: {1}.', name, [symptom.reason]),
     ...(waitsForOld &&
       service.UpdateStatus?.State === 'updating' &&
       // A new order alone leaves the task pending that waits now.
@@ -147,16 +141,12 @@ function rolledBack({ service, name, slots, swarm }: ServiceView): Symptom {
     )
     .sort((a, b) => Date.parse(b.CreatedAt) - Date.parse(a.CreatedAt));
   return {
-    code: 'rolled-back',
+    ...causeOf('rolled-back', name),
     severity: service.PreviousSpec ? 'note' : 'warning',
     ...(State === 'rollback_started'
       ? { reason: say('rolling back'), message: say('The swarm is rolling back the last update of {0}.', name) }
-      : {
-          reason: say('rolled back'),
-          message: say('The last update of {0} was rolled back, so it runs the version before.', name),
-        }),
+      : { reason: say('rolled back') }),
     evidence: [...(failed ? evidenceOf(failed, swarm) : []), verbatim(Message)],
     task: failed?.Status.State === 'rejected' ? undefined : failed?.ID,
-    fix: say('Find the cause before you deploy it again.'),
   };
 }

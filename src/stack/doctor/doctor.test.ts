@@ -27,14 +27,25 @@ describe('the report', () => {
     const report = reportOf(seen);
     expect(codes(report)).toEqual(['crash-loop', 'single-manager', 'local-data']);
     expect(reportText(report)).toMatch(
-      /Log: error \\u001b\[2J.*#\\u0023.*Notes\n.*shop_a: .*The same goes for shop_b\.\n\nNot checked/s,
+      /Log: error +<b>.*#\\u0023.*Notes\n.*shop_a: .*The same goes for shop_b\.\n\nNot checked/s,
     );
-    expect(reportMarkdown(report)).toContain('- `` Log: error \\u001b[2J <b>|`x');
+    expect(reportMarkdown(report)).toMatch(/- `` Log: error +<b>\|`x/);
+    expect(reportText(report) + reportMarkdown(report)).not.toMatch(/[^\P{Cc}\n]/u);
     expect(codes(reportOf(seen, 'shop'))).toEqual(['single-manager', 'local-data']);
     expect(() => reportOf(seen, 'shpo')).toThrow('It has blog, shop');
     expect(codes(reportOfSnapshot(readFile(JSON.stringify(await readSnapshot(swarm.client)))))).toEqual(codes(report));
     expect(() => reportOfSnapshot(readFile('nodes: 3'))).toThrow('no tasks');
     expect(reportText(reportOf({ ...seen, tasks: undefined }))).toMatch(/^The diagnosis is incomplete/);
+  });
+
+  it("hides the service's password in its health check", async () => {
+    const swarm = await testSwarm();
+    const Healthcheck = { Test: ['CMD', 'false', 'tr0ub4dor-horse'], Interval: 1e9, Retries: 1 };
+    await swarm.create('db', { container: { Env: ['DB_PASSWORD=tr0ub4dor-horse'], Healthcheck } });
+    await swarm.pass(30);
+    const text = reportText(reportOf(await read(swarm.client)));
+    expect(text).toContain('Health check: false ');
+    expect(text).not.toContain('tr0ub4dor');
   });
 
   it('has one finding for a fault that the lists and the probe both show', async () => {

@@ -1,4 +1,5 @@
 import type { Finding } from '../../diagnosis';
+import { pageOf } from '../../diagnosis/causes';
 import { someOf } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import { code, escapeMarkdown } from '../../formats/markdown';
@@ -113,6 +114,7 @@ export function reportData({ findings, unchecked, examined, whatIf, probe }: Rep
       message: english(message),
       evidence: evidence.map(english),
       fix: line(fix) + (command ? `\n${oneLine(command)}` : ''),
+      page: pageOf(code),
     })),
     unchecked: unchecked.map(english),
     examined: examined ?? null,

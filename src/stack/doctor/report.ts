@@ -1,5 +1,6 @@
 import type { Service } from '../../api';
 import type { Diagnosis, Observation } from '../../diagnosis';
+import { causeOf } from '../../diagnosis/causes';
 import { diagnose, folded } from '../../diagnosis/diagnose';
 import { someOf, theSwarm, verbatim } from '../../diagnosis/finding';
 import { stackOf } from '../../diagnosis/observation';
@@ -113,12 +114,10 @@ export const withProbe = (report: Report, { matrix, findings, unchecked }: Probe
 /** A test that was asked for and didn't run is an error, so that no script takes it for a pass. */
 export function withFailure(report: Report, test: 'probe' | 'what-if', error: unknown): Report {
   const failure = {
-    code: `${test}-failed`,
+    ...causeOf(`${test}-failed`),
     severity: 'error',
     subject: theSwarm,
-    message: test === 'probe' ? say("The probe didn't finish.") : say("The swarm couldn't be copied."),
     evidence: [verbatim(shownText((error as Error).message))],
-    fix: say('Correct that, and try again.'),
   } as const;
   return { ...report, findings: folded([...report.findings, failure]) };
 }

@@ -101,6 +101,29 @@ describe('waiting for a stack', () => {
     expect(requests).toBeLessThanOrEqual(4 * 32);
   });
 
+  it('survives a change of leader', async () => {
+    const swarm = await testSwarm({ managers: 3 });
+    const leaderOf = async (client: EngineClient) =>
+      (await client.nodes.list()).find(({ ManagerStatus }) => ManagerStatus?.Leader)!.Description!.Hostname!;
+    await swarm.pass(30);
+    const old = await leaderOf(swarm.client);
+    const other = old === 'swarm-2' ? 'swarm-3' : 'swarm-2';
+    const client = swarm.clientOf(other);
+    await swarm.create('app', { Labels, on: other, script: 'sleep 40', Mode: { ReplicatedJob: {} } });
+    const result = await wait(
+      { ...swarm, pass: (seconds) => client.lab.step({ milliseconds: seconds * 1_000 }) },
+      client,
+      async (second) => {
+        if (second !== 3) return;
+        await client.lab.power(old, 'off');
+        // A request waits for the election, so time has to pass meanwhile.
+        await client.lab.setClock({ paused: false, speed: 20 });
+      },
+    );
+    expect(result).toMatchObject({ fails: false, text: expect.stringContaining('is well') });
+    expect(await leaderOf(client)).not.toBe(old);
+  });
+
   it("throws for a stack that doesn't exist", async () => {
     await expect(wait(await testSwarm())).rejects.toThrow('no stack shop');
   });

@@ -2,6 +2,7 @@
 import type { EngineClient } from '../../client/engine-client';
 import type { Finding } from '../../diagnosis';
 import { read, stateOf } from '../../diagnosis';
+import { causeOf } from '../../diagnosis/causes';
 import { folded } from '../../diagnosis/diagnose';
 import { aboutService, someOf, verbatim } from '../../diagnosis/finding';
 import { byID, tasksByService } from '../../diagnosis/observation';
@@ -138,15 +139,13 @@ export function progressOf({ kind, running, completed, wanted, reason, findings 
 
 function unfinished({ service, state }: Followed): Finding {
   return {
-    code: 'wait-timeout',
+    ...causeOf('wait-timeout', service.Spec.Name, progressOf(state)),
     severity: 'error',
     subject: aboutService(service),
-    message: say("{0} isn't ready yet: {1}.", service.Spec.Name, [progressOf(state)]),
     evidence: [
       ...state.findings.flatMap(({ message, evidence }) => [message, ...evidence]),
       ...(service.UpdateStatus?.Message ? [verbatim(service.UpdateStatus.Message)] : []),
     ],
-    fix: say('Look at its tasks. If it only needs more time, raise --timeout.'),
     command: `docker service ps --no-trunc ${service.Spec.Name}`,
   };
 }
