@@ -26,7 +26,7 @@ const pages = {
   doctor: 'doctor.md#findings',
 };
 
-/** The causes that a trace can show, by the code that `lab` and scenarios use. */
+/** The causes that a trace can show, keyed by the code that `lab` and scenarios use. The doctor shares their fixes. */
 export const traced = {
   'node-unreachable': {
     page: pages.nodes,
@@ -403,7 +403,7 @@ const observed = {
     () => say('The swarm has no ingress network, so Docker refuses services that publish a port on the routing mesh.'),
     say('Create it again, unless you publish all ports in host mode.'),
   ),
-  // Each known fault has its own texts, beside the releases that have it.
+  // Each known engine bug defines its own texts, beside the list of affected releases.
   'engine-fault': entry(
     (fault: { message(networks: string): Message; fix: Message }, networks: string) => fault.message(networks),
     ({ fix }) => fix,
@@ -441,7 +441,6 @@ export function causeOf<Code extends keyof Observed>(code: Code, ...facts: Param
   return { code, message: explain(...facts), fix: typeof fix === 'function' ? fix(...facts) : fix };
 }
 
-/** The codes of the doctor's findings. */
 export type FindingCode = keyof typeof observed | Extract<(typeof traced)[Kind], { doctor: unknown }>['doctor'][number];
 
 export type Tool = 'lab' | 'doctor' | 'check';
@@ -468,7 +467,7 @@ export function codesIn(tool: Tool, spelling: string): readonly string[] {
 /** Returns the manual's page for a code of `doctor`. */
 export const pageOf = (code: string): string | undefined => causes.find(({ doctor }) => doctor.includes(code))?.page;
 
-/** The explanation and the fix of a trouble that a trace has met. */
+/** Returns the explanation and the fix of a trouble in a trace. */
 export function describeTrouble(trouble: Trouble): { readonly cause: Message; readonly fix: Message } {
   const { explain, fix } = traced[trouble.kind] as Texts<Trouble>;
   return { cause: explain(trouble), fix: fix(trouble) };

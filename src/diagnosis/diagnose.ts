@@ -22,7 +22,7 @@ import { subnetOverlap } from './rules/subnet-overlap';
 import { diagnoseService } from './state';
 import { uncheckedOf } from './unchecked';
 
-/** Causes come before their effects. */
+/** The swarm's rules. Rules for causes come before rules for their effects. */
 const rules: readonly ((swarm: Observation) => Finding[])[] = [
   quorum,
   noManager,
@@ -39,12 +39,12 @@ const rules: readonly ((swarm: Observation) => Finding[])[] = [
   leftovers,
 ];
 
-/** Finds what is wrong with a swarm. With `counts`, it leaves out the findings that affect only other services. */
+/** Diagnoses a swarm. With the filter `counts`, it omits findings that affect only other services. */
 export function diagnose(swarm: Observation, counts?: (service: Service) => boolean): Diagnosis {
   const services = (swarm.services ?? [])
     .filter((service) => !service.Spec.Labels?.[probeLabel] && (counts?.(service) ?? true))
     .sort((a, b) => compareNatural(a.Spec.Name, b.Spec.Name));
-  // The list of tasks leaves out those of plugins.
+  // The engine's task list omits plugin tasks.
   const judged = swarm.tasks ? services.filter(({ Spec }) => !Spec.TaskTemplate.PluginSpec) : [];
   const ids = new Set(services.map(({ ID }) => ID));
   const findings = folded([
@@ -54,7 +54,7 @@ export function diagnose(swarm: Observation, counts?: (service: Service) => bool
   return { findings, unchecked: [...uncheckedOf(swarm, services), ...uncheckedEngines(swarm)] };
 }
 
-/** Makes one finding of each cause: the later ones become evidence of the first. The worst findings come first. */
+/** Merges findings with the same cause: later findings become evidence of the first. Sorts the worst first. */
 export function folded(findings: readonly Finding[]): Finding[] {
   return [...groupBy(findings, (finding) => finding.cause || finding).values()]
     .map((group): Finding => {

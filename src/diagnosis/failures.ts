@@ -10,14 +10,13 @@ import type { Observation } from './observation';
 import { byID, isDown, isJob, nodeNameOf, since } from './observation';
 import type { ServiceView } from './slots';
 
-/** The way in which a task ended. */
 export type End = 'rejected' | 'unhealthy' | 'crashed' | 'completed';
 
 export interface Failures {
-  /** The latest task that failed, on a node that can still show its log if there is one. */
+  /** The latest failed task, preferably on a node that can still serve its log. */
   readonly last: Task;
   readonly count: number;
-  /** The swarm keeps only the last few tasks of a slot, so there may have been more. */
+  /** True if older failures may have been pruned from the slot's history. */
   readonly mayBeMore: boolean;
   readonly nodes: string;
   /** A single failure is a warning while the swarm tries again. */
@@ -32,7 +31,7 @@ function endOf(task: Task): End {
   return Err.includes('non-zero exit') ? 'crashed' : 'rejected';
 }
 
-/** The failures of the slots whose last task ended in this way. */
+/** Returns the failures of the slots whose last task ended in the given way. */
 export function failuresBy(end: End, { service, slots, swarm }: ServiceView): Failures | undefined {
   const failing = slots.filter(({ failures: [last] }) => last && endOf(last) === end);
   const age = (task: Task) => since(swarm, task.Status.Timestamp);
@@ -57,11 +56,11 @@ export function failuresBy(end: End, { service, slots, swarm }: ServiceView): Fa
   };
 }
 
-/** The reason in the row of a service that exits again and again. */
+/** Returns the short reason for a service that exits repeatedly. */
 export const exitsWith = (status: number, { count, mayBeMore }: Failures): Message =>
   mayBeMore ? say('exits with {0}, {1} times or more', status, count) : say('exits with {0}, {1} times', status, count);
 
-/** The error line of a task's log, and the engine's words about its end. */
+/** Returns the error line of a task's log, and the task's error or state. */
 export function evidenceOf(task: Task, swarm: Observation): Message[] {
   const log = swarm.logs?.get(task.ID);
   const line = log && errorLine(log);
@@ -74,7 +73,7 @@ export function evidenceOf(task: Task, swarm: Observation): Message[] {
   return log ? [line ? say('Log: {0}', line) : say('The log is empty.'), end] : [end];
 }
 
-/** Signs of an error, the surest first. */
+/** Patterns of error lines in a log, the most reliable first. */
 const signs = [
   /\b(fatal|panic|emerg)\b/i,
   /error\b|exception\b/i,

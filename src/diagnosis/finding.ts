@@ -13,38 +13,38 @@ export interface Subject {
 }
 
 export interface Finding<Code extends string = string> {
-  /** A code never changes its meaning. */
+  /** A stable identifier, whose meaning never changes. */
   readonly code: Code;
   readonly severity: Severity;
   readonly subject: Subject;
   /** The cause, as a sentence. */
   readonly message: Message;
   readonly evidence: readonly Message[];
-  /** The next step. */
+  /** The step that the user should take next. */
   readonly fix: Message;
-  /** A command for that step. Words in capitals are for the user to replace. */
+  /** A command for the fix. The user replaces the words in capitals. */
   readonly command?: string | undefined;
   /** A rollback may help, but only the user knows whether the previous version ran. */
   readonly mayRollBack?: boolean;
-  /** IDs of the services that are affected. Absent when the whole swarm is. */
+  /** The IDs of the affected services. Absent when the whole swarm is affected. */
   readonly services?: readonly string[] | undefined;
   /** ID of the task whose log shows the cause. */
   readonly task?: string | undefined;
-  /** Findings with the same cause become one. A node or a network is named by its ID. */
+  /** The key by which findings are merged, such as the ID of a node or network. */
   readonly cause?: string | undefined;
 }
 
 export interface ServiceFinding extends Finding<FindingCode> {
   /** The cause in a few words, for a row: "no such image". */
   readonly reason: Message;
-  /** The task could run if other tasks made room for it. */
+  /** True if the task could run once other tasks make room. */
   readonly needsRoom?: boolean;
 }
 
 export interface Diagnosis {
-  /** Errors first, notes last. */
+  /** The findings, with errors first and notes last. */
   readonly findings: readonly Finding[];
-  /** Each names something that wasn't checked, and a way to check it. */
+  /** The things that weren't checked, each with a way to check it. */
   readonly unchecked: readonly Message[];
 }
 
@@ -63,10 +63,10 @@ export const aboutNetwork = ({ Id, Name }: { readonly Id: string; readonly Name:
   name: Name,
 });
 
-/** Docker's own words, which aren't translated. */
+/** Wraps a text of Docker, which isn't translated. */
 export const verbatim = (text: string): Message => say('{0}', text);
 
-/** The first few names, and the number of the others. */
+/** Joins the first few distinct names, and appends the number of the others. */
 export function someOf(names: Iterable<string>, most = 5): string {
   const all = [...new Set(names)];
   return all.slice(0, most).join(', ') + (all.length > most ? ` (+${all.length - most})` : '');

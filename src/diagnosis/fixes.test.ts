@@ -14,7 +14,7 @@ import { read } from './read';
 import { stateOf } from './state';
 import { troubles } from './testing/swarm';
 
-/** A swarm whose time runs only while a script does. */
+/** Opens a swarm whose clock runs only during a script. */
 async function swarmWithShell(managers = 1, start?: number) {
   const simulation = await openSimulation({
     config: { managers, ...(start && { start }) },
@@ -42,7 +42,7 @@ async function swarmWithShell(managers = 1, start?: number) {
 }
 type Swarm = Awaited<ReturnType<typeof swarmWithShell>>;
 
-/** A script, seconds that pass, or anything else. */
+/** A script, a number of seconds to pass, or a callback. */
 type Step = string | number | ((swarm: Swarm) => Promise<unknown>);
 
 interface Case {
@@ -50,7 +50,7 @@ interface Case {
   readonly code: string;
   /** The node on which the command runs. */
   readonly on?: string;
-  /** The values of the words in capitals. */
+  /** The values for the command's placeholders in capitals. */
   readonly words?: Readonly<Record<string, string>>;
   readonly managers?: number;
 }

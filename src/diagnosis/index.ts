@@ -1,4 +1,4 @@
-/** Answers "is this well, and if not, why?" from what the Engine API shows, for real and simulated swarms alike. */
+/** Diagnoses real and simulated swarms from the data of the Engine API. */
 export { diagnose } from './diagnose';
 export type { Diagnosis, Finding, ServiceFinding, Severity, Subject } from './finding';
 export type { Observation } from './observation';

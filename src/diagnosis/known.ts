@@ -6,7 +6,7 @@ import { byID } from './observation';
 
 const namesBySwarm = new WeakMap<Observation, Set<string>>();
 
-/** The values that a task's output must not show, and the swarm's names, which it may. */
+/** Returns the values to hide in a task's output, and the swarm's names, which may be shown. */
 export function knownOf(task: Task, swarm: Observation): Known {
   const names = namesBySwarm.get(swarm) ?? namesIn([swarm.nodes, swarm.services, swarm.networks]);
   namesBySwarm.set(swarm, names);

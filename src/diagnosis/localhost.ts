@@ -7,11 +7,14 @@ import { say } from '../formats/message';
 /** Matches a command that gives `localhost` to wget. Alpine's wget then asks `::1`, and tries no other address. */
 export const wgetOfLocalhost = /\bwget\s(?:[^|&;]*(?:[\s"'@]|\/\/))?localhost(?![\w.-])/;
 
-/** Advice for a failing health check that may ask `::1`. A task shows neither its image's system nor its server's addresses. */
+/**
+ * Returns advice for a failing health check that may connect to `::1`. A task reveals neither its image's system nor
+ * its server's addresses.
+ */
 export function localhostAdvice({ Spec }: Task): Message | undefined {
   const { Image = '', Healthcheck } = Spec.ContainerSpec ?? {};
   if (!wgetOfLocalhost.test(Healthcheck?.Test?.join(' ') ?? '')) return undefined;
-  // Official images say in their names when they are built on Alpine.
+  // Official images that are built on Alpine have "alpine" in their tags.
   const isOther = officialImages.has(Image.replace(/[:@].*/, '')) || namesDebian(Image);
   if (isOther && !Image.includes('alpine')) return undefined;
   return say(

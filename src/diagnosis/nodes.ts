@@ -10,7 +10,7 @@ import { isDown, since, tasksByNode } from './observation';
 /** Milliseconds after an engine's start in which it may not have found its gossip peers again. */
 const rejoinTime = 75_000;
 
-/** The ready nodes whose engines seem to have just started again. */
+/** Returns the ready nodes whose engines seem to have just restarted. */
 export const restartedNodes = once((swarm: Observation): Node[] =>
   (swarm.nodes ?? []).filter((node) => {
     if (node.Status.State !== 'ready') return false;
@@ -29,7 +29,7 @@ export const restartedNodes = once((swarm: Observation): Node[] =>
   }),
 );
 
-/** The new entry of a machine that has left the swarm and joined again. Its address may have changed. */
+/** Returns the new node entry of a machine that has left the swarm and joined again. Its address may have changed. */
 export function successorOf(old: Node, { nodes = [] }: Observation): Node | undefined {
   if (!isDown(old)) return undefined;
   const namesakes = nodes.filter((node) => node.Status.State === 'ready' && hostnameOf(node) === hostnameOf(old));
@@ -40,12 +40,12 @@ export function successorOf(old: Node, { nodes = [] }: Observation): Node | unde
   );
 }
 
-/** The labels of an old entry that the new one lacks, each as `key=value`. */
+/** Returns the labels of an old node entry that its successor lacks, as `key=value`. */
 export const lostLabels = (old: Node, successor: Node): string[] =>
   Object.entries(old.Spec.Labels ?? {})
     .filter(([key]) => !Object.hasOwn(successor.Spec.Labels ?? {}, key))
     .map(([key, value]) => `${key}=${value}`);
 
-/** Both entries have the same name, so the command takes the ID. */
+/** Returns a command that labels a node by ID, because its old and new entries share a name. */
 export const labelCommand = (labels: readonly string[], { ID }: Node): string =>
   `docker node update ${labels.map((label) => `--label-add ${quoted(label)}`).join(' ')} ${ID}`;

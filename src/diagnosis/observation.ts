@@ -8,19 +8,19 @@ import { hostnameOf } from './finding';
 export interface Observation {
   /** The engine's time, in milliseconds since 1970. */
   readonly now: number;
-  /** `Swarm` of the asked engine's `/info`. */
+  /** The `Swarm` field of the queried engine's `/info`. */
   readonly self?: SwarmInfo | undefined;
   /** The root certificate, in PEM. */
   readonly trustRoot?: string | undefined;
   readonly nodes?: readonly Node[] | undefined;
   readonly services?: readonly Service[] | undefined;
-  /** The tasks of all services, with those that have ended. */
+  /** The tasks of all services, including ended tasks. */
   readonly tasks?: readonly Task[] | undefined;
-  /** The swarm's networks. One has `Peers` only when its `Services` were read too. */
+  /** The swarm's networks. A network has `Peers` only if its `Services` were read too. */
   readonly networks?: readonly NetworkResource[] | undefined;
   /** The last lines of some tasks' logs, by task ID. */
   readonly logs?: ReadonlyMap<string, readonly string[]> | undefined;
-  /** The time at which the asked engine started. */
+  /** The time at which the queried engine started. */
   readonly started?: string | undefined;
   /** IDs of the nodes without power. Only a simulation knows them before the managers do. */
   readonly poweredOff?: ReadonlySet<string> | undefined;
@@ -48,16 +48,16 @@ export const isDown = (node: Node | undefined): boolean =>
 export const takesTasks = ({ Status, Spec }: Node): boolean =>
   Status.State === 'ready' && Spec.Availability === 'active';
 
-/** A task on a dead node stays `running`, so the desired state counts too. */
+/** True if a task's state and desired state are `running`. The state alone stays `running` on a dead node. */
 export const isRunning = (task: Task): boolean => task.Status.State === 'running' && task.DesiredState === 'running';
 
-/** Whether a task's container runs, as far as that can be known: the store keeps `running` for a node that has gone. */
+/** True if a task's container runs, as far as is known: the store keeps `running` for tasks of a lost node. */
 export function runsNow({ Status, NodeID = '' }: Task, { nodes, poweredOff }: Observation): boolean {
   if (Status.State !== 'running') return false;
   return poweredOff ? !poweredOff.has(NodeID) : !nodes || byID(nodes, NodeID)?.Status.State === 'ready';
 }
 
-/** Milliseconds since a time of the engine. */
+/** Returns the milliseconds from a timestamp to the engine's current time. */
 export const since = ({ now }: Observation, time: string | undefined): number => now - Date.parse(time ?? '');
 
 export function nodeNameOf({ nodes }: Observation, { NodeID = '' }: Task): string {
@@ -65,7 +65,7 @@ export function nodeNameOf({ nodes }: Observation, { NodeID = '' }: Task): strin
   return node ? hostnameOf(node) : NodeID;
 }
 
-/** A manager's `Status.Addr` can be 0.0.0.0, so its Raft address comes first. */
+/** Returns a node's addresses. The Raft address comes first, because a manager's `Status.Addr` can be 0.0.0.0. */
 export function addressesOf({ Status, ManagerStatus }: Node): string[] {
   const raft = ManagerStatus?.Addr?.replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
   return [...new Set([raft, Status.Addr])].flatMap((address) => (address && address !== '0.0.0.0' ? [address] : []));
@@ -78,7 +78,7 @@ export const stackOf = ({ Spec }: Service): string | undefined => Spec.Labels?.[
 export const isJob = ({ Spec: { Mode } }: Service): boolean => Boolean(Mode?.ReplicatedJob || Mode?.GlobalJob);
 export const isUpdating = ({ UpdateStatus }: Pick<Service, 'UpdateStatus'>): boolean =>
   UpdateStatus?.State === 'updating' || UpdateStatus?.State === 'rollback_started';
-/** Whether an update runs the old and the new task on the same files at once. */
+/** True if an update runs the old and the new task on the same files at once. */
 export const sharesDataInUpdates = ({ Spec }: Service): boolean =>
   [Spec.UpdateConfig?.Order, Spec.RollbackConfig?.Order].includes('start-first') &&
   (Spec.TaskTemplate.ContainerSpec?.Mounts ?? []).some(

@@ -11,11 +11,11 @@ import { byID, isDown, tasksByService } from './observation';
 import { inLanes, lanes, logOf, NoAnswer, within } from './requests';
 import { diagnoseService } from './state';
 
-/** Milliseconds that a list may take. A log or a network may take a third of that. */
+/** The timeout of a list request, in milliseconds. A log or a network gets a third of it. */
 const patience = 15_000;
 
 export interface ReadOptions {
-  /** Logs are read only for the services that count. */
+  /** Selects the services whose logs are read. */
   readonly counts?: ((service: Service) => boolean) | undefined;
   /** False saves one request for each network; the rules about gossip then find nothing. */
   readonly gossip?: boolean;
@@ -55,7 +55,7 @@ export async function read(
       return undefined;
     }
   }
-  /** Hundreds of details that all hang must not hold the report up. */
+  /** Reads a log or network, unless too many requests have hung already. */
   async function detail<T>(command: string, request: (signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
     if (hung <= lanes) return attempt(command, request, patience / 3);
     unread.push({ command, why: say('not sent, because too many others hung') });
@@ -72,7 +72,7 @@ export async function read(
     };
 
   const [version, info, cluster, nodes, services, listed] = await Promise.all([
-    // Without a quorum, all of the others can hang, and over SSH they would hold this one up.
+    // `/version` goes first: without a quorum the other requests can hang, and over SSH they would block it.
     within(patience, get('/version'), signal).catch(() => undefined),
     attempt('docker info', get<SystemInfo>('/info')),
     attempt('docker swarm ca', get<Swarm>('/swarm')),
@@ -103,7 +103,7 @@ export async function read(
   const logs = new Map<string, readonly string[]>();
   const trustRoot = cluster?.TLSInfo?.TrustRoot ?? self?.Cluster?.TLSInfo?.TrustRoot;
   const now = time || latestChange([...(nodes ?? []), ...(tasks ?? [])]);
-  // An engine creates its default bridge anew at each start.
+  // An engine recreates its default bridge at each start.
   const started = listed?.find(({ Name }) => Name === 'bridge')?.Created;
   const swarm: Observation = { now, started, self, trustRoot, nodes, services, tasks, networks, logs, unread };
   const crashed = (services ?? [])
@@ -120,7 +120,8 @@ export async function read(
     detail(`docker service logs ${task.ID}`, (signal) => logOf(client, task, 50, signal, knownOf(task, swarm)));
   hung = 0;
   await inLanes(crashed, async (task) => {
-    // A node that has just gone silent still counts as ready. A task that ended alike on another node has the same log.
+    // A node that has just gone silent still counts as ready, so fall back to the log of a task that failed alike
+    // elsewhere.
     const other = tasksByService(swarm)
       .get(task.ServiceID)
       ?.find(
@@ -137,6 +138,6 @@ export async function read(
   return swarm;
 }
 
-/** Stands in for the engine's time where that isn't known. */
+/** Returns the latest `UpdatedAt`, as a substitute when the engine's time is unknown. */
 export const latestChange = (objects: readonly { readonly UpdatedAt: string }[]): number =>
   objects.reduce((latest, { UpdatedAt }) => Math.max(latest, Date.parse(UpdatedAt) || 0), 0);

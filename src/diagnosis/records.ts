@@ -9,7 +9,7 @@ export const gossipTime = 5_000;
 export const isAnnounced = (task: Task, swarm: Observation): boolean =>
   isRunning(task) && since(swarm, task.Status.Timestamp) > gossipTime;
 
-/** The names of services that the asked manager knows on a network, each with the task that it points to. */
+/** Returns the manager's service records on a network, each with its task's ID. */
 export const recordsOf = ({ Services }: NetworkResource) =>
   Object.entries(Services ?? {}).flatMap(([service, { Tasks }]) =>
     service === ''
@@ -21,7 +21,7 @@ export const recordsOf = ({ Services }: NetworkResource) =>
         })),
   );
 
-/** The networks whose records the asked manager has. A node hears only of ingress, and of the networks of its own tasks. */
+/** Returns the networks whose records the queried manager has: ingress, and the networks of its own tasks. */
 export const heardNetworks = once((swarm: Observation): NetworkResource[] => {
   const local = (tasksByNode(swarm).get(swarm.self?.NodeID ?? '') ?? []).filter((task) => isAnnounced(task, swarm));
   const joined = new Set(local.flatMap((task) => (task.NetworksAttachments ?? []).map(({ Network }) => Network.ID)));

@@ -10,7 +10,7 @@ export class NoAnswer extends Error {
   }
 }
 
-/** Waits for a request, at most so many milliseconds. Then it aborts the request and throws `NoAnswer`. */
+/** Runs a request. After the timeout in milliseconds, aborts it and throws `NoAnswer`. */
 export async function within<T>(
   patience: number,
   request: (signal: AbortSignal) => Promise<T>,
@@ -31,7 +31,6 @@ export async function within<T>(
   }
 }
 
-/** Requests that run at once. */
 export const lanes = 6;
 
 export async function inLanes<T>(items: readonly T[], work: (item: T) => Promise<unknown>): Promise<void> {
@@ -43,7 +42,7 @@ export async function inLanes<T>(items: readonly T[], work: (item: T) => Promise
   );
 }
 
-/** The last lines of a task's log. The log of a whole service would hang when one of its nodes has gone silent. */
+/** Returns the last lines of a task's log. A whole service's log would hang if one of its nodes is silent. */
 export async function rawLogOf(client: EngineClient, task: Task, tail: number, signal: AbortSignal): Promise<string[]> {
   const lines: string[] = [];
   for await (const { text } of logLines(
@@ -56,7 +55,7 @@ export async function rawLogOf(client: EngineClient, task: Task, tail: number, s
   return lines;
 }
 
-/** The same without credentials and colours. */
+/** Returns the last lines of a task's log, without credentials and colours. */
 export async function logOf(
   client: EngineClient,
   task: Task,

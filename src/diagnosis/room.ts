@@ -17,7 +17,7 @@ import { isLive } from './slots';
 export interface Candidate {
   readonly node: Node;
   readonly info: NodeInfo;
-  /** The filters that turn the node down, each with the values that it looked at. */
+  /** The filters that reject the node, each with the values that it compared. */
   readonly failed: ReadonlyMap<FilterName, string>;
 }
 
@@ -27,7 +27,7 @@ const stored = (task: Task, Endpoint: Service['Endpoint']): StoredTask => ({
   ServiceAnnotations: { Name: '', Labels: {} },
 });
 
-/** A copy of the scheduler's books: the reservations and host ports on each node. A dead node will come back empty. */
+/** Rebuilds the scheduler's reservations and host ports for each node. A dead node counts as empty. */
 export const booksOf = once(({ nodes = [], tasks = [] }: Observation) => {
   const volumes = new VolumeSet();
   const books = new Map(
@@ -41,7 +41,7 @@ export const booksOf = once(({ nodes = [], tasks = [] }: Observation) => {
   return books;
 });
 
-/** Cluster volumes aren't read, so they are left out. */
+/** Returns a task's scheduling requirements, without cluster volumes, which aren't read. */
 export const needsOf = (task: Task, { Spec }: Service): Requirements => ({
   ...requirementsOf(stored(task, { Ports: Spec.EndpointSpec?.Ports ?? [] })),
   volumes: [],
@@ -66,7 +66,7 @@ export function candidatesFor(
     const failed = asked.filter((filter) => !filter.check(needs, info, own));
     return { node, info, failed: new Map(failed.map((filter) => [filter.name, filter.value(needs, info, own)])) };
   });
-  // Constraints are meant: a node that meets them is nearer than one that doesn't.
+  // Constraints are intentional, so nodes that meet them rank first.
   const distance = ({ failed }: Candidate) =>
     failed.size +
     (failed.has('Constraint') ? filters.length : 0) -

@@ -10,11 +10,11 @@ import { byID, isDown, isGlobal, isJob, since, takesTasks } from './observation'
 
 /** The tasks of one replica, or those of a global service on one node. */
 export interface Slot {
-  /** The newest task that is meant to run; without one, the last that was. */
+  /** The newest task that is meant to run, or else the newest task. */
   readonly current: Task;
-  /** Newest first. */
+  /** The slot's tasks, newest first. */
   readonly tasks: readonly Task[];
-  /** The tasks whose ends show that the slot is failing now, newest first. Old failures aren't among them. */
+  /** The ended tasks that show that the slot is failing now, newest first. Old failures are excluded. */
   readonly failures: readonly Task[];
 }
 
@@ -87,14 +87,17 @@ function wantedBy(service: Service, slots: readonly Slot[], { nodes = [] }: Obse
   );
 }
 
-/** Whether a task has the spec. A new placement alone replaces no task that still fits (ORCH-80). */
+/** True if a task matches the spec. A new placement alone replaces no task that still fits (ORCH-80). */
 export const hasSpec = ({ Spec }: Task, spec: TaskSpec): boolean =>
   sameSpec(
     { ...Spec, Placement: spec.Placement, Runtime: spec.Runtime, Networks: spec.Networks ?? Spec.Networks },
     spec,
   );
 
-/** Two crashes are a loop when they come within minutes. A kill or a reboot may also hit twice, so those must come sooner. */
+/**
+ * Returns the longest task life at which two crashes count as a loop. Kills and reboots may also hit twice, so their
+ * limit is shorter.
+ */
 function longestLife([last, before]: readonly Task[]): number {
   const error = last?.Status.Err ?? '';
   const isOwn =
@@ -107,7 +110,7 @@ function failuresOf(service: Service, current: Task, tasks: readonly Task[], swa
   const ends: Task[] = [];
   for (const task of tasks.slice(tasks.indexOf(current) + (isLive(current) ? 1 : 0))) {
     const { State, Err } = task.Status;
-    // A task that had to leave its node hasn't failed. If it left early, it doesn't show that the failures have stopped either.
+    // An evicted task hasn't failed. An early eviction doesn't show that the failures have stopped either.
     const isEvicted = !['failed', 'rejected', 'complete'].includes(State) || Err?.includes('no longer meets');
     if (
       isEvicted &&
@@ -122,7 +125,7 @@ function failuresOf(service: Service, current: Task, tasks: readonly Task[], swa
   const recent = ends.filter((task) => since(swarm, task.Status.Timestamp) < 60 * minute);
   if (current.Status.State === 'pending' && current.Status.Err) return [];
   if (current.Status.State !== 'running') return recent.length > 0 ? recent : ends.slice(0, 1);
-  // A task of a crash loop runs for a while too. It is trusted once it has clearly outlived those before it.
+  // A task in a crash loop runs briefly too, so it has to clearly outlive its predecessors.
   const crashes = recent.filter((task) => task.Status.State !== 'rejected');
   const isLoop =
     crashes.length > 2 || (crashes.length === 2 && crashes.every((task) => lifeOf(task) < longestLife(crashes)));

@@ -1,4 +1,4 @@
-// The one judge. Rules only explain: a service is well on the evidence of its tasks, whatever they find.
+// Judges a service by the evidence of its tasks. Every tool uses this judgement; the rules only explain it.
 import type { Service, Task } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
@@ -23,20 +23,20 @@ export interface ServiceState {
   /** The number of slots whose work is done: of a job, a one-shot service, or periodic work between two runs. */
   readonly completed: number;
   readonly wanted: number;
-  /** The worst comes first. A service that isn't sick may have warnings, such as a rollback. */
+  /** The findings, worst first. A service that isn't sick may have warnings, such as a rollback. */
   readonly findings: readonly ServiceFinding[];
   /** In a few words, the reason why the service isn't well. */
   readonly reason?: Message;
-  /** All tasks run, and only have to last. */
+  /** True if all tasks run, but haven't run long enough yet. */
   readonly isVerifying?: boolean;
-  /** The swarm has stopped trying: an update is paused, or the restart policy allows no further task. */
+  /** True if the swarm has stopped trying: an update is paused, or the restart policy allows no further task. */
   readonly isFinal?: boolean;
 }
 
-/** Milliseconds for which a task has to run before it counts, as long as the docker command watches it (API-110). */
+/** The milliseconds that a task has to run before it counts. The docker command waits equally long (API-110). */
 export const lastingTime = 5_000;
 
-/** Judges a service. `tasks` are its own, with those that have ended; undefined if they couldn't be read. */
+/** Judges a service. `tasks` includes its ended tasks, and is undefined if they couldn't be read. */
 export function stateOf(service: Service, tasks: readonly Task[] | undefined, swarm: Observation): ServiceState {
   const view = viewOf(service, tasks ?? [], swarm);
   const { slots, wanted } = view;
@@ -45,7 +45,7 @@ export function stateOf(service: Service, tasks: readonly Task[] | undefined, sw
     completed: slots.filter((slot) => isDone(slot, service)).length,
     wanted,
   };
-  // The list of tasks leaves out those of plugins.
+  // The engine's task list omits plugin tasks.
   if (!tasks || service.Spec.TaskTemplate.PluginSpec)
     return { ...counts, kind: 'unknown', findings: [], reason: say("its tasks couldn't be read") };
   const findings = findingsOf(view);
@@ -78,7 +78,7 @@ export function stateOf(service: Service, tasks: readonly Task[] | undefined, sw
     if (open.every((slot) => hasLasted(slot, view))) return { ...counts, kind: 'well', findings };
     return { ...counts, kind: 'changing', findings, reason: say('verifying'), isVerifying: true };
   }
-  // A node works on these tasks, and a rule has the limit for that. A job may run for days.
+  // The rule `slowStart` limits tasks that a node is working on. A job may run for days.
   const isBusy = waiting.some(({ current }) => isLive(current) && !['new', 'pending'].includes(current.Status.State));
   if (!isBusy && idle > 10 * minute + pause) {
     // The failure of a job becomes a note after a day, but the job hasn't completed.
@@ -97,7 +97,7 @@ export function stateOf(service: Service, tasks: readonly Task[] | undefined, sw
   return { ...counts, kind: 'changing', findings, reason: warning?.reason ?? step };
 }
 
-/** Whether a slot has done its work: for good, or until its next run. */
+/** True if a slot's work is done, finally or until its next run. */
 export function isDone({ current, tasks }: Slot, service: Service): boolean {
   if (current.Status.State === 'complete' && (isJob(service) || !restarts(current)))
     return !isStoppedServer(service, current);
@@ -106,11 +106,11 @@ export function isDone({ current, tasks }: Slot, service: Service): boolean {
   return last !== undefined && hasSpec(last, current.Spec) && repeatsOnPurpose(service, last, current);
 }
 
-/** A task that follows a quick crash has to outlive that one. */
+/** True if a slot's task has run long enough. After a quick crash, it has to outlive the crashed task. */
 function hasLasted({ current, tasks }: Slot, { service, swarm }: ServiceView): boolean {
   const before = tasks[tasks.indexOf(current) + 1];
   const age = since(swarm, current.Status.Timestamp);
-  // A first start has no update that would watch it.
+  // No update monitors a service's first start, so its monitor period applies here.
   if (!before && !service.PreviousSpec)
     return age >= Math.min(minute, (service.Spec.UpdateConfig?.Monitor || 0) / 1e6 || lastingTime);
   if (!before || age > 2 * minute || !hasSpec(before, current.Spec)) return age >= lastingTime;
@@ -127,7 +127,7 @@ const idleTime = ({ service, slots, swarm }: ServiceView): number =>
     since(swarm, service.UpdatedAt),
   );
 
-/** No rule knows the cause, so the finding says just what is missing. */
+/** Describes what a service lacks when no rule knows the cause. */
 function stalled({ name, wanted }: ServiceView, missing: number, slot: Slot | undefined): Symptom {
   const { State, Err, Message } = slot?.current.Status ?? {};
   return {
@@ -143,7 +143,6 @@ function stalled({ name, wanted }: ServiceView, missing: number, slot: Slot | un
   };
 }
 
-/** The findings of a service's state. */
 export const diagnoseService = (
   service: Service,
   tasks: readonly Task[],

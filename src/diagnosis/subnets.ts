@@ -11,7 +11,7 @@ import { attachmentsOf } from './observation';
 /** The use of an overlay network's IPv4 addresses. */
 export interface SubnetUse {
   readonly network: NetworkResource;
-  /** Addresses that can be given out. */
+  /** The number of assignable addresses. */
   readonly size: number;
   readonly used: number;
   readonly tasks: number;
@@ -25,7 +25,7 @@ export const subnetsOf = ({ IPAM }: NetworkResource): string[] =>
 
 export const isNearlyFull = ({ size, used }: SubnetUse): boolean => used >= 0.8 * size;
 
-/** By network ID. */
+/** Returns the address use of each overlay network, by network ID. */
 export const subnetUses = once(({ networks = [], services = [], tasks = [], nodes = [] }: Observation) => {
   const overlays = networks.filter((network) => network.Driver === 'overlay' && sizeOf(network) > 0);
   const counts = new Map(

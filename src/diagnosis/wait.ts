@@ -16,11 +16,11 @@ export interface Followed {
 }
 
 export interface WaitOptions {
-  /** Milliseconds of the engine for which a service may be sick. Without it, the cause decides. */
+  /** The engine milliseconds for which a service may be sick. By default, the limit depends on the cause. */
   readonly patience?: number;
-  /** A rollback is no outcome until it has completed. */
+  /** If true, a rollback isn't an outcome until it has completed. */
   readonly followsRollback?: boolean;
-  /** A one-shot service counts only when it has completed. */
+  /** If true, a one-shot service counts only when it has completed. */
   readonly awaitsOneShots?: boolean;
   readonly judge?: typeof stateOf;
 }
@@ -34,13 +34,13 @@ export interface Verdict {
 }
 
 /**
- * Milliseconds for which a service is sick before that is sure. A program may crash until a service that it needs is
- * ready, and a pending task may get the room of another. Any other cause only has to outlast a retry.
+ * The milliseconds for which a service may be sick before it has failed. A program may crash until a dependency is
+ * ready, and a pending task may get another task's room. Other causes only have to outlast a retry.
  */
 const patience = { dependent: 45_000, other: 10_000 };
 const dependentCodes: readonly string[] = ['crash-loop', 'task-failed', 'exit-loop', 'unhealthy'];
 
-/** Decides from one look after another whether a change has succeeded. It sends no request itself. */
+/** Decides from successive observations whether a change has succeeded. It sends no request itself. */
 export class DeploymentWatch {
   readonly #sickSince = new Map<string, number>();
   #lastProgress = 0;
@@ -48,7 +48,7 @@ export class DeploymentWatch {
 
   constructor(private readonly options: WaitOptions = {}) {}
 
-  /** Forgets for how long services have been sick, after a time in which the swarm couldn't be read. */
+  /** Resets the sickness timers, after a period in which the swarm couldn't be read. */
   interrupt(): void {
     this.#sickSince.clear();
   }
@@ -95,7 +95,7 @@ export class DeploymentWatch {
     if (state.isFinal) return finding;
     const sickSince = this.#sickSince.get(service.ID)!;
     const calmSince = Math.max(sickSince, this.#lastProgress);
-    // The task that runs now may be the one that lasts.
+    // The task that is running now may still last.
     if (state.running >= state.wanted && dependentCodes.includes(finding.code)) return undefined;
     if (this.options.patience !== undefined) return now - calmSince >= this.options.patience ? finding : undefined;
     const isDependent = hasOthers && (dependentCodes.includes(finding.code) || finding.needsRoom);
@@ -105,7 +105,10 @@ export class DeploymentWatch {
   }
 }
 
-/** Servers often have the restart condition `on-failure` too, so that one needs a further sign. */
+/**
+ * True if a service runs once. Servers often use the restart condition `on-failure` too, so that condition needs a
+ * further sign.
+ */
 function isOneShot(service: Service, task: Task, tasks: readonly Task[]): boolean {
   if (isJob(service) || restarts(task) || publishesPorts(service) || healthCheckTimes(task)) return false;
   return (

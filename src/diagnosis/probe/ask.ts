@@ -5,22 +5,22 @@ import type { RunOptions } from './temporary';
 import { newRunName, TemporaryRun } from './temporary';
 
 export interface DnsQuestion {
-  /** ID of the task in whose place the question is asked. */
+  /** The ID of the task whose node and networks the query uses. */
   readonly task: string;
   readonly name: string;
   readonly type?: string | undefined;
 }
 
 export interface RealAnswer {
-  /** `NOERROR`, `NXDOMAIN` and so on; `silence` when no server answered. */
+  /** The response code, such as `NOERROR` or `NXDOMAIN`; `silence` if no server answered. */
   readonly rcode: string;
   /** The records' data: addresses, or names with their final dot. */
   readonly answers: readonly string[];
-  /** The output of nslookup. It asks only by UDP, so a long answer may be cut. */
+  /** The output of nslookup, which uses only UDP, so a long answer may be truncated. */
   readonly text: string;
 }
 
-/** Asks a DNS question in a short job on a task's node and networks. It writes to the swarm, and cleans up however it ends. */
+/** Sends a DNS query from a short job on a task's node and networks. Writes to the swarm, and always cleans up. */
 export async function askForReal(
   client: EngineClient,
   { task, name, type = 'A' }: DnsQuestion,

@@ -28,7 +28,7 @@ export function pathFindings(
 ): Finding[] {
   const ways = plan.nodes.flatMap((from, row) =>
     plan.nodes.flatMap((to, column) => {
-      // A node that has no record of a task can't answer it either.
+      // A node without a record of a task can't reply to that task either.
       const cell = cells[column]![row] === 'name' ? 'name' : cells[row]![column]!;
       if (from === to || cell === 'unknown') return [];
       const ofEncryption = agreeOnEncryption(from, to) ? 'esp' : 'engines';
@@ -131,7 +131,7 @@ export function balancerFindings({ nodes }: ProbePlan, { cells, virtualIP, mesh 
   return [
     ...finding((at) => virtualIP[at] === 'refused', noIpvs),
     ...finding((at) => loses(virtualIP[at], at), lostAtVirtualIP),
-    // The mesh needs the same balancer as a virtual IP.
+    // The routing mesh uses the same balancer as a virtual IP.
     ...finding(
       (at) =>
         virtualIP[at] !== 'refused' &&

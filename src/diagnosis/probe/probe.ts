@@ -24,20 +24,20 @@ export interface ProbePlan {
   readonly name: string;
   readonly image: string;
   readonly nodes: readonly Node[];
-  /** An existing network; without one the probe creates its own. */
+  /** An existing network to probe. By default, the probe creates its own. */
   readonly network?: NetworkResource | undefined;
   /** The UDP port of VXLAN. */
   readonly port: number;
   /** The TCP port that the probe publishes to test the routing mesh. */
   readonly published?: number | undefined;
-  /** Names of the nodes that take no such task. */
+  /** The names of the nodes that can't run the probe. */
   readonly leftOut: readonly string[];
 }
 
 export interface Matrix {
   readonly network: string;
   readonly nodes: readonly string[];
-  /** A row for each node that asks, with a cell for each node that answers. */
+  /** One row for each sending node, with one cell for each answering node. */
   readonly cells: readonly (readonly Cell[])[];
   /** For each node, the outcome of its requests to the probe's virtual IP. */
   readonly virtualIP: readonly Balanced[];
@@ -49,7 +49,7 @@ export interface ProbeResult extends Diagnosis {
   readonly matrix: Matrix;
 }
 
-/** A /24 has two addresses for each of so many nodes. */
+/** The number of nodes for which a /24 has two addresses each. */
 const mostNodes = 125;
 
 export interface ProbeChoice {
@@ -59,7 +59,7 @@ export interface ProbeChoice {
   readonly published?: number | undefined;
 }
 
-/** Sends nothing. Throws an Error that says why this swarm or network can't be probed. */
+/** Plans a probe without sending a request. Throws if the swarm or network can't be probed. */
 export function planProbe(
   swarm: Observation,
   { network: wanted, image = probeImage, published }: ProbeChoice = {},
@@ -100,7 +100,7 @@ function checkRoom(swarm: Observation, { Id, Name }: NetworkResource, tasks: num
 export const probeableNetworks = ({ networks = [] }: Observation): NetworkResource[] =>
   networks.filter(({ Driver, Ingress }) => Driver === 'overlay' && !Ingress);
 
-/** The sentences that a user reads before agreeing. */
+/** Returns the sentences that the user reads before agreeing to a probe. */
 export const announcementOf = ({ name, image, nodes, network, published }: ProbePlan): Message[] => [
   network
     ? say('The probe creates the global service {0} on the existing network {1}.', name, network.Name)
@@ -121,7 +121,7 @@ interface Member {
   readonly node: Node;
   readonly task: Task | undefined;
   readonly address: string;
-  /** Its address on the probe's own network, which has no encryption. */
+  /** The task's address on the probe's own, unencrypted network. */
   readonly plainAddress: string;
   round?: Round | undefined;
   /** The reason why the node gives no result. */
@@ -130,7 +130,7 @@ interface Member {
 
 export type ProbeOptions = Omit<RunOptions, 'image'> & { readonly progress?: ((step: Message) => void) | undefined };
 
-/** Tests names and answers between all nodes, and their balancers. It writes to the swarm, and cleans up however it ends. */
+/** Tests names, traffic and balancers between all nodes. Writes to the swarm, and always cleans up. */
 export async function probe(client: EngineClient, plan: ProbePlan, options: ProbeOptions = {}): Promise<ProbeResult> {
   const run = new TemporaryRun(client, plan.name, { ...options, image: plan.image });
   try {

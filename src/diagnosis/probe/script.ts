@@ -81,7 +81,7 @@ done
 left=$((end - $(date +%s)))
 [ $left -le 0 ] || sleep $left`;
 
-/** The steps from one task to another. Each needs the one before it. */
+/** The steps of testing the path between two tasks. Each step needs the previous step. */
 export const steps = ['name', 'small', 'large'] as const;
 export type Step = (typeof steps)[number];
 
@@ -93,9 +93,9 @@ export type Balanced = 'ok' | 'partly' | 'refused' | 'silent' | 'unknown';
 
 export interface Round {
   readonly number: number;
-  /** The first step towards an address that hasn't worked. */
+  /** Returns the first step that failed for an address. */
   failedStep(address: string): Step | undefined;
-  /** Whether an address on the network without encryption has answered. */
+  /** True if an address on the unencrypted network has answered. */
   reachesPlain(address: string): boolean;
   through(balancer: Balancer): Balanced;
 }

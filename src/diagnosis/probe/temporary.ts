@@ -10,7 +10,7 @@ export interface RunOptions {
   readonly image?: string | undefined;
   /** Ends the run early. Its objects are still removed. */
   readonly signal?: AbortSignal | undefined;
-  /** Lets the swarm's time pass; by default it waits. */
+  /** Advances the swarm's time. By default, it sleeps. */
   readonly pause?: ((milliseconds: number) => Promise<unknown>) | undefined;
 }
 
@@ -42,7 +42,7 @@ export class TemporaryRun {
     return (await this.#create('network', () => this.client.networks.create(request))).Id;
   }
 
-  /** The tasks run a script once, without root, capabilities or mounts. */
+  /** Creates a service whose tasks run a script once, without root, capabilities or mounts. */
   async createService(
     Mode: ServiceSpec['Mode'],
     script: string,
@@ -75,7 +75,10 @@ export class TemporaryRun {
     return (await this.#create('service', () => this.client.services.create(spec))).ID;
   }
 
-  /** A request without an answer may still have created its object; one that was turned down hasn't. */
+  /**
+   * Creates an object and marks it for removal. A request without an answer may still have created it; a refused
+   * request hasn't.
+   */
   async #create<T>(kind: 'service' | 'network', request: () => Promise<T>): Promise<T> {
     this.options.signal?.throwIfAborted();
     this.#tried.add(kind);
@@ -96,7 +99,7 @@ export class TemporaryRun {
     this.options.signal?.throwIfAborted();
   }
 
-  /** Throws LeftBehind. */
+  /** Removes the run's objects, or throws `LeftBehind`. */
   async remove(): Promise<void> {
     for (let attempt = 1; ; attempt++) {
       try {

@@ -8,7 +8,7 @@ import type { Observation } from '../observation';
 import { attachmentsOf, isJob, stackOf } from '../observation';
 import { replicasOf } from '../slots';
 
-/** Services of different stacks answer to one name on a network. Within a stack, a shared alias is meant. */
+/** Finds names that services of different stacks share on a network. Within a stack, a shared alias is intentional. */
 export function ambiguousName({ services = [], networks = [] }: Observation): Finding[] {
   const overlays = new Map(networks.filter(({ Driver }) => Driver === 'overlay').map((one) => [one.Id, one]));
   const records = services

@@ -7,7 +7,7 @@ import type { Observation } from '../observation';
 
 const day = 86_400_000;
 
-/** The root certificate ends within 30 days. Nodes renew their own certificates, but not this one. */
+/** Finds a root certificate that expires within 30 days. Nodes renew their own certificates, but not the root. */
 export function certificate({ trustRoot = '', now }: Observation): Finding[] {
   const end = (expiryOf(trustRoot) ?? Number.POSITIVE_INFINITY) / 1_000;
   if (end - now > 30 * day) return [];

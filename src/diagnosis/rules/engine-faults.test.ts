@@ -4,7 +4,10 @@ import { diagnose } from '../diagnose';
 import { read } from '../read';
 import { testSwarm, troubles, withEngines } from '../testing/swarm';
 
-/** A swarm whose only network has tasks on swarm-1 and swarm-2. The result diagnoses it with other engines. */
+/**
+ * Opens a swarm whose only network has tasks on swarm-1 and swarm-2. Returns a function that diagnoses it with other
+ * engine versions.
+ */
 async function swarmOn(network: { Driver?: string; Scope?: string; Options?: Record<string, string> }) {
   const swarm = await testSwarm();
   await swarm.network('net', undefined, network);

@@ -9,13 +9,13 @@ import { hostnameOf, someOf, theSwarm } from '../finding';
 import type { Observation } from '../observation';
 import { byID, isDown, isEncrypted, isRunning } from '../observation';
 
-/** A fault of discovery in some releases of the engine. */
+/** A service discovery bug in some releases of the engine. */
 interface EngineFault {
-  /** The upstream report. */
+  /** The upstream issue. */
   readonly report: string;
   /** The first and the last faulty release of each range. */
   readonly releases: readonly (readonly [first: string, last: string])[];
-  /** Whether the fault affects a network, given the numbers of its nodes with and without the fault. */
+  /** True if the bug affects a network, given the numbers of its nodes with and without the bug. */
   affects(network: NetworkResource, faulty: number, others: number): boolean;
   message(networks: string): Message;
   readonly fix: Message;
@@ -34,7 +34,7 @@ const otherEncryption: EngineFault = {
   fix: say('Run the same engine version on all nodes, preferably 29.2.1 or later.'),
 };
 
-/** Fixed by reverts in 28.3.0, and by moby/moby#50230. */
+/** These engines lose peers after updates. Fixed by reverts in 28.3.0, and by moby/moby#50230. */
 const lostPeers: EngineFault = {
   report: 'moby/moby#50129',
   releases: [
@@ -46,7 +46,7 @@ const lostPeers: EngineFault = {
   fix: say('Upgrade these engines to 28.3.0 or later, or from 25.0.11 to 25.0.15.'),
 };
 
-/** Fixed by moby/moby#51515. */
+/** This engine resolves no names on local networks. Fixed by moby/moby#51515. */
 const noLocalNames: EngineFault = {
   report: 'moby/moby#51491',
   releases: [['29.0.0', '29.0.0']],
@@ -72,10 +72,10 @@ const findingOf = (fault: EngineFault, networks = '') => ({
   cause: fault.report,
 });
 
-/** The probe's finding shares these parts, so that both become one. */
+/** The base of the probe's finding, which shares its cause with the rule's finding so that they merge. */
 export const encryptionFault = findingOf(otherEncryption);
 
-/** Tasks use a network in a way that the engines of their nodes are known to break. */
+/** Finds networks whose use is known to break on the engine versions of their nodes. */
 export function engineFaults({ nodes = [], networks = [], tasks = [] }: Observation): Finding[] {
   const faults = [otherEncryption, lostPeers, noLocalNames].filter((fault) => nodes.some((node) => has(node, fault)));
   if (faults.length === 0) return [];
@@ -113,7 +113,7 @@ export function engineFaults({ nodes = [], networks = [], tasks = [] }: Observat
   });
 }
 
-/** A manager doesn't list the local networks of other nodes, so their use stays open. */
+/** Reports engine 29.0.0 as unchecked, because a manager doesn't list the local networks of other nodes. */
 export function uncheckedEngines({ nodes = [] }: Observation): Message[] {
   const names = someOf(nodes.filter((node) => has(node, noLocalNames)).map(hostnameOf));
   return names ? [say("Local networks on {0}, where engine 29.0.0 doesn't resolve names. Upgrade it.", names)] : [];

@@ -9,7 +9,9 @@ import type { Observation } from '../observation';
 import { addressesOf, byID, since, tasksByNode } from '../observation';
 import { heardNetworks, isAnnounced, recordsOf } from '../records';
 
-/** A node is ready, but the gossip doesn't bring the names of its tasks. Peers come and go then, so records count too. */
+/**
+ * Finds ready nodes whose task names the gossip doesn't deliver. The peer list flaps then, so records are checked too.
+ */
 export function gossip(swarm: Observation): Finding[] {
   const self = byID(swarm.nodes, swarm.self?.NodeID);
   const restarted = restartedNodes(swarm);
@@ -89,7 +91,7 @@ function absentPeers(nodes: readonly Node[], swarm: Observation): Set<Node> {
       ?.Peers?.map(({ IP }) => IP),
   );
   const addresses = new Set((swarm.nodes ?? []).flatMap(addressesOf));
-  // A worker can advertise another address than the managers see. A peer without a node may then be any of them.
+  // A worker can advertise another address than the managers see, so an unknown peer may be any node.
   if (peers.size === 0 || [...peers].some((peer) => !addresses.has(peer))) return new Set();
   return new Set(nodes.filter((node) => !addressesOf(node).some((address) => peers.has(address))));
 }

@@ -4,10 +4,10 @@ import type { Finding } from '../finding';
 import { someOf, theSwarm } from '../finding';
 import type { Observation } from '../observation';
 
-/** Marks the temporary objects of a probe. Its value is their name, which is new for each run. */
+/** The label of a probe's temporary objects. Its value is their name, which is new for each run. */
 export const probeLabel = 'swarmscope.probe';
 
-/** A probe was killed before it could clean up. Another user's probe may still run, so nothing is removed here. */
+/** Finds objects that a killed probe left behind. It removes nothing, because another user's probe may still run. */
 export function leftovers({ services = [], networks = [] }: Observation): Finding[] {
   const objects = [
     ...services.flatMap(({ ID, Spec, CreatedAt }) =>

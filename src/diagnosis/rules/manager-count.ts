@@ -4,7 +4,7 @@ import type { Finding } from '../finding';
 import { hostnameOf, someOf, theSwarm } from '../finding';
 import type { Observation } from '../observation';
 
-/** The swarm can't afford to lose a manager. */
+/** Finds a swarm that can't afford to lose a manager. */
 export function managerCount({ nodes = [] }: Observation): Finding[] {
   const managers = nodes.filter(({ ManagerStatus }) => ManagerStatus);
   if (managers.length !== 1 && managers.length !== 2) return [];

@@ -4,7 +4,7 @@ import type { Finding } from '../finding';
 import { someOf } from '../finding';
 import type { Observation } from '../observation';
 
-/** The ingress network was removed. A manager without a leader lists no network of the swarm either, nor its nodes. */
+/** Finds a removed ingress network. A leaderless manager lists no swarm networks either, but it also lists no nodes. */
 export function noIngress({ networks, nodes, services }: Observation): Finding[] {
   if (!networks || !nodes || !services || networks.some(({ Ingress }) => Ingress)) return [];
   const publishing = services.filter(({ Spec }) =>

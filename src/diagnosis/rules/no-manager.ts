@@ -4,7 +4,7 @@ import type { Finding } from '../finding';
 import { someOf, theSwarm, verbatim } from '../finding';
 import type { Observation } from '../observation';
 
-/** The asked engine can't show a swarm. */
+/** Finds out why the queried engine isn't a working manager. */
 export function noManager({ self }: Observation): Finding[] {
   if (!self || self.ControlAvailable) return [];
   const common = {

@@ -7,7 +7,7 @@ import { labelCommand, lostLabels, successorOf } from '../nodes';
 import type { Observation } from '../observation';
 import { addressesOf, byID, isDown, tasksByNode } from '../observation';
 
-/** A node is down, or the other managers don't reach a manager. */
+/** Finds nodes that are down, and unreachable managers. */
 export function nodeDown(swarm: Observation): Finding[] {
   return (swarm.nodes ?? [])
     .filter((node) => isDown(node) || node.ManagerStatus?.Reachability === 'unreachable')
@@ -60,7 +60,7 @@ function findingOf(node: Node, swarm: Observation): Finding {
       command: `docker node rm ${node.ID}`,
     };
   }
-  // A node is drained before it is switched off on purpose.
+  // A drained node was probably switched off on purpose.
   return {
     ...common,
     services,

@@ -4,12 +4,12 @@ import type { Finding } from '../finding';
 import { hostnameOf, someOf, theSwarm, verbatim } from '../finding';
 import type { Observation } from '../observation';
 
-/** Half of the managers or more are gone. */
+/** Finds a lost quorum: half of the managers or more are gone. */
 export function quorum({ self, nodes, services, unread = [] }: Observation): Finding[] {
   const errors = [self?.Error ?? '', ...unread.map(({ why }) => english(why))];
   const managers = (nodes ?? []).filter(({ ManagerStatus }) => ManagerStatus);
   const gone = managers.filter(({ ManagerStatus }) => ManagerStatus?.Reachability === 'unreachable');
-  // A manager goes on answering for some seconds. Then its requests time out, and only then it misses its leader.
+  // After losing its quorum, a manager answers for some seconds, then times out, and only then reports no leader.
   const refusal = errors.find((error) => error.includes('does not have a leader'));
   const timeout =
     nodes || services ? undefined : errors.find((error) => /deadline ?exceeded|no answer within/i.test(error));

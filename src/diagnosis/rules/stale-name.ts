@@ -8,7 +8,7 @@ import type { Observation } from '../observation';
 import { addressesOf, byID, isDown, since } from '../observation';
 import { gossipTime, recordsOf } from '../records';
 
-/** A name still points to a task that has gone. */
+/** Finds DNS records that point to tasks that have ended. */
 export function staleName(swarm: Observation): Finding[] {
   // The records of an engine that has just restarted go away by themselves.
   if (!swarm.tasks || restartedNodes(swarm).length > 0) return [];

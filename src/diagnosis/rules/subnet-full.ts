@@ -4,7 +4,7 @@ import { aboutNetwork } from '../finding';
 import type { Observation } from '../observation';
 import { isNearlyFull, replacementOf, servicesOn, subnetsOf, subnetUses } from '../subnets';
 
-/** A network has few addresses left, or none. It becomes an error with the first task that waits for one. */
+/** Finds full or nearly full subnets. The warning becomes an error when a task waits for an address. */
 export function subnetFull(swarm: Observation): Finding[] {
   return [...subnetUses(swarm).values()]
     .filter(isNearlyFull)

@@ -7,7 +7,7 @@ import { nodeNameOf } from '../observation';
 import type { ServiceRule, ServiceView, Symptom } from '../slots';
 import { restartCommand } from './missing-tasks';
 
-/** The program exits with an error. */
+/** Finds tasks that exit with an error. */
 export const crash: ServiceRule = (view) => {
   const found = failuresBy('crashed', view);
   if (!found) return undefined;
@@ -29,7 +29,7 @@ export const crash: ServiceRule = (view) => {
   };
 };
 
-/** Points to the log only where there is one. */
+/** Chooses the fix for a crash. It points to the log only if the task has a log. */
 function adviceFor(
   { last, count }: Failures,
   status: number,

@@ -4,7 +4,10 @@ import { lifeOf, minute, publishesPorts, repeatsOnPurpose, restartDelayOf } from
 import { exitsWith, failuresBy } from '../failures';
 import type { ServiceRule, ServiceView, Symptom } from '../slots';
 
-/** The program exits with 0, and the swarm starts it again and again. Another restart condition would end periodic work. */
+/**
+ * Finds tasks that keep exiting with 0. It prints no command, because another restart condition would end periodic
+ * work.
+ */
 export const earlyExit: ServiceRule = (view) => {
   const found = failuresBy('completed', view);
   if (found?.severity !== 'error') return repeats(view);
@@ -19,7 +22,7 @@ export const earlyExit: ServiceRule = (view) => {
   };
 };
 
-/** Quick repeats are probably meant, but a server that goes into the background looks the same. */
+/** Notes quick repeats. They are probably intended, but a server that daemonizes looks the same. */
 function repeats({ service, name, slots }: ServiceView): Symptom | undefined {
   const quick = slots.some(({ current, tasks: [, last] }) => {
     return (

@@ -25,8 +25,8 @@ const rules: readonly ServiceRule[] = [
 ];
 
 /**
- * The findings about one service, the worst first. Only a service with tasks that wait or have ended looks at the swarm's
- * other tasks, and their sums are kept with `swarm`.
+ * Returns a service's findings, the worst first. Other services' tasks are examined only if a task waits or has ended,
+ * and their totals are cached for `swarm`.
  */
 export function findingsOf(view: ServiceView): ServiceFinding[] {
   const symptoms = rules.flatMap((rule) => rule(view) ?? []).sort(bySeverity);

@@ -10,7 +10,7 @@ import { byID, isDown, isGlobal, isJob, nodeNameOf, sharesDataInUpdates, since }
 import type { ServiceRule } from '../slots';
 import { isLive, meets } from '../slots';
 
-/** The swarm doesn't even try to run a replica: its task was stopped, and the restart policy allows no other. */
+/** Finds replicas whose task was stopped, and whose restart policy allows no new task. */
 export const missingTasks: ServiceRule = ({ service, name, slots, wanted, swarm }) => {
   if (isJob(service) || since(swarm, service.UpdatedAt) < 5_000) return undefined;
   const stopped = slots
@@ -52,14 +52,14 @@ export const missingTasks: ServiceRule = ({ service, name, slots, wanted, swarm 
   };
 };
 
-/** A command that replaces all tasks. It never lets two of them use the same data at once. */
+/** Returns a command that replaces all tasks, and never lets two tasks use the same data at once. */
 export const restartCommand = (service: Service, change = '--force'): string =>
   `docker service update ${sharesDataInUpdates(service) ? '--update-order stop-first ' : ''}${change} ${service.Spec.Name}`;
 
-/** The orchestrator hasn't seen the end of this task yet. */
+/** True if the orchestrator hasn't yet noticed that the task has ended. */
 const restartsNow = ({ Status, DesiredState }: Task): boolean => isTerminal(Status.State) && DesiredState === 'running';
 
-/** A global service whose constraints fit no node has no task that could be pending. */
+/** Finds a global service whose constraints fit no node. Such a service has no pending task. */
 export const runsNowhere: ServiceRule = ({ service, name, slots, swarm: { nodes } }) => {
   const constraints = service.Spec.TaskTemplate.Placement?.Constraints ?? [];
   if (!isGlobal(service) || slots.length > 0 || !nodes?.length || nodes.some((node) => meets(constraints, node)))

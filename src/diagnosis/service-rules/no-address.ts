@@ -5,7 +5,7 @@ import type { ServiceRule } from '../slots';
 import { isLive } from '../slots';
 import { fullNetworkOf } from '../subnets';
 
-/** Tasks get no address. They stay `new`, without an error. */
+/** Finds tasks without an address. They stay `new`, without an error. */
 export const noAddress: ServiceRule = ({ service, name, slots, swarm }) => {
   const waiting = slots.filter(({ current }) => current.Status.State === 'new' && isLive(current));
   if (waiting.length === 0) return undefined;

@@ -15,9 +15,9 @@ import { isLive, meets } from '../slots';
 
 type Obstacle = Pick<Symptom, 'reason'> & Partial<Pick<Symptom, 'fix' | 'command' | 'cause' | 'evidence'>>;
 
-/** The scheduler finds no node. */
+/** Finds tasks for which the scheduler has no node. */
 export const pending: ServiceRule = (view) => {
-  // A task that is being stopped will hand its port and its reservation to the next one.
+  // A stopping task will release its port and its reservation for the next task.
   const isHandingOver = ({ tasks }: Slot) =>
     tasks.some(
       (task) => task.Status.State === 'running' && !isLive(task) && !isDown(byID(view.swarm.nodes, task.NodeID)),
@@ -116,7 +116,7 @@ function obstacleOf(
   return shortage(task, needs, short, name) ?? other;
 }
 
-/** The resource that all of these nodes lack. */
+/** Describes the resource that all given nodes lack. */
 function shortage(
   task: Task,
   { footprint }: Requirements,

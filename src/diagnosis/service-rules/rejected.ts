@@ -9,7 +9,7 @@ import { isRunning, nodeNameOf } from '../observation';
 import type { ServiceRule, Symptom } from '../slots';
 import { fullNetworkOf } from '../subnets';
 
-/** A node can't create or start the container. */
+/** Finds tasks whose node can't create or start the container. */
 export const rejected: ServiceRule = (view) => {
   const found = failuresBy('rejected', view);
   if (!found) return undefined;
@@ -61,7 +61,6 @@ export const rejected: ServiceRule = (view) => {
   };
 };
 
-/** The names of the other nodes that run the image of a task. */
 function nodesWithImage({ Spec, NodeID }: Task, swarm: Observation): string {
   const image = Spec.ContainerSpec?.Image;
   const running = (swarm.tasks ?? []).filter(
@@ -70,7 +69,7 @@ function nodesWithImage({ Spec, NodeID }: Task, swarm: Observation): string {
   return someOf(running.map((task) => nodeNameOf(swarm, task)).sort());
 }
 
-/** The engine says "No such image" for any failed pull. Other nodes show that the name is right. */
+/** Describes an image that only some nodes can't pull. The engine reports "No such image" for any failed pull. */
 function missingOnSomeNodes(
   task: Task,
   name: string,
@@ -97,7 +96,10 @@ function missingOnSomeNodes(
   };
 }
 
-/** A folder in the place of a file breaks the mount in another way, so only a path that looks like one for data counts. */
+/**
+ * True if a bind source looks like a data folder. Creating a folder in place of a file would break the mount in another
+ * way.
+ */
 function isFolder(path: string, { Spec }: Task): boolean {
   const { Target = '', ReadOnly } = Spec.ContainerSpec?.Mounts?.find(({ Source }) => Source === path) ?? {};
   const mayBeFile =

@@ -11,14 +11,14 @@ import { checkOf, healthCommandOf } from './unhealthy';
 
 const hour = 60 * minute;
 
-/** Milliseconds that a task may stay in its state. A start period counts, but no start takes longer than a day. */
+/** Returns the milliseconds that a task may stay in its state. The start period counts, but the limit is one day. */
 function allowanceOf(task: Task): { readonly warning: number; readonly error: number } {
   const delay = task.Status.State === 'ready' ? restartDelayOf(task) : 0;
   const check = task.Status.State === 'starting' ? (healthCheckTimes(task)?.latest ?? 0) : 0;
   return { warning: delay + Math.min(10 * minute + check, hour), error: delay + Math.min(hour + check, 24 * hour) };
 }
 
-/** A task has a node, and makes no progress there. */
+/** Finds tasks that have a node and make no progress there. */
 export const slowStart: ServiceRule = ({ name, slots, swarm }) => {
   const age = (task: Task) => since(swarm, task.Status.Timestamp);
   const [task] = slots

@@ -8,7 +8,7 @@ import { localhostAdvice } from '../localhost';
 import { isJob } from '../observation';
 import type { ServiceRule, ServiceView } from '../slots';
 
-/** The health check fails, so the engine stops the tasks. */
+/** Finds tasks that the engine stops because their health check fails. */
 export const unhealthy: ServiceRule = (view) => {
   const found = failuresBy('unhealthy', view) ?? stoppedForGood(view);
   if (!found) return undefined;

@@ -8,7 +8,7 @@ import { isRunning, runsNow, sharesDataInUpdates } from '../observation';
 import type { ServiceView, Symptom } from '../slots';
 import { hasSpec } from '../slots';
 
-/** Adds the state of the update. An update that stands still and the symptom that holds it up are one finding. */
+/** Adds the update's state to the symptoms. A stalled update and the symptom that blocks it become one finding. */
 export function withUpdate(view: ServiceView, symptoms: readonly Symptom[]): readonly Symptom[] {
   const held = () =>
     symptoms.map((symptom) =>
@@ -32,7 +32,9 @@ export function withUpdate(view: ServiceView, symptoms: readonly Symptom[]): rea
   }
 }
 
-/** The swarm pauses the update of a one-shot service when its task ends, although the work is done. */
+/**
+ * True if a one-shot service has completed. The swarm pauses its update when the task ends, although the work is done.
+ */
 const hasCompleted = ({ service, slots }: ServiceView): boolean =>
   slots.length > 0 &&
   slots.every(
@@ -65,7 +67,7 @@ function paused(view: ServiceView, symptom: Symptom | undefined): Symptom {
 
 type Advice = Partial<Pick<Symptom, 'fix' | 'command' | 'mayRollBack'>>;
 
-/** A rollback needs evidence that the previous spec ran. The swarm keeps only the last few tasks of a slot. */
+/** Advises a rollback only with evidence that the previous spec ran. The swarm keeps only a slot's last few tasks. */
 function afterPausedUpdate(view: ServiceView, symptom: Symptom | undefined): Advice {
   const { service, name, slots, swarm } = view;
   if (!symptom) return resume(view);
@@ -116,7 +118,7 @@ function stuck({ service, name, slots }: ServiceView, symptom: Symptom): Symptom
     reason: say('update stuck: {0}', [symptom.reason]),
     ...(waitsForOld &&
       service.UpdateStatus?.State === 'updating' &&
-      // A new order alone leaves the task pending that waits now.
+      // Changing the update order alone leaves the waiting task pending.
       (sharesDataInUpdates(service)
         ? {
             fix: say(
@@ -131,7 +133,7 @@ function stuck({ service, name, slots }: ServiceView, symptom: Symptom): Symptom
   };
 }
 
-/** The service runs an older version than its owner has deployed. A rollback that the owner asked for keeps `PreviousSpec`. */
+/** Reports that the service runs an older version than was deployed. A manual rollback keeps `PreviousSpec`. */
 function rolledBack({ service, name, slots, swarm }: ServiceView): Symptom {
   const { State, Message = '' } = service.UpdateStatus!;
   const [failed] = slots

@@ -60,7 +60,7 @@ export async function testSwarm(config: Partial<ClusterConfig> = {}) {
 
 export type TestSwarm = Awaited<ReturnType<typeof testSwarm>>;
 
-/** A client whose requests wait for `before` first. */
+/** Returns a client that awaits `before` ahead of each request. */
 export function intercepted({ transport }: EngineClient, before: (request: TransportRequest) => unknown): EngineClient {
   const after =
     <T>(send: (request: TransportRequest) => Promise<T>) =>
@@ -78,14 +78,14 @@ export function intercepted({ transport }: EngineClient, before: (request: Trans
   return new EngineClient(watched);
 }
 
-/** The same nodes with other versions of the engine, by host name. The others have 28.5.2. */
+/** Returns the nodes with the given engine versions, by host name. Other nodes get 28.5.2. */
 export const withEngines = (nodes: readonly Node[], versions: Readonly<Record<string, string>>): Node[] =>
   nodes.map((node) => {
     const Engine = { EngineVersion: versions[node.Description!.Hostname!] ?? '28.5.2' };
     return { ...node, Description: { ...node.Description, Engine } } as Node;
   });
 
-/** Errors and warnings, each as one text. */
+/** Formats each error and warning as one text. */
 export const troubles = (findings: readonly Finding[]): string[] =>
   findings
     .filter(({ severity }) => severity !== 'note')

@@ -12,12 +12,12 @@ import { nextDisturbance, nodeOf } from './disturb';
 import type { Probe } from './probes';
 import { ask, findProbes } from './probes';
 
-/** What is borne before a run counts as failed. */
+/** The limits beyond which a chaos run fails. */
 export interface Allowance {
-  /** Longest time that a service may be below its replicas, and without any task, in milliseconds. */
+  /** The longest time that a service may be below its replicas, and without any task, in milliseconds. */
   readonly below: number;
   readonly down: number;
-  /** Share of the questions and requests that may fail, from 0 to 1. */
+  /** The share of lookups and requests that may fail, from 0 to 1. */
   readonly failed: number;
 }
 
@@ -25,20 +25,20 @@ export const defaultAllowance: Allowance = { below: 5 * 60_000, down: 0, failed:
 
 export interface ChaosOptions {
   readonly seed: number;
-  /** Virtual milliseconds. */
+  /** The run's duration, in virtual milliseconds. */
   readonly lasts: number;
   readonly allow?: Allowance;
   readonly signal?: AbortSignal;
-  /** Hears the share that is done, from 0 to 1. */
+  /** Receives the completed share of the run, from 0 to 1. */
   readonly progress?: (share: number) => void;
 }
 
-/** A fault as it happened. Times are milliseconds from the beginning. */
+/** A fault of a run. Times are milliseconds from the run's start. */
 export interface Happened {
   readonly at: number;
   readonly until: number;
   readonly fault: LabFaultRequest;
-  /** Name of the container that it was about. */
+  /** The name of the affected container. */
   readonly container?: string;
 }
 
@@ -46,19 +46,19 @@ interface ServiceStory {
   readonly service: string;
   readonly wanted: number;
   readonly lowest: number;
-  /** All the time below the replicas, the longest at a stretch, and the longest without any task. */
+  /** The total time below the replicas, its longest stretch, and the longest stretch without any task. */
   readonly below: number;
   readonly longest: number;
   readonly down: number;
 }
 
-/** Something that was not borne. Times in milliseconds. */
+/** A limit that the stack exceeded. Times are in milliseconds. */
 export type Violation =
   | { readonly kind: 'below' | 'down'; readonly service: string; readonly lasted: number; readonly allowed: number }
   | { readonly kind: 'name' | 'request'; readonly probe: Probe; readonly allowed: number }
   | { readonly kind: 'update'; readonly service: string; readonly state: string }
   | { readonly kind: 'lost'; readonly service: string; readonly why: string }
-  /** It did not run even before anything was broken: nothing else is said of it. */
+  /** The service was sick before any fault, so nothing else is reported for it. */
   | { readonly kind: 'ill'; readonly service: string; readonly why: string };
 
 export interface ChaosReport {
@@ -71,16 +71,16 @@ export interface ChaosReport {
   readonly violations: readonly Violation[];
 }
 
-/** Virtual milliseconds between two rounds of questions; from one fault to the next; from one update to the next. */
+/** The virtual milliseconds between probe rounds, between faults, and between updates. */
 const round = 5_000;
 const pause = [10_000, 90_000] as const;
 const updatePause = [180_000, 600_000] as const;
-/** After everything is healed, the swarm has this long to come back. */
+/** The milliseconds in which the swarm must recover after all faults are healed. */
 const recovery = 10 * 60_000;
 
 /**
- * Breaks things at random in a trial that is at rest, restarts services by updates meanwhile, and tells what suffered. At the
- * end everything is healed. `recorder` has seen the trial from its beginning. The same seed on the same cluster gives the same report.
+ * Injects random faults and forced updates into a settled trial, heals everything, and reports the effects. `recorder`
+ * must have observed the trial from its start. The same seed and cluster give the same report.
  */
 export async function runChaos(
   trial: TrialCluster,
@@ -105,7 +105,7 @@ export async function runChaos(
   const heal = async (until: number): Promise<void> => {
     for (const one of active.filter((fault) => fault.until <= until)) {
       active.splice(active.indexOf(one), 1);
-      // What it was about may be gone by now.
+      // The fault's target may be gone by now.
       await client.lab.removeFault(one.id).catch(() => {});
       faults[one.index] = { ...faults[one.index]!, until: now() };
     }
@@ -159,8 +159,8 @@ export async function runChaos(
 }
 
 /**
- * The services that are sick although nothing is broken, with the reason, and the number of tasks that each service keeps
- * running. It looks several times, because periodic work runs only now and then.
+ * Returns the services that are sick before any fault, with the reason, and the number of tasks that each service keeps
+ * running. It samples several times, because periodic work doesn't always run.
  */
 async function baselineOf(trial: TrialCluster) {
   const ill = new Map<string, string>();
@@ -176,16 +176,19 @@ async function baselineOf(trial: TrialCluster) {
   return { ill, wanted };
 }
 
-/** The faults of the run look like a crash loop for a while, so the counts of the state decide. */
+/**
+ * True if a service has all its tasks. Only the counts decide, because injected faults resemble a crash loop for a
+ * while.
+ */
 const isComplete = ({ service, state }: JudgedService): boolean =>
   !isUpdating(service) && state.running + state.completed >= state.wanted;
 
-/** `web.2` for the container of a task. */
+/** Returns a container's name without its task ID, such as `web.2`. */
 function nameOf(containers: readonly LabContainer[], id: string): string | undefined {
   return containers.find((one) => one.id === id)?.name.replace(/\.[a-z0-9]{25}$/, '');
 }
 
-/** Restarts all tasks of a service that is at rest, as an update does. */
+/** Forces an update of a random settled service, and returns its name. */
 async function restart(trial: TrialCluster, random: Random): Promise<string | undefined> {
   const services = (await statesOf(trial)).filter(isComplete);
   if (services.length === 0) return undefined;
@@ -239,7 +242,7 @@ function broken({ service, longest, down }: ServiceStory, allow: Allowance): Vio
   ];
 }
 
-/** What did not come back although everything is healed. */
+/** Returns the services and updates that didn't recover after all faults were healed. */
 async function leftOver(trial: TrialCluster): Promise<Violation[]> {
   return (await statesOf(trial)).flatMap((judged): Violation[] => {
     const { Spec, UpdateStatus } = judged.service;

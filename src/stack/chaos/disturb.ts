@@ -1,32 +1,31 @@
 import type { LabContainer, LabFaultRequest, LabNode, LabPlane } from '../../api';
 import type { Random } from '../../sim';
 
-/** What there is to break at the moment. */
 export interface Breakable {
-  /** Machines but the first: its manager tells the story. */
+  /** All machines except the first, whose manager the run queries. */
   readonly nodes: readonly LabNode[];
   readonly containers: readonly LabContainer[];
-  /** Nodes that a fault has already; too many at once would leave nothing to learn. */
+  /** The nodes that already have a fault. A run with too many broken nodes would show nothing. */
   readonly broken: ReadonlySet<string>;
 }
 
-/** How long faults last, in virtual milliseconds. */
+/** The bounds of a fault's duration, in virtual milliseconds. */
 const shortest = 15_000;
 const longest = 180_000;
 
 export interface Disturbance {
   readonly fault: LabFaultRequest;
-  /** Virtual milliseconds until it is healed. */
+  /** The fault's duration, in virtual milliseconds. */
   readonly lasts: number;
 }
 
 const planes: readonly (LabPlane | undefined)[] = [undefined, 'control', 'gossip', 'data'];
 
-/** The next thing that breaks; undefined when nothing more can. */
+/** Picks the next random fault. */
 export function nextDisturbance(random: Random, { nodes, containers, broken }: Breakable): Disturbance | undefined {
   const whole = nodes.filter(({ Hostname, power }) => power === 'on' && !broken.has(Hostname));
   const running = containers.filter(({ state }) => state === 'running');
-  // At most every second node is broken at a time.
+  // At most half of the nodes are broken at a time.
   const node =
     whole.length > nodes.length / 2 || broken.size === 0
       ? whole[random.integer(0, Math.max(0, whole.length - 1))]
@@ -51,7 +50,6 @@ export function nextDisturbance(random: Random, { nodes, containers, broken }: B
   return { fault: random.pick(faults), lasts: random.integer(shortest, longest) };
 }
 
-/** The node that a fault is about. */
 export function nodeOf(fault: LabFaultRequest): string | undefined {
   return 'node' in fault ? fault.node : undefined;
 }

@@ -2,21 +2,21 @@ import type { Service, Task } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { shortName, stackLabel } from '../convert/namespace';
 
-/** A question that had a good answer while nothing was broken, and what became of it. */
+/** A lookup or request that worked before any fault, with its counts of tries and failures. */
 export interface Probe {
   readonly kind: 'name' | 'request';
-  /** Service whose containers ask; absent: somebody outside of the cluster. */
+  /** The service whose containers send the probe. Absent for a client outside the cluster. */
   readonly from?: string;
-  /** A name, or a URL. */
+  /** The name to look up, or the URL to request. */
   readonly what: string;
   asked: number;
   failed: number;
 }
 
-/** Ports that servers of images listen on when a service publishes none. */
+/** The ports that images usually listen on, which are tried in addition to the published targets. */
 const usualPorts = [80, 8080];
 
-/** What the services of a cluster ask each other, and what is asked from outside: everything that works now. */
+/** Returns the lookups and requests that work now, between services and from outside. */
 export async function findProbes(client: EngineClient): Promise<Probe[]> {
   const services = await client.services.list();
   const candidates: Probe[] = [];
@@ -41,7 +41,7 @@ export async function findProbes(client: EngineClient): Promise<Probe[]> {
   return good;
 }
 
-/** Other services on the same networks, by the shortest name that each has there. */
+/** Returns the other services on a service's networks, each with its shortest name there. */
 function neighbours(service: Service, services: readonly Service[]): [string, Service][] {
   const networks = new Set(service.Spec.TaskTemplate.Networks?.map(({ Target }) => Target));
   return services.flatMap((other): [string, Service][] => {
@@ -53,7 +53,7 @@ function neighbours(service: Service, services: readonly Service[]): [string, Se
   });
 }
 
-/** Who can ask now: running tasks by service, and the machines that somebody outside reaches. */
+/** The running tasks by service, and the machines that an outside client can reach. */
 interface Askers {
   readonly tasks: ReadonlyMap<string, readonly Task[]>;
   readonly machines: readonly string[];
@@ -68,7 +68,8 @@ async function askers(client: EngineClient): Promise<Askers> {
     client.lab.faults(),
   ]);
   const names = new Map(services.map(({ ID, Spec }) => [ID, Spec.Name]));
-  // What managers take for running may be gone with its machine. The name of a task's container ends with the task's ID.
+  // A task that managers list as running may have died with its machine. A task's container name ends with the task's
+  // ID.
   const up = new Set(containers.filter(({ state }) => state === 'running').map(({ name }) => name.split('.').at(-1)));
   const off = new Set(machines.filter(({ power }) => power === 'off').map(({ ID }) => ID));
   const running = tasks.filter(({ ID, NodeID }) => up.has(ID) && !off.has(NodeID));
@@ -80,19 +81,19 @@ async function askers(client: EngineClient): Promise<Askers> {
   const unplugged = new Set(faults.flatMap((fault) => (fault.kind === 'cut' && !fault.plane ? [fault.node] : [])));
   return {
     tasks: byService,
-    // A load balancer before the cluster leaves out machines that it does not reach.
+    // An external load balancer skips machines that it can't reach.
     machines: machines
       .filter(({ Hostname, power }) => power === 'on' && !unplugged.has(Hostname))
       .map((one) => one.Hostname),
   };
 }
 
-/** Asks everything once; each round another task and machine is asked from. */
+/** Runs each probe once. Each round uses another task and machine. */
 export async function ask(client: EngineClient, probes: readonly Probe[], round: number): Promise<void> {
   const asker = await askers(client);
   for (const probe of probes) {
     const good = await answers(client, probe, asker, round);
-    // Where nobody runs who could ask, nobody is missing an answer: that is told as a service below its replicas.
+    // A probe without a running sender doesn't count: the service is reported as below its replicas instead.
     if (good === undefined) continue;
     probe.asked++;
     if (!good) probe.failed++;

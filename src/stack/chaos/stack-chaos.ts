@@ -22,11 +22,11 @@ import type { ChaosOptions, ChaosReport } from './chaos';
 import { runChaos } from './chaos';
 
 export interface Subject {
-  /** The cluster that is copied; one on which the stack can work when absent. */
+  /** The cluster to copy. By default, a cluster that fits the stack is created. */
   readonly cluster?: ClusterView;
-  /** The same cluster as `client.lab.state()` gives it, where it is simulated: then the copy is exact. */
+  /** The result of `client.lab.state()` for a simulated cluster, which makes the copy exact. */
   readonly state?: readonly string[] | undefined;
-  /** A stack that is deployed there first. */
+  /** A stack to deploy before the run. */
   readonly stack?: { readonly name: string; readonly loaded: LoadedStack; readonly read: StackHost['read'] };
   /** Files beside the stack, which its services may mount. */
   readonly disk?: Files;
@@ -34,20 +34,20 @@ export interface Subject {
   readonly profile?: ProfileName;
   /** Additions to the image catalogue, as text. */
   readonly images?: string;
-  /** What was assumed when the files were read. */
+  /** The assumptions made while the files were read. */
   readonly assumed?: readonly string[];
   readonly missing?: MissingInputs;
 }
 
-/** A report with what could not be copied, in the engine's words. */
+/** A chaos report, with the engine's errors for objects that couldn't be copied. */
 export interface TriedChaos extends ChaosReport {
   readonly doubts: readonly string[];
-  /** As in a plan. */
+  /** The run's assumptions, as a plan lists them. */
   readonly assumed?: readonly string[];
   readonly assumedImages?: readonly string[];
 }
 
-/** Runs chaos on a copy of a cluster, or on a stack alone. Rejects with the engine's words when the stack is refused. */
+/** Runs chaos on a copy of a cluster, or on a stack alone. Rejects with the engine's error if the stack is refused. */
 export async function tryChaos(subject: Subject, options: ChaosOptions): Promise<TriedChaos> {
   const { stack, host, profile, images, missing } = subject;
   if (missing && isMissing(missing)) throw new Error(missingText(missing));

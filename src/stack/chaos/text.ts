@@ -3,7 +3,7 @@ import { formatDuration } from '../../formats/duration';
 import type { ChaosReport, Happened, Violation } from './chaos';
 import type { Probe } from './probes';
 
-/** A report as text: what was broken, what suffered, and what was not borne. */
+/** Formats a chaos report: the faults, their effects, and the exceeded limits. */
 export function chaosText({ seed, lasted, faults, updates, services, probes, violations }: ChaosReport): string {
   const events = [
     ...faults.map((one) => ({
@@ -86,5 +86,5 @@ function happenedText({ fault, container }: Happened): string {
 
 const kindText = ({ kind }: LabFaultRequest): string => kind;
 
-/** Milliseconds as whole seconds, as Go prints them. */
+/** Formats milliseconds as a Go duration, rounded to seconds. */
 const time = (milliseconds: number): string => formatDuration(Math.round(milliseconds / 1_000) * 1e9);

@@ -6,8 +6,8 @@ import { machinesOf } from '../trial/machines';
 import { TrialCluster } from '../trial/trial-cluster';
 
 /**
- * The answers that tasks of a real swarm should get, from a copy with the same tasks and addresses. A task that doesn't
- * run has none. The copy knows neither the swarm's firewalls nor its upstream DNS servers.
+ * Returns the DNS answers that tasks of a real swarm should get, from a copy with the same tasks and addresses. A task
+ * that doesn't run gets undefined. The copy has neither the swarm's firewalls nor its upstream DNS servers.
  */
 export async function expectedAnswers({
   cluster,

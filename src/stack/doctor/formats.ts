@@ -72,7 +72,7 @@ function tableText({ title, header, rows, legend }: Table): string[] {
   return [line(title), ...[...aligned.trimEnd().split('\n'), line(legend)].map((one) => `  ${one.trimEnd()}`)];
 }
 
-/** People read the source too, so signs that mean nothing inside a line stay as they are. */
+/** Escapes Markdown, but leaves punctuation that is harmless within a line, so that the source stays readable. */
 const prose = (text: string): string =>
   escapeMarkdown(text).replace(/\\(.)/g, (escaped, sign: string) => ('.-:()+'.includes(sign) ? sign : escaped));
 
@@ -104,7 +104,7 @@ export function reportMarkdown(report: Report): string {
   ]);
 }
 
-/** The report for programs. The last line of a `fix` with two lines is a command. */
+/** Returns the report as JSON data. The second line of a `fix` is its command. */
 export function reportData({ findings, unchecked, examined, whatIf, probe }: Report) {
   return {
     findings: findings.map(({ code, severity, subject, message, evidence, fix, command }) => ({

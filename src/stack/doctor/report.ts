@@ -14,11 +14,10 @@ import type { ClusterView } from '../checks';
 import { risksOf } from './risks';
 import type { PowerLoss, WhatIf } from './what-if';
 
-/** All that the doctor says about a swarm. */
 export interface Report extends Diagnosis {
   /** The numbers of objects that were examined; absent when one of the lists couldn't be read. */
   readonly examined?: { readonly nodes: number; readonly services: number; readonly networks: number } | undefined;
-  /** Replaces the counts in the first line. */
+  /** A first line that replaces the counts of findings. */
   readonly headline?: Message;
   readonly whatIf?: readonly PowerLoss[];
   readonly probe?: Matrix;
@@ -30,7 +29,7 @@ export const ofStack = (stack: string | undefined) =>
 const traffic = say('Traffic between nodes: a blocked VXLAN port and a small MTU show only in a probe (--probe).');
 const powerLoss = say('The loss of a node. Try it on a copy (--what-if).');
 
-/** Throws an Error when the swarm has no such stack. */
+/** Builds the doctor's report. Throws if the swarm has no such stack. */
 export function reportOf(swarm: Observation, stack?: string): Report {
   const { nodes, networks, tasks } = swarm;
   const services = swarm.services?.filter(ofStack(stack) ?? (({ Spec }) => !Spec.Labels?.[probeLabel]));
@@ -44,7 +43,7 @@ export function reportOf(swarm: Observation, stack?: string): Report {
   try {
     if (services && networks) findings.push(...risksOf(swarm, services));
   } catch (error) {
-    // A spec that no stack file can express must not cost the diagnosis.
+    // A spec that no stack file can express must not abort the diagnosis.
     unchecked.push(
       say('Risks in the specs ({0}). Run "swarmscope check" on the stack files.', shownText((error as Error).message)),
     );
@@ -61,7 +60,7 @@ export function reportOf(swarm: Observation, stack?: string): Report {
   return { findings, unchecked, examined };
 }
 
-/** The same for a swarm that `swarmscope snapshot` has saved. */
+/** Builds the doctor's report for a file from `swarmscope snapshot`. */
 export function reportOfSnapshot(
   { nodes, services, networks, tasks, time, lacksHistory }: ClusterView,
   stack?: string,
@@ -111,7 +110,7 @@ export const withProbe = (report: Report, { matrix, findings, unchecked }: Probe
   unchecked: replaced(report, traffic, unchecked),
 });
 
-/** A test that was asked for and didn't run is an error, so that no script takes it for a pass. */
+/** Adds an error for a requested test that didn't run, so that scripts don't mistake it for a pass. */
 export function withFailure(report: Report, test: 'probe' | 'what-if', error: unknown): Report {
   const failure = {
     ...causeOf(`${test}-failed`),

@@ -12,7 +12,10 @@ import { loadStack } from '../compose/load';
 import { shortName } from '../convert/namespace';
 import { exportStack, stackText } from '../export/export-stack';
 
-/** Codes of `check` that are about the writing of a file or its deployment, or whose outcome the running tasks show. */
+/**
+ * The codes of `check` that the doctor skips: they concern a file's syntax or deployment, or the running tasks show
+ * their outcome.
+ */
 const settled = new Set(
   `yaml-syntax bad-version refused-key compose-only-key newer-key unknown-key bad-value bad-name bad-variable unset-variable old-form
   ignored-key undeclared no-image bad-image refused-service port-conflict missing-object fixed-contents local-network subnet-overlap

@@ -69,7 +69,7 @@ function lossTable(losses: readonly PowerLoss[]): Table {
 const marks: Readonly<Record<Cell, string>> = { ok: '✓✓✓', large: '✓✓✗', small: '✓✗?', name: '✗??', unknown: '???' };
 
 function matrixTable({ network, nodes, cells }: Matrix): Table {
-  // Many nodes fit only as numbers.
+  // With many nodes, the columns are numbered so that the table fits.
   const isWide = nodes.length > 6;
   return {
     title: say('Probe of {0}', network),

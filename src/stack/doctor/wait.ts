@@ -1,4 +1,4 @@
-// Waits for a stack after a deployment. It only reads, with four requests for each look.
+// Waits for a stack after a deployment. It only reads, with four requests for each poll.
 import type { EngineClient } from '../../client/engine-client';
 import type { Finding } from '../../diagnosis';
 import { read, stateOf } from '../../diagnosis';
@@ -18,17 +18,19 @@ import { stackLabel } from '../convert/namespace';
 import type { Report } from './report';
 
 export interface StackWaitOptions {
-  /** Milliseconds of `clock`. */
+  /** The timeout, in milliseconds of `clock`. */
   readonly timeout: number;
   readonly clock: { now(): number; sleep(milliseconds: number): Promise<unknown> };
-  /** Hears the services after each look, or the reason why it failed. */
+  /** Receives the services after each poll, or the reason why the poll failed. */
   readonly progress?: (look: readonly Followed[] | Message) => void;
 }
 
-/** Milliseconds between two looks, for one look, and for the first answer of an engine. */
+/** The pause between polls, the timeout of a poll, and the timeout of the first contact, in milliseconds. */
 const times = { pause: 1_000, look: 15_000, contact: 5_000 };
 
-/** The report has an error unless all services are well. Throws when the stack doesn't exist, or was never read. */
+/**
+ * Returns a report that has an error unless all services are well. Throws if the stack doesn't exist or was never read.
+ */
 export async function waitForStack(
   client: EngineClient,
   stack: string,
@@ -103,7 +105,7 @@ async function lookAt(client: EngineClient, stack: string) {
   return { now, nodes, tasks, services: services.sort((a, b) => compareNatural(a.Spec.Name, b.Spec.Name)) };
 }
 
-/** The findings of the last look. One full reading adds the logs, and the causes that lie outside the stack. */
+/** Returns the findings of the last poll. One full read adds the logs, and the causes outside the stack. */
 async function explained(
   client: EngineClient,
   { services, failures, outcome }: Verdict,
@@ -130,7 +132,7 @@ async function explained(
   });
 }
 
-/** "2/3, starting", or "1/1, completed". */
+/** Formats a service's progress, such as "2/3, starting". */
 export function progressOf({ kind, running, completed, wanted, reason, findings }: Followed['state']): Message {
   const warning = findings.find(({ code, severity }) => severity !== 'note' || code === 'rolled-back')?.reason;
   const word = kind === 'well' ? (warning ?? (completed > 0 ? say('completed') : say('well'))) : reason!;

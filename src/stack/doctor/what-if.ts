@@ -22,7 +22,7 @@ export interface PowerLoss {
   readonly quorumHolds: boolean;
   /** Services that are left without a running task. `seconds` is null when they stay down until the node is back. */
   readonly down: readonly { readonly service: string; readonly seconds: number | null }[];
-  /** Services whose lost tasks come to run on no other node. */
+  /** The services whose lost tasks start on no other node. */
   readonly noPlace: readonly { readonly service: string; readonly reason: Message }[];
   /** Local volumes and folders that the lost tasks write to. */
   readonly dataLeft: readonly { readonly service: string; readonly sources: readonly string[] }[];
@@ -34,7 +34,7 @@ export interface WhatIf {
 }
 
 export interface WhatIfOptions extends SwarmCopyOptions {
-  /** The state of a simulated swarm, which needs no other copy. */
+  /** The state of a simulated swarm, which is used instead of copying the swarm. */
   readonly state?: readonly string[] | undefined;
   readonly stack?: string | undefined;
   readonly progress?: ((step: Message) => void) | undefined;
@@ -106,7 +106,9 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
   return { losses, unchecked };
 }
 
-/** This counts in the original, where a manager may be unreachable although its node is ready. */
+/**
+ * True if the quorum survives a node's loss. It counts in the original swarm, where a ready manager may be unreachable.
+ */
 function keepsQuorum({ nodes = [] }: ClusterView, lost: Node): boolean {
   const managers = nodes.filter(({ ManagerStatus }) => ManagerStatus);
   return (
@@ -115,7 +117,7 @@ function keepsQuorum({ nodes = [] }: ClusterView, lost: Node): boolean {
   );
 }
 
-/** The scheduler leaves a node after five failures, so a slot gets some more tries than that. */
+/** The scheduler avoids a node after five failures, so a slot gets more tries than that. */
 const mostTries = 12;
 
 async function powerOff(
@@ -123,7 +125,10 @@ async function powerOff(
   node: Node,
   names: readonly string[],
   quorumHolds: boolean,
-  /** Absent for the copy of a simulation, which knows the images and folders of all nodes. */
+  /**
+   * Returns an image that may exist only on the lost node. Absent for a simulation's copy, which has all nodes' images
+   * and folders.
+   */
   localImage: ((service: string) => string | undefined) | undefined,
 ): Promise<Pick<PowerLoss, 'down' | 'noPlace'>> {
   const { store } = trial.swarm;
@@ -162,7 +167,7 @@ async function powerOff(
     const hasEnded = () =>
       store.get('node', node.ID)?.Status.State === 'down' &&
       (isOver() || short().every(({ id }) => tasksOf(id).every(isStuck)));
-    // The end has to last: a new task may still fail, and a pending one may get its turn.
+    // The final state has to last: a new task may still fail, and a pending task may still be scheduled.
     const left = () => Math.max(0, began + 15 * minute - trial.clock);
     while (await trial.pass(left(), hasEnded)) if (!(await trial.pass(lastingTime, () => !hasEnded()))) break;
   }
@@ -195,7 +200,7 @@ async function powerOff(
   return { down, noPlace };
 }
 
-/** The image of a task, if no registry has confirmed it and no other node has run it. */
+/** Returns a task's image if it has no digest and no other node has run it. */
 function localImageOf({ Spec, NodeID }: Task, { tasks = [] }: ClusterView): string | undefined {
   const image = Spec.ContainerSpec?.Image ?? '';
   const hasRun = (task: Task) =>

@@ -4,7 +4,7 @@ import { journalVersion } from '../../engine/journal/format';
 import type { Micros } from '../../sim';
 import type { Lesson } from './lesson';
 
-/** The journal of the new cluster that a lesson starts on, for `client.lab.loadJournal`. */
+/** Returns the journal of a lesson's initial cluster, for `client.lab.loadJournal`. */
 export function lessonJournal({ cluster }: Lesson, start: Micros): string {
   return JSON.stringify({ swarmscope: journalVersion, behaviour, config: { ...defaultConfig, start, ...cluster } });
 }

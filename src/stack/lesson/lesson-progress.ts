@@ -7,19 +7,19 @@ import type { Lesson } from './lesson';
 export interface LessonProgressOptions {
   readonly client: EngineClient;
   readonly host: HostTimers;
-  /** How many steps were done before, as `done` said. */
+  /** The number of steps completed earlier. */
   readonly done?: number;
-  /** Called when something that this tells has changed. */
+  /** Called when the lesson's progress changes. */
   changed(): void;
 }
 
-/** Milliseconds without a tick after which a step offers its hint. */
+/** The milliseconds after which an unfinished step offers its hint. */
 const hintAfter = 45_000;
-/** Names, requests and lost managers change without the swarm's objects: they are looked at again at longer and longer intervals. */
+/** Names, requests and lost managers change without an event, so they are polled at growing intervals. */
 const firstPause = 100;
 const longestPause = 4_000;
 
-/** Follows a lesson on a running cluster: ticks one step after the other when its expectations hold. */
+/** Follows a lesson on a running cluster, and completes each step in turn when its expectations hold. */
 export class LessonProgress {
   #done: number;
   #missing: string | undefined;
@@ -37,7 +37,7 @@ export class LessonProgress {
     void this.#listen();
   }
 
-  /** How many steps are ticked: the next one has this index. */
+  /** The number of completed steps, which is the index of the next step. */
   get done(): number {
     return this.#done;
   }
@@ -46,12 +46,11 @@ export class LessonProgress {
     return this.#done === this.lesson.steps.length;
   }
 
-  /** What keeps the next step from being ticked, in English; undefined before somebody has looked. */
+  /** The reason why the next step isn't complete, in English. Undefined before the first check. */
   get missing(): string | undefined {
     return this.#missing;
   }
 
-  /** The next step has taken a while. */
   get offersHint(): boolean {
     return this.#offersHint;
   }
@@ -84,7 +83,7 @@ export class LessonProgress {
     this.#stop.abort();
   }
 
-  /** Hears of changes to the swarm's objects, also of a cluster that takes the place of this one. */
+  /** Subscribes to changes of the swarm's objects, and resubscribes when the cluster is replaced. */
   async #listen(): Promise<void> {
     const { client, host } = this.options;
     const { signal } = this.#stop;
@@ -95,13 +94,13 @@ export class LessonProgress {
           this.#wake?.();
         }
       } catch {
-        // The node is off, or the cluster is another one: the next try tells.
+        // The node is off, or the cluster was replaced. The loop retries.
       }
       await new Promise<void>((resolve) => void host.schedule(longestPause, resolve));
     }
   }
 
-  /** Until shortly after the next change, or until it is time to look anyway. */
+  /** Waits until shortly after the next change, or until the next poll is due. */
   #rest(): Promise<void> {
     const { host } = this.options;
     return new Promise((resolve) => {
@@ -116,7 +115,7 @@ export class LessonProgress {
   }
 }
 
-/** Why expectations don't hold now; undefined when all do. Requests leave traces, so they come last. */
+/** Returns the first unmet expectation's message, or undefined. Requests leave traces, so they are checked last. */
 export async function firstMissing(
   client: EngineClient,
   expectations: readonly Expectation[],

@@ -10,17 +10,17 @@ import type { Lesson, LessonCluster, LessonProblem, LessonStep } from './lesson'
 
 export interface ReadLesson {
   readonly lesson: Lesson;
-  /** What cannot be understood, in the order of the file; a lesson that has any is not started. */
+  /** The errors in file order. A lesson with errors isn't started. */
   readonly problems: readonly LessonProblem[];
 }
 
-/** What a comment of a lesson can hold: readers of the Markdown don't see it. */
+/** The directives that a lesson can have in HTML comments, which rendered Markdown hides. */
 const notes = ['cluster', 'expect', 'hint', 'do'] as const;
 type Note = (typeof notes)[number];
 
 const defaultCluster: LessonCluster = { nodes: 3, managers: 1, profile: newestProfile, seed: 1 };
 
-/** The text between two headings, as it is read. */
+/** The parsed text between two headings. */
 interface Section {
   readonly title: string;
   readonly line: number;
@@ -30,7 +30,7 @@ interface Section {
   expectations: readonly Expectation[];
 }
 
-/** Reads a lesson. Never throws: what is wrong is told with its place. */
+/** Parses a lesson. Never throws: errors are returned with their positions. */
 export function readLesson(source: string): ReadLesson {
   const reader = new LessonReader(source.replace(/\r\n?/g, '\n'));
   return { lesson: reader.lesson, problems: reader.problems.sort((a, b) => a.line - b.line || a.column - b.column) };
@@ -76,7 +76,7 @@ class LessonReader {
     return { title, line, text: text.trim(), commands, ...(hint === undefined ? {} : { hint }), expectations };
   }
 
-  /** A comment such as `<!-- hint ... -->`. False: it is text like any other. */
+  /** Reads a directive such as `<!-- hint ... -->`. Returns false if the token is ordinary text. */
   #readNote(token: Token, start: number, section: Section, isHead: boolean): boolean {
     const [, opening, word, body] = (token.type === 'html' && /^(\s*<!--\s*)(\w+)(.*?)-->\s*$/s.exec(token.raw)) || [];
     const line = this.#line(start);
@@ -86,7 +86,7 @@ class LessonReader {
     }
     const note = notes.find((one) => one === word);
     if (!note) {
-      // Other comments are the author's own, but not a word that stands alone and is nearly one of ours.
+      // Other comments are ignored, unless their first word stands alone and resembles a directive.
       const meant = /^\s*\n/.test(body) ? closest(word, notes) : undefined;
       if (meant) this.#problem(line, `"${word}" is not known here. Did you mean "${meant}"?`);
       return true;
@@ -101,7 +101,7 @@ class LessonReader {
     return true;
   }
 
-  /** Reads a part of the file as YAML, at the place where it stands. */
+  /** Parses a part of the file as YAML, and keeps its positions in the file. */
   #yaml<T>(start: number, body: string, read: (value: Value) => T): T | undefined {
     const document = new SourceDocument(this.source.slice(0, start).replace(/[^\n]/g, ' ') + body);
     const problems: ScenarioProblem[] = document.problems.map(({ message, start: from, end }) => ({
@@ -134,7 +134,6 @@ const newSection = (title: string, line: number): Section => ({
   expectations: [],
 });
 
-/** A block whose lines are to be typed. */
 const isShell = (token: Token): boolean => 'lang' in token && /^(sh|bash|shell)\b/.test(String(token.lang));
 
 function readCluster(value: Value): LessonCluster {

@@ -9,12 +9,15 @@ import { english } from '../../formats/message';
 import { stackLabel } from '../convert/namespace';
 import type { Amount, Expectation } from './scenario';
 
-/** The cluster that is asked: a trial, or one that somebody works with. */
+/** The cluster under test: a trial, or the user's own simulation. */
 interface Asked {
   readonly client: EngineClient;
 }
 
-/** A service by its name, or by its name within the only stack that has it. Throws an Error that names what there is. */
+/**
+ * Finds a service by its full name, or by its short name if only one stack has it. Throws an error that lists the
+ * services.
+ */
 export async function findService({ client }: Asked, name: string): Promise<Service> {
   const services = await client.services.list({ status: true });
   const exact = services.find(({ Spec }) => Spec.Name === name);
@@ -26,7 +29,7 @@ export async function findService({ client }: Asked, name: string): Promise<Serv
   throw new Error(there === '' ? `there is no service "${name}"` : `there is no service "${name}", only ${there}`);
 }
 
-/** The tasks of a service, in a simulation that knows which machines have no power before the managers do. */
+/** Reads a service's tasks, and the machines without power, which the simulation knows before the managers do. */
 async function observe({ client }: Asked, service: Service) {
   const poweredOff = new Set((await client.lab.nodes()).flatMap(({ power, ID }) => (power === 'off' && ID) || []));
   const tasks = await client.tasks.list({ service: [service.ID] });
@@ -38,7 +41,7 @@ async function runningTasks(trial: Asked, service: Service): Promise<Task[]> {
   return swarm.tasks.filter((task) => runsNow(task, swarm));
 }
 
-/** The running tasks without those of a crash loop, which run for a moment too. */
+/** Returns the running tasks, except those of a crash loop, which run briefly too. */
 export async function steadyTasks(trial: Asked, service: Service): Promise<Task[]> {
   const swarm = await observe(trial, service);
   const looping = new Set(
@@ -49,7 +52,7 @@ export async function steadyTasks(trial: Asked, service: Service): Promise<Task[
 
 export const needsTasks = (amount: Amount): boolean => compare(0, amount, '') !== undefined;
 
-/** Whether an expectation holds now: undefined when it does, else what is instead. */
+/** Returns undefined if an expectation holds now, or else a description of the actual state. */
 export async function judge(trial: Asked, expectation: Expectation): Promise<string | undefined> {
   try {
     return await judged(trial, expectation);
@@ -142,7 +145,7 @@ async function judgeResolves(trial: Asked, { from, name, to, addresses, cause }:
   return undefined;
 }
 
-/** An address itself, or all that a service has: its virtual IPs and its tasks'. */
+/** Returns the given address, or all of a service's virtual IPs and task addresses. */
 async function addressesOf(trial: Asked, to: string): Promise<Set<string>> {
   if (/^\d+(\.\d+){3}$/.test(to)) return new Set([to]);
   const service = await findService(trial, to);
@@ -155,7 +158,7 @@ async function addressesOf(trial: Asked, to: string): Promise<Set<string>> {
 
 const kindsOf = (troubles: readonly Trouble[] = []): string[] => [...new Set(troubles.map(({ kind }) => kind))];
 
-/** Says which causes a trace has, where they aren't as expected. */
+/** Describes a trace's causes if they lack the expected cause. */
 function otherCause(cause: string, troubles: readonly Trouble[] | undefined): string | undefined {
   const kinds = troubles?.length ? kindsOf(troubles) : ['none'];
   return codesIn('lab', cause).some((code) => kinds.includes(code))
@@ -172,7 +175,7 @@ async function judgeRequest(trial: Asked, { from, url, status, fails, idle, caus
       ...(asker ? { from: asker.ID } : {}),
       ...(idle && { kept: { idle: idle / 1_000 } }),
     });
-    // A database is reached, but has no status.
+    // A database answers without an HTTP status.
     const got = answer.raw === undefined ? answer.status : undefined;
     const isAnswered = answer.outcome === 'answer';
     const where = from === undefined ? '' : `from ${from}, `;
@@ -191,7 +194,7 @@ async function judgeRequest(trial: Asked, { from, url, status, fails, idle, caus
   return undefined;
 }
 
-/** All running tasks of a service have it; those of an update that is on its way don't yet. */
+/** Checks that all running tasks of a service use the named object. During an update, old tasks don't use it yet. */
 async function judgeUses(trial: Asked, { service, name }: Of<'uses'>) {
   const found = await findService(trial, service);
   const tasks = await runningTasks(trial, found);

@@ -7,12 +7,10 @@ import type { TrialCluster } from '../trial/trial-cluster';
 import { findService } from './judge';
 import type { Action, ServiceChange } from './scenario';
 
-/** Where the files of a scenario are: relative paths are seen from the scenario file's folder. */
-
 type Of<K extends Action['do']> = Extract<Action, { do: K }>;
 type Acting = Exclude<Action, Of<'wait'> | Of<'expect'>>;
 
-/** Does what a step says; its consequences take their time later. Throws an Error in the engine's or the docker command's words. */
+/** Performs a step's action without waiting for its effects. Throws the error of the engine or the docker command. */
 export async function perform(trial: TrialCluster, action: Acting, files: StackFiles): Promise<void> {
   const { client } = trial;
   switch (action.do) {
@@ -96,7 +94,7 @@ async function crash(trial: TrialCluster, target: string): Promise<void> {
     await trial.client.lab.addFault({ kind: 'crash', container });
 }
 
-/** `web.2` is one task, `web` all that run. */
+/** Returns the containers of one task (`web.2`), or of all running tasks of a service (`web`). */
 async function containersOf(trial: TrialCluster, target: string): Promise<string[]> {
   const [, name = target, slot] = /^(.*)\.(\d+)$/.exec(target) ?? [];
   const { ID } = await findService(trial, name);

@@ -13,7 +13,7 @@ const states = [
 
 const causeOf = (item: Value) => item.at('cause').isPresent && { cause: item.at('cause').text() };
 
-/** Each kind of expectation by its key, and how it is written. */
+/** The parser for each kind of expectation, by its key. */
 const kinds: Readonly<Record<string, (value: Value) => Expectation[]>> = {
   running: (value) =>
     value
@@ -82,7 +82,7 @@ const kinds: Readonly<Record<string, (value: Value) => Expectation[]>> = {
   quorum: (value) => [{ check: 'quorum', has: value.flag(), place: value.place }],
 };
 
-/** Expectations: a mapping of them, or a list of such mappings. */
+/** Parses a mapping of expectations, or a list of such mappings. */
 export function readExpectations(value: Value): Expectation[] {
   return value.items().flatMap((item) => item.entries(...Object.keys(kinds)).flatMap(([key, one]) => kinds[key]!(one)));
 }

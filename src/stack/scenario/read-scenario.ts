@@ -9,11 +9,11 @@ import type { ScenarioCluster, ScenarioFile, ScenarioProblem, ScenarioTest } fro
 
 export interface ReadScenario extends ScenarioFile {
   readonly document: SourceDocument;
-  /** What cannot be understood; a file that has any is not run. */
+  /** The file's errors. A file with errors isn't run. */
   readonly problems: readonly ScenarioProblem[];
 }
 
-/** Reads a scenario file. Never throws: what is wrong is told with its place. */
+/** Parses a scenario file. Never throws: errors are returned with their positions. */
 export function readScenario(text: string): ReadScenario {
   const document = new SourceDocument(text);
   const problems: ScenarioProblem[] = document.problems.map(({ message, start, end }) => ({

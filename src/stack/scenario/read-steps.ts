@@ -4,7 +4,7 @@ import { Unreadable } from '../yaml/reader';
 import { readExpectations } from './read-expectations';
 import type { Action, ServiceChange, Step } from './scenario';
 
-/** Stacks that the head of a scenario names, with their files. */
+/** The files of each stack under a scenario's `stacks` key. */
 export type NamedStacks = ReadonlyMap<string, readonly string[]>;
 
 const names = (value: Value): string[] => value.items().map((item) => item.text());
@@ -16,7 +16,7 @@ const availability =
     availability: word,
   });
 
-/** Each action by its key, and how it is written. */
+/** The parser for each action, by its key. */
 const actions: Readonly<Record<string, (value: Value, stacks: NamedStacks) => Action>> = {
   deploy: (value, stacks) => {
     if (!value.isMap) return deployment(value, value.text(), stacks);
@@ -89,7 +89,7 @@ const actions: Readonly<Record<string, (value: Value, stacks: NamedStacks) => Ac
   expect: (value) => ({ do: 'expect', expectations: readExpectations(value) }),
 };
 
-/** One step: a mapping with one action, and how long it may take or must hold. */
+/** Parses a step: a mapping with one action, and optionally `within` and `for`. */
 export function readStep(step: Value, stacks: NamedStacks): Step {
   const keys = step.entries(...Object.keys(actions), 'within', 'for').map(([key]) => key);
   const [action, second] = keys.filter((key) => key in actions);

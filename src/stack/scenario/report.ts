@@ -1,13 +1,13 @@
 import { formatDuration } from '../../formats/duration';
 import { oneLineIn, withoutCommands } from '../../formats/one-line';
 
-/** A place in a file, from 1. */
+/** A position in a file. Both numbers start at 1. */
 interface Line {
   readonly line: number;
   readonly column: number;
 }
 
-/** What became of the tests of one scenario file. Times are virtual milliseconds. */
+/** The test results of one scenario file. Times are virtual milliseconds. */
 export interface ScenarioResult {
   readonly file: string;
   readonly tests: readonly (Line & {
@@ -15,13 +15,13 @@ export interface ScenarioResult {
     readonly took: number;
     readonly failure?: Line & { readonly message: string; readonly at: number };
   })[];
-  /** Why the file was not run. */
+  /** The errors that kept the file from running. */
   readonly problems: readonly (Line & { readonly message: string })[];
 }
 
 const told = (milliseconds: number) => formatDuration(Math.round(milliseconds / 100) * 1e8);
 
-/** For people: a line for each test, and what was not kept with its place. Ends in the counts. */
+/** Formats results as text: a line for each test, each failure with its position, and the totals. */
 export function textReport(results: readonly ScenarioResult[]): string {
   const lines: string[] = [];
   for (const { file, tests, problems } of oneLineIn(results)) {
@@ -40,7 +40,7 @@ export function textReport(results: readonly ScenarioResult[]): string {
   return withoutCommands(lines.join('\n'));
 }
 
-/** JUnit's XML, as build servers read it. Times are of the swarm's clock, in seconds. */
+/** Formats results as JUnit XML. Times are seconds of the swarm's clock. */
 export function junitReport(results: readonly ScenarioResult[]): string {
   const suites = results.map(({ file, tests, problems }) => {
     const cases = tests.map(({ name, line, took, failure }) => {
@@ -68,7 +68,7 @@ const entities: Readonly<Record<string, string>> = {
   '\n': '&#10;',
 };
 
-/** Text for an attribute or an element; characters that XML cannot have are left out. */
+/** Escapes text for an XML attribute or element, and drops characters that XML forbids. */
 function inXml(text: string): string {
   return text.replace(/[&<>"\n]/g, (character) => entities[character]!).replace(/[^\t\x20-\uFFFF]/g, '');
 }

@@ -30,12 +30,12 @@ export interface TestResult {
   readonly name: string;
   /** Virtual milliseconds that the test took. */
   readonly took: number;
-  /** The first thing that went wrong; undefined: the test passed. */
+  /** The first failure. Undefined if the test passed. */
   readonly failure?: TestFailure;
 }
 
 interface TestFailure {
-  /** The line that was not kept. */
+  /** The position of the failed step or expectation. */
   readonly place: Place;
   readonly message: string;
   /** Virtual milliseconds from the beginning of the test. */
@@ -54,14 +54,14 @@ export interface RunOptions {
   readonly signal?: AbortSignal;
 }
 
-/** How long services may take to come to rest when a step does not say. */
+/** The milliseconds in which services must settle when a step has no `within`. */
 const patience = 10 * 60_000;
-/** How often things are looked at that change without the managers: names and requests. */
+/** The milliseconds between checks of names and requests, which change without an event. */
 const pulse = 250;
-/** How long the tasks of a test's last expectation are watched, in milliseconds. No later step is delayed by that. */
+/** The milliseconds for which the tasks of a test's last expectation are watched. This delays no later step. */
 const lastingAtEnd = 30_000;
 
-/** Runs one test on a new cluster. The same file gives the same result each time. Never throws for what the test does. */
+/** Runs one test on a new cluster, deterministically. A failing test doesn't throw. */
 export async function runTest(cluster: ScenarioCluster, test: ScenarioTest, options: RunOptions): Promise<TestResult> {
   const { nodes, managers, profile, seed } = cluster;
   const expects = !options.swarm && cluster.isAssumed && managers === 1;
@@ -90,14 +90,14 @@ export async function runTest(cluster: ScenarioCluster, test: ScenarioTest, opti
   }
 }
 
-/** Services that don't run in the swarm itself, and that the test doesn't deploy. */
+/** Returns the copied swarm's sick services that the test doesn't deploy. */
 async function foreignTrouble(trial: TrialCluster, { steps }: ScenarioTest): Promise<ReadonlySet<string>> {
   const stacks = steps.flatMap(({ action }) => (action.do === 'deploy' ? [scopedName(action.stack, '')] : []));
   const isForeign = (service: string) => !stacks.some((start) => service.startsWith(start));
   return new Set([...(await sickServices(trial)).keys()].filter(isForeign));
 }
 
-/** Needs that stacks have of others, by the files of one run: all of its tests share the answer. */
+/** Caches the outside services that each stack needs, so that all tests of a run share the result. */
 const asked = new WeakMap<StackFiles, Map<string, Promise<readonly Neighbour[]>>>();
 
 function onceFor(files: StackFiles, asking: PlanOptions): Promise<readonly Neighbour[]> {
@@ -109,7 +109,7 @@ function onceFor(files: StackFiles, asking: PlanOptions): Promise<readonly Neigh
   return answer;
 }
 
-/** The cluster on which all stacks of a test can work. A file that cannot be read has its message at its step. */
+/** Returns a cluster on which all stacks of a test can work. An unreadable file is reported later, at its step. */
 async function expectedBy(
   { steps }: ScenarioTest,
   profile: ScenarioCluster['profile'],
@@ -142,11 +142,11 @@ async function expectedBy(
   return { ...fitting, folders, files: mounted, view: { ...fitting.view, services: others.map(neighbourService) } };
 }
 
-/** An expectation that must hold from when it is first true. */
+/** An expectation that must keep holding once it has been true. */
 interface Guard {
   readonly expectation: Expectation;
   isArmed: boolean;
-  /** What was instead when it was looked at last. */
+  /** The message of the expectation's last check. */
   last?: string;
 }
 
@@ -158,7 +158,7 @@ class Run {
     private readonly trial: TrialCluster,
     always: readonly Expectation[],
     private readonly options: RunOptions,
-    /** Services that nobody waits for. */
+    /** The services that steps don't wait for. */
     private readonly ignored: ReadonlySet<string>,
   ) {
     this.#guards = always.map((expectation) => ({ expectation, isArmed: false }));
@@ -169,7 +169,7 @@ class Run {
     return this.#broken ?? failure;
   }
 
-  /** The first of the guards that was not true at any time. */
+  /** The failure for the first guard that never held. */
   get neverTrue(): TestFailure | undefined {
     const guard = this.#guards.find(({ isArmed }) => !isArmed);
     return guard && this.#failure(guard.expectation.place, `this was never true: ${guard.last ?? 'no time passed'}`);
@@ -191,7 +191,7 @@ class Run {
     }
   }
 
-  /** Waits until all services are at rest. */
+  /** Waits until all services have settled. */
   async #rest(place: Place, limit: number): Promise<TestFailure | undefined> {
     const { trial } = this;
     const isOver = () => this.#broken !== undefined || (this.options.signal?.aborted ?? false);
@@ -250,7 +250,7 @@ class Run {
     return isBroken && wrong ? this.#failure(wrong.place, wrong.message) : undefined;
   }
 
-  /** Lets time pass while the guards look on; also ends when one of them is broken. */
+  /** Advances time while checking the guards. Stops early when a guard fails. */
   #pass(milliseconds: number, enough: () => Promise<boolean> | boolean = () => false): Promise<boolean> {
     return this.trial.pass(
       milliseconds,

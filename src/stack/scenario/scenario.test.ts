@@ -44,7 +44,7 @@ const files = {
   },
 };
 
-/** Runs the only test of a scenario: undefined, or the line that was not kept and why. */
+/** Runs a scenario's only test. Returns undefined, or the failed line and the reason. */
 async function run(steps: string, always = ''): Promise<string | undefined> {
   const indented = steps
     .trim()

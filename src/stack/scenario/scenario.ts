@@ -7,17 +7,17 @@ export interface Place {
   readonly end: number;
 }
 
-/** A scenario file (`*.swarmtest.yml`): a cluster, stacks, and tests that each begin with that cluster anew. */
+/** A scenario file (`*.swarmtest.yml`): a cluster, stacks, and tests that each start with a fresh cluster. */
 export interface ScenarioFile {
   readonly cluster: ScenarioCluster;
   readonly tests: readonly ScenarioTest[];
 }
 
 export interface ScenarioCluster {
-  /** How many machines, or each of them as in the cluster file of `swarmscope check`. */
+  /** The number of machines, or their descriptions as in the cluster file of `swarmscope check`. */
   readonly nodes: number | NonNullable<ClusterView['nodes']>;
   readonly managers: number;
-  /** The file describes no machines: there are those that its stacks expect. */
+  /** True if the file describes no machines, so that they are derived from its stacks. */
   readonly isAssumed?: boolean;
   readonly profile: ProfileName;
   readonly seed: number;
@@ -26,7 +26,7 @@ export interface ScenarioCluster {
 export interface ScenarioTest {
   readonly name: string;
   readonly place: Place;
-  /** Hold from when each of them is first true until the end. */
+  /** The expectations that must keep holding from the moment each is first true. */
   readonly always: readonly Expectation[];
   readonly steps: readonly Step[];
 }
@@ -34,14 +34,14 @@ export interface ScenarioTest {
 export interface Step {
   readonly place: Place;
   readonly action: Action;
-  /** Milliseconds: how long the step may take, or an expectation may need to come true. */
+  /** The milliseconds that the step may take, or that an expectation may need to become true. */
   readonly within?: number;
-  /** Milliseconds for which expectations must then stay true. */
+  /** The milliseconds for which the expectations must keep holding afterwards. */
   readonly during?: number;
 }
 
 export type Action =
-  /** Deploys stack files and waits until all services are at rest; `detach`: goes on at once. */
+  /** Deploys stack files. Waits until all services have settled, unless `detach` is set. */
   | {
       readonly do: 'deploy';
       readonly stack: string;
@@ -60,25 +60,25 @@ export type Action =
       readonly availability: 'active' | 'pause' | 'drain';
     }
   | { readonly do: 'label'; readonly node: string; readonly labels: Readonly<Record<string, string>> }
-  /** A node loses its power; a task (`web.2`), or all tasks of a service, end with an error. */
+  /** Powers off a node, or crashes a task (`web.2`) or all tasks of a service. */
   | { readonly do: 'kill'; readonly targets: readonly string[] }
   | { readonly do: 'start'; readonly nodes: readonly string[] }
   | { readonly do: 'cut'; readonly nodes: readonly string[]; readonly plane?: LabPlane }
   | { readonly do: 'break'; readonly fault: LabFaultRequest }
-  /** As `kill` for tasks, while a node or all nodes keep their records. */
+  /** Crashes tasks, while one node or all nodes keep their DNS records. */
   | { readonly do: 'stale'; readonly task: string; readonly node?: string }
   | { readonly do: 'heal' }
   | { readonly do: 'wait'; readonly milliseconds: number }
   | { readonly do: 'expect'; readonly expectations: readonly Expectation[] };
 
-/** What an update changes; what is absent stays. */
+/** The changes of an update. Absent fields keep their values. */
 export interface ServiceChange {
   readonly image?: string;
   readonly env?: Readonly<Record<string, string>>;
   readonly force?: boolean;
   readonly order?: 'stop-first' | 'start-first';
   readonly parallelism?: number;
-  /** Milliseconds. */
+  /** The update delay, in milliseconds. */
   readonly delay?: number;
 }
 
@@ -93,14 +93,14 @@ type Cause = string;
 
 export type Expectation = { readonly place: Place } & (
   | { readonly check: 'running'; readonly service: string; readonly amount: Amount }
-  /** On how many nodes a service's tasks run. */
+  /** The number of nodes on which a service's tasks run. */
   | { readonly check: 'nodes'; readonly service: string; readonly amount: Amount }
-  /** Tasks that wait for a node, of one service or of all. */
+  /** The number of tasks that wait for a node, in one service or in all. */
   | { readonly check: 'pending'; readonly service?: string; readonly amount: Amount }
   | { readonly check: 'update'; readonly service: string; readonly state: UpdateState }
   /**
-   * From every running task of `from`. `to`: a service, an address, or `nothing`; anything when absent. `addresses`: how many
-   * are in the answer.
+   * A lookup from every running task of `from`. `to` is a service, an address or `nothing`; if absent, any address
+   * passes. `addresses` is the expected number of addresses.
    */
   | {
       readonly check: 'resolves';
@@ -110,15 +110,18 @@ export type Expectation = { readonly place: Place } & (
       readonly addresses?: Amount;
       readonly cause?: Cause;
     }
-  /** From every running task of `from`, or from outside of the cluster. `status`: anything below 400 when absent. */
+  /**
+   * A request from every running task of `from`, or from outside the cluster. Without `status`, any status below 400
+   * passes.
+   */
   | {
       readonly check: 'request';
       readonly from?: string;
       readonly url: string;
       readonly status?: number;
-      /** It gets no answer. */
+      /** True if the request must get no answer. */
       readonly fails?: boolean;
-      /** Milliseconds for which its connection was silent before it. */
+      /** The milliseconds for which the connection is idle before the request. */
       readonly idle?: number;
       readonly cause?: Cause;
     }
@@ -129,10 +132,10 @@ export type Expectation = { readonly place: Place } & (
   | { readonly check: 'quorum'; readonly has: boolean }
 );
 
-/** What a node can be: its state, its availability, its role. */
+/** The states, availabilities and roles that a test can expect of a node. */
 export const nodeStates = ['ready', 'down', 'active', 'pause', 'drain', 'worker', 'manager', 'leader'] as const;
 
-/** Something in a scenario file that cannot be understood. */
+/** An error in a scenario file. */
 export interface ScenarioProblem {
   readonly place: Place;
   readonly message: string;

@@ -14,7 +14,7 @@ const schema = JSON.parse(fs.readFileSync(file, 'utf8')) as Schema & {
   readonly definitions: Readonly<Record<'step' | 'expectations', Schema>>;
 };
 
-/** The keys that the reader says are known, when it comes upon one that is not. */
+/** Returns the keys that the parser lists as valid when it meets an unknown key. */
 function known(text: string): string[] {
   const messages = readScenario(text).problems.map(({ message }) => message);
   const [, list = ''] = /"nonsense" is not known here: (.*) are$/m.exec(messages.join('\n')) ?? [];
