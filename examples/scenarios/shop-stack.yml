@@ -3,6 +3,8 @@ services:
   web:
     image: nginx:1.27
     ports: ["8080:80"]
+    # Without a health check, a new task gets requests before nginx listens.
+    healthcheck: {test: "curl -f http://127.0.0.1/", interval: 2s}
     networks: [front]
     deploy:
       replicas: 3

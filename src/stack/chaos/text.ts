@@ -23,11 +23,11 @@ export function chaosText({ seed, lasted, faults, updates, services, probes, vio
       if (wanted === 0) return `  ${service}: no task has to keep running`;
       if (below === 0) return `  ${service}: ${wanted === 1 ? 'its task' : `all ${wanted} tasks`} ran all the time`;
       const none = down > 0 ? `, without any for ${time(down)}` : '';
-      return `  ${service}: never fewer than ${lowest} of ${wanted} ${wanted === 1 ? 'task' : 'tasks'}; below for ${time(below)}, at most ${time(longest)} at a stretch${none}`;
+      return `  ${service}: fell to ${lowest} of ${wanted} ${wanted === 1 ? 'task' : 'tasks'}; below for ${time(below)}, at most ${time(longest)} at a stretch${none}`;
     }),
     '',
     probes.length === 0
-      ? 'No service asks another, and none is asked from outside.'
+      ? 'No service reaches another, and none answers from outside.'
       : `${failing.length === 0 ? 'None' : failing.length} of ${probes.length} names and requests failed at times.`,
     ...failing.map((probe) => `  ${probeText(probe)}: ${probe.failed} of ${probe.asked} failed`),
     '',

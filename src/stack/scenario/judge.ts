@@ -113,7 +113,8 @@ async function judgePending(trial: Asked, { service, amount }: Of<'pending'>) {
   });
   const waiting = tasks.filter(({ Status }) => Status.State === 'pending' || Status.State === 'new');
   const why = waiting.find(({ Status }) => Status.Err)?.Status.Err;
-  return compare(waiting.length, amount, `${waiting.length} tasks wait for a node${why ? `: ${why}` : ''}`);
+  const count = waiting.length === 1 ? '1 task waits' : `${waiting.length} tasks wait`;
+  return compare(waiting.length, amount, `${count} for a node${why ? `: ${why}` : ''}`);
 }
 
 async function judgeUpdate(trial: Asked, { service, state }: Of<'update'>) {
