@@ -10,6 +10,7 @@ import { expiryOf } from '../swarm/ca/authority';
 import { certificateOne, keyOne } from '../swarm/ca/testing/certificates';
 import { diagnose } from './diagnose';
 import { tasksByService } from './observation';
+import { planProbe, probe } from './probe/probe';
 import { read } from './read';
 import { stateOf } from './state';
 import { troubles } from './testing/swarm';
@@ -409,5 +410,31 @@ describe('a command that only looks shows the cause', () => {
     const tasks = seen.tasks!.map((task) => ({ ...task, Status: { ...task.Status, ...status } }));
     const { command } = diagnose({ ...seen, tasks }).findings.find((finding) => finding.code === code)!;
     expect(await swarm.run(command!, 'swarm-2')).toMatchObject({ code: 0, out: expect.stringMatching(shows) });
+  });
+});
+
+describe("a command of the probe's findings", () => {
+  const probed = async ({ client, pass }: Swarm, network: string) => {
+    const plan = planProbe(await read(client), { network });
+    return (await probe(client, plan, { pause: (milliseconds) => pass(milliseconds / 1_000) })).findings;
+  };
+
+  it.each<[string, Step, string]>([
+    ['esp-blocked', 'ssh root@swarm-3 iptables -A INPUT -p esp -j DROP', 'old'],
+    ['no-ipvs', ({ client }) => client.lab.addFault({ kind: 'no ipvs', node: 'swarm-3' }), 'old'],
+    [
+      'mtu-too-large',
+      ({ client }) => client.lab.addFault({ kind: 'large packets', node: 'swarm-3', largest: 1400 }),
+      'new',
+    ],
+  ])('makes the next probe pass: %s', async (code, fault, network) => {
+    const swarm = await swarmWithShell();
+    await take(swarm, [`docker network create -d overlay ${code === 'esp-blocked' ? '-o encrypted' : ''} old`, fault]);
+    const findings = await probed(swarm, 'old');
+    expect(findings.map((finding) => finding.code)).toEqual([code]);
+    const command = findings[0]!.command!.replace('NAME', 'new');
+    expect(await swarm.run(command, network === 'old' ? 'swarm-3' : undefined)).toMatchObject({ code: 0 });
+    await swarm.pass(120);
+    expect(troubles(await probed(swarm, network))).toEqual([]);
   });
 });

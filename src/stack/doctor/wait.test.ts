@@ -110,17 +110,17 @@ describe('waiting for a stack', () => {
     const other = old === 'swarm-2' ? 'swarm-3' : 'swarm-2';
     const client = swarm.clientOf(other);
     await swarm.create('app', { Labels, on: other, script: 'sleep 40', Mode: { ReplicatedJob: {} } });
-    const result = await wait(
-      { ...swarm, pass: (seconds) => client.lab.step({ milliseconds: seconds * 1_000 }) },
-      client,
-      async (second) => {
-        if (second !== 3) return;
-        await client.lab.power(old, 'off');
-        // A request waits for the election, so time has to pass meanwhile.
-        await client.lab.setClock({ paused: false, speed: 20 });
-      },
-    );
-    expect(result).toMatchObject({ fails: false, text: expect.stringContaining('is well') });
+    await swarm.pass(5);
+    let polls = 0;
+    const sleep = async () => {
+      await new Promise((resolve) => setTimeout(resolve, 20));
+      if (polls++ > 0) return;
+      await client.lab.power(old, 'off');
+      // A request waits for the election, so the clock has to run.
+      await client.lab.setClock({ paused: false, speed: 50 });
+    };
+    const report = await waitForStack(client, 'shop', { timeout: 600_000, clock: { now: () => polls * 1_000, sleep } });
+    expect(reportText(report)).toMatch(/^The stack shop is well[^\n]*\n$/);
     expect(await leaderOf(client)).not.toBe(old);
   });
 
