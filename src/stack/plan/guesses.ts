@@ -100,13 +100,15 @@ function isImitated(container: ContainerSpec, error: string): boolean {
     .replace(/^\S*sh -c |'[^']*'|"[^"]*"|\d?>&\d/g, '')
     .split(/[;|&]+/)
     .flatMap((command) => /[^\s/]+(?=\s|$)/.exec(command) ?? []);
-  if (!programs.every((program) => exact.test(program))) return true;
+  // An imitated server knows its port, but it has no TLS.
+  if (!programs.every((program) => exact.test(program)))
+    return !/connection refused/i.test(error) || /tls|ssl/i.test(JSON.stringify(container));
   if (!programs.some((program) => /^(curl|wget|nc)$/.test(program))) return false;
   const { Command, Args, Configs, Mounts = [], Env = [] } = container;
   // An imitated server follows only some of its settings.
   return (
     Boolean(Command ?? Args ?? Configs) ||
     Mounts.length > 0 ||
-    Env.some((variable) => /^[^=]*(PORT|LISTEN|ADDR|BIND|TLS|SSL|HTTP|CONF)/i.test(variable))
+    Env.some((variable) => /^[^=]*(_PORT|LISTEN|ADDR|BIND|TLS|SSL|HTTP|CONF)/i.test(variable))
   );
 }
