@@ -9,15 +9,15 @@ import { withWantedValues } from './hidden-values';
 import type { NamesByID } from './predefined';
 import { networkOf } from './predefined';
 
-/** What a deployment writes by itself, and no file says. */
+/** Labels that a deployment adds by itself. */
 const ownLabels: ReadonlySet<string> = new Set([stackLabel, imageLabel, descriptionLabel]);
 
 const without = (labels: ServiceSpec['Labels']) =>
   Object.fromEntries(Object.entries(labels ?? {}).filter(([name]) => !ownLabels.has(name)));
 
 /**
- * A spec that can be compared with one of another origin: with names in place of IDs, in one order, and without what a
- * deployment leaves as it is.
+ * Normalizes a spec for comparison: replaces IDs with names, sorts lists, and drops the fields that a deployment
+ * doesn't set.
  */
 export function comparable(spec: ServiceSpec, names: NamesByID = new Map()): ServiceSpec {
   const { ContainerSpec: container, Networks, Placement, ForceUpdate: _, Runtime, ...task } = spec.TaskTemplate;
@@ -38,7 +38,7 @@ export function comparable(spec: ServiceSpec, names: NamesByID = new Map()): Ser
     TaskTemplate: {
       ...task,
       ...(Runtime && Runtime !== 'container' ? { Runtime } : {}),
-      // Platforms are what a registry said of the image.
+      // The platforms come from the registry, not from the file.
       Placement: { ...Placement, Platforms: [] },
       Networks: networks.sort(by(({ Target = '' }) => Target)),
       ...(container && {
@@ -62,7 +62,7 @@ export function comparable(spec: ServiceSpec, names: NamesByID = new Map()): Ser
   };
 }
 
-/** A service that says nothing has one task. */
+/** Normalizes a service's mode. The default is one replica. */
 function modeOf({ Mode = {} }: ServiceSpec): ServiceSpec['Mode'] {
   if (Mode.Global || Mode.GlobalJob) return { [Mode.Global ? 'Global' : 'GlobalJob']: { yes: true } };
   if (Mode.ReplicatedJob) {
@@ -85,8 +85,8 @@ function by<T>(key: (item: T) => string): (a: T, b: T) => number {
 const byPort = by(portKey);
 
 /**
- * What runs, as far as it can be told from what is wanted. The digest that a registry added to an image, a value that a
- * snapshot leaves out, and a default that `docker service inspect` prints are no differences. Both are comparable.
+ * Returns the stored spec without false differences from the wanted spec: an image digest added by the registry, values
+ * hidden by a snapshot, and defaults printed by `docker service inspect`. Both specs must be normalized.
  */
 export function adapted(stored: ServiceSpec, wanted: ServiceSpec): ServiceSpec {
   const [container, asked] = [stored.TaskTemplate.ContainerSpec, wanted.TaskTemplate.ContainerSpec];
@@ -94,7 +94,7 @@ export function adapted(stored: ServiceSpec, wanted: ServiceSpec): ServiceSpec {
   const TaskTemplate = { ...stored.TaskTemplate };
   const ContainerSpec = { ...container };
   if (!asked.Image?.includes('@')) ContainerSpec.Image = container.Image?.replace(/@.*/, '');
-  // "Run It Here" asks for missing folders, which no file can do.
+  // "Run It Here" sets CreateMountpoint, which no stack file can set.
   ContainerSpec.Mounts = container.Mounts?.map((mount, at) =>
     mount.BindOptions?.CreateMountpoint && !asked.Mounts?.[at]?.BindOptions?.CreateMountpoint
       ? { ...mount, BindOptions: { ...mount.BindOptions, CreateMountpoint: false } }
@@ -113,7 +113,10 @@ export function adapted(stored: ServiceSpec, wanted: ServiceSpec): ServiceSpec {
   return JSON.stringify(spec).includes(hiddenValue) ? withWantedValues(spec, wanted) : spec;
 }
 
-/** Whether a spec has all that `docker service inspect` fills in: then nobody knows what of it was set. */
+/**
+ * True if a spec has every default that `docker service inspect` fills in, so that explicit values can't be
+ * distinguished from defaults.
+ */
 export function hasDefaults({ TaskTemplate: { ContainerSpec, RestartPolicy } }: ServiceSpec): boolean {
   return (
     ContainerSpec?.StopGracePeriod !== undefined &&

@@ -12,23 +12,22 @@ import { differingMembers } from './differing';
 import { fileService } from './file-service';
 import type { NamesByID } from './predefined';
 
-/** A value of a service that differs, in the words of the stack file. Undefined: it is not there. */
+/** A changed field of a service, in stack file notation. An undefined value means that the field is absent. */
 export interface FieldChange {
-  /** Below the service: `['deploy', 'replicas']`. */
+  /** The path within the service, such as `['deploy', 'replicas']`. */
   readonly path: Path;
   readonly old?: YamlValue;
   readonly new?: YamlValue;
 }
 
-/** A service that runs as the file does not say. */
+/** A difference between a running service and the stack file. */
 export interface ServiceChange {
-  /** As the file names it. */
+  /** The service's name in the file. */
   readonly service: string;
   readonly change: 'create' | 'update' | 'remove';
   readonly fields: readonly FieldChange[];
 }
 
-/** Names of networks and configs by their IDs. */
 export function namesByID({ networks = [], configs = [] }: ClusterView): NamesByID {
   return new Map([
     ...networks.map(({ Id, Name }) => [Id, Name] as const),
@@ -37,8 +36,8 @@ export function namesByID({ networks = [], configs = [] }: ClusterView): NamesBy
 }
 
 /**
- * What a stack's services are and what its files say, service by service; those that are alike are left out. Throws an Error
- * with the docker command's text for a service that can't be deployed. Credentials are compared, and shown only with `showValues`.
+ * Returns the services that differ between the swarm and the stack files. Throws Docker's error for a service that
+ * can't be deployed. Credentials are compared, but shown only with `showValues`.
  */
 export function compareStack(
   view: ClusterView,
@@ -69,7 +68,7 @@ function isOf({ Spec }: Service, stack: string): boolean {
   return Spec.Labels?.[stackLabel] === stack && Spec.Name.startsWith(scopedName(stack, ''));
 }
 
-/** The differences of two specs, with the names that `config` has for things. */
+/** Returns the fields in which two specs differ, using the object names of `config`. */
 export function changedFields(
   stored: ServiceSpec,
   wanted: ServiceSpec,
@@ -83,7 +82,7 @@ export function changedFields(
   const members = differingMembers(before, after);
   if (members.length === 0) return [];
   const names = fileNames(config, stack, ids);
-  // Each credential gets a number while the two sides are compared.
+  // Number the hidden credentials, so that the comparison still sees a changed value.
   const numbers = new Map<string, number>();
   const numbered = (value: string) =>
     `${hiddenValue}\uE000${numbers.get(value) ?? numbers.set(value, numbers.size).get(value)}\uE000`;
@@ -97,15 +96,15 @@ export function changedFields(
     return { ...fileService(spec, names), image: Image, volume: Object.fromEntries(options) };
   });
   const fields: FieldChange[] = JSON.parse(JSON.stringify(fieldChanges(old, now)).replace(/\uE000\d+\uE000/g, ''));
-  // Some things can be set by commands alone.
+  // Some fields have no stack file notation, so fall back to their API names.
   return fields.length > 0 ? fields : members.map((member) => ({ path: [member] }));
 }
 
 const textOf = (value: YamlValue | undefined): string => JSON.stringify(value) ?? '';
-/** Lists whose items mean nothing alone. */
+/** Lists that are compared as a whole, not item by item. */
 const whole: ReadonlySet<string | number | undefined> = new Set(['command', 'entrypoint', 'test']);
 
-/** Items of lists are told one by one, as they have no names. */
+/** Diffs two values recursively. Each added or removed list item is a separate change. */
 function fieldChanges(old: YamlValue | undefined, now: YamlValue | undefined, path: Path = []): FieldChange[] {
   if (textOf(old) === textOf(now)) return [];
   if ((isMap(old) || old === undefined) && (isMap(now) || now === undefined)) {

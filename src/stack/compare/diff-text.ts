@@ -4,12 +4,13 @@ import type { ServiceChange } from './compare-stack';
 import { writtenValue } from './written';
 
 /**
- * What runs (`-`) and what the files say (`+`), field by field with the line that says it. Nothing when all is alike.
+ * Formats a diff of the running services (`-`) and the files (`+`), with each field's line number. Empty if nothing
+ * differs.
  */
 export function diffText(changes: readonly ServiceChange[], { sources }: LoadedStack): string {
   if (changes.length === 0) return '';
   const place = (path: Path): string => {
-    // What a file doesn't say would stand where its nearest parent does.
+    // A field that is missing from the files is located at its nearest parent.
     for (let length = path.length; length > 0; length--) {
       const part = path.slice(0, length);
       const source = sources.findLast(({ document }) => document.has(part));

@@ -1,7 +1,7 @@
 import type { ServiceSpec } from '../../api';
 import { sameSpec } from '../../swarm/orchestrator/spec-equality';
 
-/** The members of two comparable specs that differ: `Mode`, `TaskTemplate.Resources`, `TaskTemplate.ContainerSpec.Env`. */
+/** Returns the paths at which two normalized specs differ, such as `Mode` or `TaskTemplate.ContainerSpec.Env`. */
 export function differingMembers(a: ServiceSpec, b: ServiceSpec): string[] {
   const members = (left: object = {}, right: object = {}, path = ''): string[] =>
     [...new Set([...Object.keys(left), ...Object.keys(right)])].flatMap((key) => {

@@ -6,7 +6,6 @@ import type { FileNames } from '../export/compose-service';
 import { composeService } from '../export/compose-service';
 import type { YamlMap } from '../yaml/values';
 
-/** A service as its stack file would have it, as plain data. */
 export function fileService(spec: ServiceSpec, names: FileNames): YamlMap {
   return plainService(composeService(spec, names));
 }

@@ -1,6 +1,6 @@
 import { hiddenValue } from '../../formats/credentials';
 
-/** Whether a text may be the one that a snapshot shows with hidden parts. */
+/** True if `text` matches a snapshot's value, treating the hidden parts as wildcards. */
 function fits(shown: string, text: string): boolean {
   const parts = shown.split(hiddenValue);
   const last = parts.pop()!;
@@ -14,8 +14,8 @@ function fits(shown: string, text: string): boolean {
 }
 
 /**
- * Puts the values of `wanted` where a snapshot hides those of `stored`, because nothing shows that they differ. `assumed` gets
- * the name of each variable, label, option or list with such a value.
+ * Replaces the values that a snapshot hides in `stored` with matching values of `wanted`, assuming that they are equal.
+ * Adds the name of each such variable, label, option or list to `assumed`.
  */
 export function withWantedValues<T>(stored: T, wanted: unknown, assumed?: Set<string>, key = ''): T {
   if (typeof stored === 'string') {

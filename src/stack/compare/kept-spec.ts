@@ -4,8 +4,8 @@ import { adapted, comparable } from './comparable';
 import type { NamesByID } from './predefined';
 
 /**
- * What a service is to be, with the very words of what it is wherever both mean the same: a real swarm would change nothing
- * there, and a copy of it, whose specs came over the API, must not either.
+ * Returns the wanted spec, but keeps the stored form of every equivalent field. A real swarm would see no change in
+ * those fields, so a copy whose specs were read over the API must see none either.
  */
 export function keptSpec(stored: ServiceSpec, wanted: ServiceSpec, names: NamesByID): ServiceSpec {
   const after = comparable(wanted, names);
@@ -25,7 +25,7 @@ export function keptSpec(stored: ServiceSpec, wanted: ServiceSpec, names: NamesB
   };
 }
 
-/** The members of `wanted`, but those of `stored` where `before` and `after` say the same. */
+/** Takes each field from `stored` if `before` and `after` agree on it, otherwise from `wanted`. */
 function mixed<T extends object>(stored: T, wanted: T, before: T, after: T): T {
   const keys = new Set([...Object.keys(stored), ...Object.keys(wanted)]) as Set<keyof T>;
   const members = [...keys].flatMap((key) => {

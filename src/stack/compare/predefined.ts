@@ -1,13 +1,13 @@
-/** Names of networks and configs by their IDs. */
+/** Maps the IDs of networks and configs to their names. */
 export type NamesByID = ReadonlyMap<string, string>;
 
-/** Networks that each machine has of its own. */
+/** Docker's built-in networks, which exist on every node. */
 const predefined: ReadonlySet<string> = new Set(['host', 'bridge', 'none']);
 export const isPredefined = (name: string): boolean => predefined.has(name);
 
 /**
- * The name of a network that a service is on. No list has the swarm's own entry for `host`, so an ID that nobody knows is that: services
- * are hardly ever on another of the kind.
+ * Returns the name of a service's network. The API doesn't list the swarm's entry for `host`, so an unknown ID is taken
+ * to be `host`; services rarely use the other built-in networks.
  */
 export function networkOf(target: string | undefined, names: NamesByID): string | undefined {
   const name = names.get(target ?? '');

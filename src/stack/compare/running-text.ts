@@ -14,8 +14,8 @@ import { compareStack, namesByID } from './compare-stack';
 import { fileService, plainService } from './file-service';
 
 /**
- * A stack file with the values that run in place of its own: everything else stays as it is written, comments too, so that an editor
- * shows what differs and nothing else.
+ * Returns the stack file with the running values substituted. All other text, including comments, is preserved, so that
+ * a diff editor shows only real differences.
  */
 export function runningText(view: ClusterView, { config, sources }: LoadedStack, stack: string): string {
   const { document } = sources[0]!;
@@ -46,23 +46,23 @@ function valueAt(value: YamlValue, path: Path): YamlValue | undefined {
   return path.reduce<YamlValue | undefined>((part, key) => (isMap(part) ? part[key] : undefined), value);
 }
 
-/** Puts a value at a place of a service, or takes it away. */
+/** Returns the edits that set a service's field, or remove it if `value` is undefined. */
 function written(document: SourceDocument, service: Path, path: Path, value: YamlValue | undefined): TextEdit[] {
   const full = [...service, ...path];
   if (document.has(full)) {
     if (value === undefined) return removal(document, full);
     const { key, value: place } = document.locate(full);
-    // A value of several lines ends with the line behind it.
+    // A multi-line value's range includes trailing whitespace, so trim it.
     const end = place.start + document.text.slice(place.start, place.end).trimEnd().length;
     const old = { start: place.start, end };
     const colon = key ? document.text.indexOf(':', key.end) : -1;
-    // What stood below its name comes beside it.
+    // A value that was written below its key moves onto the key's line.
     return colon < 0 || colon > old.start
       ? [{ ...old, text: flowYaml(value) }]
       : [{ start: colon + 1, end: old.end, text: ` ${flowYaml(value)}` }];
   }
   if (value === undefined) return [];
-  // The nearest mapping that is written, with what lacks below it.
+  // Insert the missing keys into the nearest existing mapping.
   for (let length = path.length - 1; length >= 0; length--) {
     const parent = [...service, ...path.slice(0, length)];
     const [first] = document.has(parent) ? Object.keys(mappingAt(document, parent)) : [];
@@ -78,7 +78,7 @@ function mappingAt({ value }: SourceDocument, path: Path): YamlMap {
   return isMap(found) ? found : {};
 }
 
-/** Edits from the end on, so that the offsets of the others stay true. One within another is left out. */
+/** Applies edits from last to first, so that the remaining offsets stay valid. Skips overlapping edits. */
 function applied(text: string, edits: readonly TextEdit[]): string {
   let result = text;
   let from = text.length + 1;

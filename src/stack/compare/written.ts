@@ -2,7 +2,10 @@ import { printedValue } from '../yaml/flow';
 import type { Path, YamlValue } from '../yaml/values';
 import { isMap } from '../yaml/values';
 
-/** A value of a service as people write it: `512M`, `1m`, `8080:80`. Empty for a key that stands alone, as a network does. */
+/**
+ * Formats a service's value in short notation: `512M`, `1m`, `8080:80`. Empty for a key without a value, such as a
+ * network.
+ */
 export const writtenValue = (path: Path, value: YamlValue): string =>
   value === null ? '' : printedValue(short(path.join('.'), value));
 
@@ -21,7 +24,7 @@ function short(path: string, value: YamlValue): YamlValue {
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, short(`${path}.${key}`, one)]));
 }
 
-/** Bytes in the largest unit that gives the exact size with at most two decimals. */
+/** Formats bytes in the largest unit that is exact with at most two decimals. */
 export function writtenSize(bytes: number): string {
   for (const [at, unit] of ['G', 'M', 'K'].entries()) {
     const size = 1024 ** (3 - at);

@@ -1,6 +1,6 @@
 import type { Path, YamlValue } from '../yaml/values';
 
-/** What a text means as a number or a switch. Throws an Error with the docker command's text. */
+/** Converts a string to a number or boolean. Throws Docker's error if the string is invalid. */
 export type Cast = (text: string) => YamlValue;
 
 export const toInteger: Cast = (text) => {
@@ -17,14 +17,14 @@ export const toBoolean: Cast = (text) => {
   throw new Error(`invalid boolean: ${text}`);
 };
 
-/** Casts by the places where they apply; `*` is any name, `[]` any item. */
+/** Casts by path pattern: `*` matches any name, `[]` any list item. */
 export type Casts = ReadonlyMap<string, Cast>;
 
 export function under(prefix: string, cast: Cast, paths: readonly string[]): (readonly [string, Cast])[] {
   return paths.map((path) => [prefix + path, cast]);
 }
 
-/** What all tools that read stack files make numbers and switches of; each has some of its own. */
+/** The casts shared by all tools that read stack files. Each tool adds its own. */
 export const commonCasts: Casts = new Map([
   ...under('services.*.', toInteger, [
     'healthcheck.retries',
@@ -62,13 +62,13 @@ export const commonCasts: Casts = new Map([
   ]),
 ]);
 
-/** The cast for a place. The second step names an object, and so does the fourth of `ulimits`. */
+/** Returns the cast for a path. The second segment is an object's name, as is the fourth under `ulimits`. */
 export function castAt(casts: Casts, path: Path): Cast | undefined {
   const isName = (index: number) => index === 1 || (index === 3 && path[2] === 'ulimits');
   return casts.get(placeText(path.map((part, index) => (typeof part === 'string' && isName(index) ? '*' : part))));
 }
 
-/** A place as errors about variables tell it: `services.web.ports.[].target`. */
+/** Formats a path for interpolation errors: `services.web.ports.[].target`. */
 export function placeText(path: Path): string {
   return path.map((part) => (typeof part === 'number' ? '[]' : part)).join('.');
 }

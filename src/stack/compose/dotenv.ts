@@ -16,7 +16,7 @@ function unescaped(text: string): string {
   );
 }
 
-/** The end of a quoted value: the place behind its last quote; -1 when there is none. */
+/** Returns the offset after a quoted value's closing quote, or -1 if it is unterminated. */
 function endOfQuote(text: string, start: number): number {
   for (let at = start + 1; at < text.length; at++) {
     if (text[at] === '\\') at++;
@@ -25,14 +25,13 @@ function endOfQuote(text: string, start: number): number {
   return -1;
 }
 
-/** What a `.env` file sets. */
 export interface DotEnv {
   readonly variables: Readonly<Record<string, string>>;
-  /** Why the rest of the file cannot be read, and where: lines from 1. */
+  /** The error that stopped parsing, with its 1-based line number. */
   readonly refusal?: { readonly line: number; readonly why: string };
 }
 
-/** A line that cannot be read. The message is Compose's own, which does not always name the line. */
+/** A parse error in a `.env` file. The message is Compose's, which doesn't always include the line number. */
 class Refusal extends Error {
   constructor(
     readonly line: number,
@@ -43,7 +42,7 @@ class Refusal extends Error {
   }
 }
 
-/** Hears of each variable that a value uses and that isn't set. */
+/** A callback for each unset variable that a value refers to. */
 export type Unset = (name: string) => void;
 
 function expanded(value: string, lookup: Lookup, line: number, unset: Unset): string {
@@ -58,7 +57,7 @@ function expanded(value: string, lookup: Lookup, line: number, unset: Unset): st
   }
 }
 
-/** Fills `result` until a line cannot be read: then a Refusal is thrown. */
+/** Parses the lines into `result`. Throws a Refusal at the first invalid line. */
 function read(text: string, lookup: Lookup, result: Record<string, string>, unset: Unset = () => {}): void {
   const own = lookupIn(result);
   const known: Lookup = (name) => lookup(name) ?? own(name);
@@ -102,8 +101,8 @@ function read(text: string, lookup: Lookup, result: Record<string, string>, unse
 }
 
 /**
- * Reads `KEY=value` lines as Compose does: quotes around a value are not part of it and may span lines, `$NAME` is replaced
- * outside of single quotes, and a key alone takes its value from outside. Throws an Error with Compose's text.
+ * Parses `KEY=value` lines like Compose: quoted values may span lines, `$NAME` is expanded except in single quotes, and
+ * a bare key takes its value from `lookup`. Throws Compose's errors.
  */
 export function parseDotEnv(text: string, lookup: Lookup, unset?: Unset): Readonly<Record<string, string>> {
   const result: Record<string, string> = {};
@@ -111,7 +110,7 @@ export function parseDotEnv(text: string, lookup: Lookup, unset?: Unset): Readon
   return result;
 }
 
-/** The same for those who look on: never throws, and gives what stands before a line that cannot be read. */
+/** Like `parseDotEnv`, but on an invalid line returns the error and the earlier variables instead of throwing. */
 export function readDotEnv(text: string, lookup: Lookup): DotEnv {
   const variables: Record<string, string> = {};
   try {

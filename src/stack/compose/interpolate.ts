@@ -7,19 +7,18 @@ import type { DecodeError } from './shape';
 import type { Lookup, VariableUse } from './template';
 import { substitute, TemplateError, variablesIn } from './template';
 
-/** Where a variable's text becomes a number or boolean. */
+/** The paths at which interpolated text is converted to a number or boolean. */
 const casts: Casts = new Map([
   ...commonCasts,
   ...under('services.*.', toInteger, ['configs.[].mode', 'secrets.[].mode', 'ports.[].published']),
 ]);
 
-/** A variable that has no value here, and no default. */
 export interface UnsetVariable {
   readonly path: Path;
   readonly name: string;
 }
 
-/** A text with a dollar sign, as it stands in the file. */
+/** A string that contains a dollar sign, before interpolation. */
 export interface Template {
   readonly path: Path;
   readonly text: string;
@@ -27,21 +26,20 @@ export interface Template {
 
 export interface Interpolation {
   readonly lookup: Lookup;
-  /** Filled: what cannot be replaced; it stays as it is. */
+  /** Collects interpolation errors. A string with an error stays unchanged. */
   readonly errors: DecodeError[];
-  /** Filled: all texts with a dollar sign. */
+  /** Collects all strings that contain a dollar sign. */
   readonly templates: Template[];
   /**
-   * Filled, if given, with variables that have no value. What they stand for is then left open: texts say `unsetText` there,
-   * numbers and the like are absent. Without it they are empty, as for the docker command.
+   * If present, collects the unset variables. They then become `unsetText` placeholders in free text, and typed fields
+   * that use them are omitted. Otherwise they expand to the empty string, as in Docker.
    */
   readonly unset?: UnsetVariable[];
 }
 
-/** Begins what stands in texts for a variable that is not known; it may be part of a name, an image or a constraint. */
+/** The prefix of an unset variable's placeholder. It is valid within a name, an image or a constraint. */
 export const unsetText = 'unset-variable';
 
-/** Replaces the variables of a whole file. */
 export function interpolate(file: YamlMap, how: Interpolation): YamlMap {
   return changeTexts(file, (text, way) => {
     if (!text.includes('$')) return text;
@@ -62,7 +60,7 @@ function replacedText(value: string, path: Path, how: Interpolation): YamlValue 
   const name = placeText(path);
   try {
     const filled = substitute(value, (variable) => (names.has(variable) ? open(variable) : how.lookup(variable)));
-    // `${ADDRESS}:${PORT}:80`: the first of three is an address.
+    // In `${ADDRESS}:${PORT}:80`, the first placeholder must be an IP address.
     const text = path[2] === 'ports' ? filled.replace(/^0(?=:[^:]*:[^:]*$)/, '0.0.0.0') : filled;
     const cast = text === value ? undefined : castAt(casts, path);
     return cast ? cast(text) : text;
@@ -80,7 +78,7 @@ function isUnset(use: VariableUse, lookup: Lookup): boolean {
   return use.fallback === undefined && lookup(use.name) === undefined;
 }
 
-/** Whether any text may stand at this place. */
+/** True if the field at this path accepts arbitrary text. */
 function isFreeText(path: Path): boolean {
   if (castAt(casts, path)) return false;
   const [, , key, part] = path;

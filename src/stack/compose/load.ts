@@ -17,74 +17,72 @@ import type { Lookup } from './template';
 import { lookupIn } from './template';
 import type { ComposeConfig } from './types';
 
-/** What is read: the files are already in memory. */
+/** The input of `loadStack`, with the files already in memory. */
 export interface StackInput {
-  /** In the order of the `-c` options; later ones override earlier ones. */
+  /** The files in the order of the `-c` options. Later files override earlier files. */
   readonly files: readonly StackFile[];
-  /** Absolute path of the folder that relative paths are seen from: that of the first file. */
+  /** The absolute path of the first file's folder, against which relative paths are resolved. */
   readonly folder: string;
-  /** Variables that the files may use. */
   readonly env: Readonly<Record<string, string>>;
-  /** Contents of files that `env_file` names, by absolute path; undefined for one that cannot be read. */
+  /** The contents of each `env_file` by absolute path; undefined for an unreadable file. */
   readonly envFiles?: ReadonlyMap<string, string | undefined>;
-  /** Leaves variables as they stand (`docker stack config --skip-interpolation`). */
+  /** Leaves variables unexpanded, like `docker stack config --skip-interpolation`. */
   readonly skipInterpolation?: boolean;
-  /** Leaves open what variables without a value stand for, instead of taking them for empty: the files are only to be looked at. */
+  /** Uses placeholders for unset variables instead of empty strings. Meant for analysis, not for deployment. */
   readonly keepUnset?: boolean;
 }
 
 export interface StackFile {
-  /** As it is to be named in messages. */
+  /** The file's name in messages. */
   readonly name: string;
   readonly text: string;
-  /** The same text, when it was read already. */
+  /** The parsed text, if the caller already has it. */
   readonly document?: SourceDocument;
 }
 
-/** Why the docker command refuses a file, or one more thing that it would refuse once that is mended. */
+/** An error for which Docker rejects a file, or would once the earlier errors are fixed. */
 export interface LoadProblem {
   readonly file: StackSource;
   readonly path: Path;
-  /** In the docker command's words. */
+  /** Docker's error message. */
   readonly message: string;
   readonly kind: 'syntax' | 'version' | 'forbidden' | 'variable' | 'schema' | 'value';
-  /** Of `schema`: what does not fit. */
+  /** The validation error, if `kind` is `schema`. */
   readonly schema?: SchemaError;
-  /** Of `syntax`: where; the document has no path there. */
+  /** The text range of a syntax error, which has no path. */
   readonly range?: { readonly start: number; readonly end: number };
 }
 
-/** One file as it was read. */
 export interface StackSource {
   readonly name: string;
   readonly document: SourceDocument;
-  /** What it says, before variables are replaced. */
+  /** The contents before interpolation. */
   readonly raw: YamlMap;
-  /** With variables replaced, and else as it stands. */
+  /** The contents after interpolation. */
   readonly value: YamlMap;
-  /** The texts in which variables were replaced, or could have been. */
+  /** The strings that were subject to interpolation. */
   readonly templates: readonly Template[];
 }
 
 export interface LoadedStack {
-  /** Absolute path that relative paths are seen from. */
+  /** The absolute path against which relative paths are resolved. */
   readonly folder: string;
-  /** Everything that could be read, also when the files are refused. */
+  /** The merged configuration. It holds whatever could be read, even if the files are rejected. */
   readonly config: ComposeConfig;
   readonly sources: readonly StackSource[];
-  /** The contents of each source before the merge. */
+  /** The configuration of each source before the merge. */
   readonly layers: readonly ComposeConfig[];
-  /** All that is wrong, in the order in which the docker command would come upon it. */
+  /** All errors, in the order in which Docker would find them. */
   readonly problems: readonly LoadProblem[];
-  /** What the docker command prints instead of going on; undefined when it takes the files. */
+  /** The error with which Docker rejects the files; undefined if it accepts them. */
   readonly refusal?: string;
-  /** What it prints on the way. */
+  /** The warnings that Docker prints while loading. */
   readonly warnings: readonly string[];
-  /** With `keepUnset`: variables that have neither a value nor a default. */
+  /** With `keepUnset`, the variables that have neither a value nor a default. */
   readonly unset: readonly (UnsetVariable & { readonly file: StackSource })[];
 }
 
-/** Reads stack files with the results and refusals of `docker stack config`. Never throws. */
+/** Loads stack files with the same results and errors as `docker stack config`. Never throws. */
 export function loadStack(input: StackInput): LoadedStack {
   const problems: LoadProblem[] = [];
   const warnings: string[] = [];
@@ -127,7 +125,7 @@ export function loadStack(input: StackInput): LoadedStack {
     if (!own.some((problem) => problem.kind === 'schema')) {
       own.push(...context.errors.map((error): LoadProblem => ({ ...error, file: sources[index]!, kind: 'value' })));
     }
-    // Warnings come with the values, which are read last.
+    // Docker warns while decoding values, which is its last step, so an earlier error suppresses the warnings.
     const isRead = refusal === undefined && own.every((problem) => problem.kind === 'value');
     if (isRead) warnings.push(...portWarnings(read.value), ...context.warnings);
     refusal ??= told ?? (own[0]?.kind === 'schema' ? schemaRefusal : own[0]?.message);
@@ -169,7 +167,7 @@ function readSource(file: StackFile, problems: LoadProblem[]): StackSource {
   return source;
 }
 
-/** The version that a file is read as: the newest one when it names none, or 3 alone. */
+/** Returns a file's format version. A missing version or a bare "3" means the newest. */
 export function versionOf(file: YamlMap): string {
   const version = 'version' in file ? goPrint(file.version!) : '';
   return version === '' || version === '3' ? `3.${NEWEST}` : version;
@@ -215,7 +213,7 @@ function checkSchema(source: StackSource, version: string, problems: LoadProblem
     const message = `unsupported Compose file version: ${version}`;
     problems.push({ file: source, path: ['version'], message, kind: 'version' });
   }
-  // A file of an unknown version is still worth reading: it is held against the newest one.
+  // Validate a file of an unknown version against the newest schema.
   const errors = validate(schema ?? composeSchema(`3.${NEWEST}`)!, source.value);
   if (schema) {
     for (const error of errors) {

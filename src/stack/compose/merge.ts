@@ -4,8 +4,8 @@ import { isList, isMap, newMap } from '../yaml/values';
 import type { ComposeAttachment, ComposeConfig, ComposeService } from './types';
 
 /**
- * Lays files over each other as the docker command does for several `-c` options. The rules are its own: lists grow, commands
- * are replaced, ports are told apart by what they publish, and an empty value never overrides one that is there.
+ * Merges files as Docker does for several `-c` options: lists are appended, commands are replaced, ports are keyed by
+ * published port, and an empty value never overrides an existing value.
  */
 export function mergeConfigs(files: readonly { readonly name: string; readonly config: ComposeConfig }[]): Merged {
   let config = files[0]!.config;
@@ -21,7 +21,7 @@ export function mergeConfigs(files: readonly { readonly name: string; readonly c
 
 export interface Merged {
   readonly config: ComposeConfig;
-  /** Why a file cannot be laid over the others, in the docker command's words; it is left out then. */
+  /** Docker's error if a file can't be merged. That file is then left out. */
   readonly refusal?: string;
 }
 
@@ -43,7 +43,7 @@ function mergeConfig(base: ComposeConfig, over: ComposeConfig): ComposeConfig {
 
 type Rule = (below: never, above: never) => unknown;
 
-/** What is merged in a way of its own; everything else by `mergeValue`. */
+/** Fields with their own merge rule. All other fields use `mergeValue`. */
 const rules: Readonly<Partial<Record<keyof ComposeService, Rule>>> = {
   command: replaced,
   entrypoint: replaced,
@@ -69,14 +69,14 @@ function mergeService(name: string, below: ComposeService, above: ComposeService
     }
     result[key] = own === undefined ? value : rule ? rule(own as never, value as never) : mergeValue(own, value);
   }
-  // These lists are sorted, and freed of doubles, whenever a file lies above.
+  // Docker sorts and deduplicates these lists even if the overriding file doesn't set them.
   for (const key of ['ports', 'secrets', 'configs', 'volumes'] as const) {
     if (result[key] !== undefined && !(key in above)) result[key] = rules[key]!(result[key] as never, [] as never);
   }
   return result as ComposeService;
 }
 
-/** Extension fields: mappings are merged, lists grow, and all else is replaced, also by nothing. */
+/** Merges extension fields: mappings are merged, lists are appended, and other values are replaced, even by null. */
 function mergeExtras(service: string, below: YamlMap, above: YamlMap): YamlMap {
   const result: Record<string, YamlValue> = Object.assign(newMap(), below);
   for (const [key, value] of Object.entries(above)) {
@@ -98,7 +98,7 @@ function goType(value: YamlValue): string {
   return typeof value === 'boolean' ? 'bool' : 'string';
 }
 
-/** Lists grow, mappings are merged, and the value above wins unless it is empty. */
+/** Appends lists and merges mappings. Otherwise the overriding value wins unless it is empty. */
 function mergeValue(below: unknown, above: unknown): unknown {
   if (Array.isArray(below) && Array.isArray(above)) return [...below, ...above];
   if (isRecord(below) && isRecord(above)) {
@@ -110,7 +110,7 @@ function mergeValue(below: unknown, above: unknown): unknown {
   return above || below;
 }
 
-/** These may be set to zero. */
+/** Fields that an overriding file may set to zero. */
 const optionalCounts = new Set(['replicas', 'parallelism', 'retries', 'max_attempts']);
 
 function mergeField(key: string, below: Record<string, unknown>, above: unknown): unknown {
@@ -153,7 +153,7 @@ function mergeNetworks(below: Attachments, above: Attachments): Attachments {
 
 type Logging = NonNullable<ComposeService['logging']>;
 
-/** Options are merged for one driver, and only where there are some below. */
+/** Merges logging options only if the drivers don't conflict and the base file has options. */
 function mergeLogging(below: Logging, above: Logging): Logging {
   if (below.driver && above.driver && below.driver !== above.driver) return above;
   const driver = below.driver ?? above.driver;

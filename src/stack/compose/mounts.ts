@@ -3,8 +3,8 @@ import type { ComposeMount } from './types';
 const propagations = new Set(['rprivate', 'private', 'rshared', 'shared', 'rslave', 'slave']);
 
 /**
- * Reads the short form of a mount, `[source:]target[:options]`, as the docker command does: a source that looks like a path is
- * a bind mount, all else a volume. Throws an Error with its text.
+ * Parses a mount's short form, `[source:]target[:options]`. A source that looks like a path makes a bind mount, any
+ * other a volume. Throws Docker's errors.
  */
 export function parseMount(spec: string): ComposeMount {
   if (spec === '') throw new Error('invalid empty volume spec');
@@ -25,7 +25,7 @@ export function parseMount(spec: string): ComposeMount {
   };
 }
 
-/** Splits at colons; one after a single letter belongs to a Windows drive, wherever it stands. */
+/** Splits at colons, except after a single letter, which counts as a Windows drive in any position. */
 function split(spec: string): string[] {
   const parts = [''];
   for (const char of spec) {

@@ -1,4 +1,4 @@
-/** Paths as text, of either kind of system: the stack folder runs without Node. */
+/** String helpers for POSIX and Windows paths, because `src/stack` must run without Node. */
 
 const windows = /^(?:[a-z]:)?[\\/]|^[a-z]:/i;
 
@@ -6,7 +6,7 @@ export function isAbsolute(path: string): boolean {
   return path.startsWith('/') || /^[a-z]:[\\/]/i.test(path) || path.startsWith('\\\\');
 }
 
-/** An absolute path: `path` itself, or `path` as seen from `folder`, without `.` and `..`. */
+/** Resolves a relative path against `folder`, removing `.` and `..`. An absolute path is returned unchanged. */
 export function absolute(folder: string, path: string): string {
   if (isAbsolute(path)) return path;
   const separator = windows.test(folder) && folder.includes('\\') ? '\\' : '/';
@@ -18,7 +18,6 @@ export function absolute(folder: string, path: string): string {
   return parts.length === 1 && parts[0] === '' ? separator : parts.join(separator);
 }
 
-/** The folder that a file is in. */
 export function folderOf(path: string): string {
   const at = Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\'));
   return at <= 0 ? path.slice(0, at + 1) || '.' : path.slice(0, at);

@@ -4,7 +4,7 @@ import { printMap, printPlain } from './shape';
 import * as shapes from './shapes';
 import type { ComposeConfig } from './types';
 
-/** The text of `docker stack config`, byte by byte. */
+/** Returns the exact output of `docker stack config`. */
 export function printConfig(config: ComposeConfig): string {
   const section = <T extends object>(key: string, objects: Readonly<Record<string, T>>, shape: Shape<never>) =>
     Object.keys(objects).length === 0 ? [] : [[key, printObjects(objects, shape)] as const];
@@ -21,14 +21,13 @@ export function printConfig(config: ComposeConfig): string {
   );
 }
 
-/** A section: objects by name, each with its `x-` entries behind its own. */
+/** Prints a section's objects by name, each with its `x-` entries last. */
 export function printObjects<T extends object>(objects: Readonly<Record<string, T>>, shape: Shape<never>): Printed {
   return printMap(objects, (object) => {
     return new Map([...(shape.print(object as never) as ReadonlyMap<string, Printed>), ...extras(object)]);
   });
 }
 
-/** The `x-` entries of an object. */
 export function extras(object: { readonly extras?: Parameters<typeof printPlain>[0] }): [string, Printed][] {
   return object.extras === undefined ? [] : [...(printPlain(object.extras) as ReadonlyMap<string, Printed>)];
 }

@@ -1,7 +1,7 @@
 import type { YamlMap } from '../yaml/values';
 import { isMap } from '../yaml/values';
 
-/** Entries of a service that `docker stack deploy` leaves out, with a note. */
+/** Service keys that `docker stack deploy` ignores with a notice. */
 export const unsupported: readonly string[] = [
   'build',
   'cgroupns_mode',
@@ -21,7 +21,7 @@ export const unsupported: readonly string[] = [
   'userns_mode',
 ];
 
-/** Entries that it leaves out because they mean nothing any more, with its words. */
+/** Obsolete service keys that `docker stack deploy` ignores, with its messages. */
 export const deprecated: Readonly<Record<string, string>> = {
   container_name: 'Setting the container name is not supported.',
   expose:
@@ -30,7 +30,7 @@ export const deprecated: Readonly<Record<string, string>> = {
 
 const useResources = 'Set resource limits using deploy.resources';
 
-/** Entries for which it refuses the file, with its words. */
+/** Service keys for which `docker stack deploy` rejects the file, with its messages. */
 export const forbidden: Readonly<Record<string, string>> = {
   extends: 'Support for `extends` is not implemented yet.',
   volume_driver:
@@ -44,13 +44,13 @@ export const forbidden: Readonly<Record<string, string>> = {
   memswap_limit: useResources,
 };
 
-/** Which of these entries the services of a file have, sorted. */
+/** Returns the keys among `names` that any service of the file uses, sorted. */
 export function propertiesIn(file: YamlMap, names: readonly string[]): string[] {
   const services = isMap(file.services) ? Object.values(file.services).filter(isMap) : [];
   return names.filter((name) => services.some((service) => name in service)).sort();
 }
 
-/** Several entries, each with its words, as the docker command lists them. */
+/** Lists keys with their messages, in Docker's format. */
 export function propertyNotes(names: readonly string[], words: Readonly<Record<string, string>>): string {
   return names.map((name) => `${name}: ${words[name]}`).join('\n\n');
 }

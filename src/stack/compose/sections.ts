@@ -22,12 +22,12 @@ export interface SectionContext {
   readonly folder: string;
   readonly lookup: Lookup;
   readonly envFiles?: ReadonlyMap<string, string | undefined>;
-  /** Filled: what the docker command warns of, and what it refuses. */
+  /** Collects Docker's warnings, as `errors` collects its errors. */
   readonly warnings: string[];
   readonly errors: DecodeError[];
 }
 
-/** The sections of one file whose variables are replaced. Whatever does not fit is left out. */
+/** Decodes the sections of an interpolated file. Invalid values are omitted. */
 export function loadSections(file: YamlMap, context: SectionContext): ComposeConfig {
   const extras = extrasOf(file);
   return {
@@ -57,7 +57,7 @@ function section<T>(
   return result;
 }
 
-/** Reads a value; its errors are told together, as one error of the object. */
+/** Decodes an object. The first error's message lists all of the object's errors. */
 function read<T>(shape: Shape<T>, value: YamlMap, path: Path, name: string, context: SectionContext): T {
   const errors: DecodeError[] = [];
   const result = shape.read(value, new Place(errors, path, '', name));
@@ -86,7 +86,10 @@ function service(_: string, value: YamlMap, path: Path, context: SectionContext)
   };
 }
 
-/** What the files of `env_file` say, then the service itself; a name without a value takes that of the environment. */
+/**
+ * Returns the variables of `env_file`, overridden by `environment`. A name without a value is looked up in the caller's
+ * environment.
+ */
 function readEnvironment(own: ComposeService, path: Path, context: SectionContext): ComposeService['environment'] {
   const environment = newMap<string | null>();
   const add = (variables: Readonly<Record<string, string | null>>) => {
@@ -122,12 +125,13 @@ function resolved(mount: ComposeMount, index: number, path: Path, context: Secti
   const home = mount.source.startsWith('~') ? (context.lookup('HOME') ?? context.lookup('USERPROFILE')) : undefined;
   const source = home === undefined ? mount.source : mount.source.replace('~', home);
   const whole = absolute(context.folder, source);
-  // A node with Linux takes no path of Windows. One that the file spells out stays, and fails there as it would.
+  // Drop the Windows drive for Linux nodes. An absolute path written in the file is kept, and fails on the node as in
+  // Docker.
   const isForLinux = !isAbsolute(mount.source) && mount.target?.startsWith('/');
   return { ...mount, source: isForLinux ? withoutDrive(whole) : whole };
 }
 
-/** Names `external.name` or `name` of an object that is not the stack's own. */
+/** Returns the name of an external object, from `external.name` or `name`. */
 function externalName(
   kind: string,
   name: string,

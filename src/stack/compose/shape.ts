@@ -2,13 +2,13 @@ import { goText } from '../yaml/scalars';
 import type { Path, YamlValue } from '../yaml/values';
 import { isList, isMap, newMap } from '../yaml/values';
 
-/** A value that could not be taken, in the docker command's words. */
+/** A decoding error, with Docker's message. */
 export interface DecodeError {
   readonly path: Path;
   readonly message: string;
 }
 
-/** Where a value stands. Only an error makes its path and name. */
+/** The location of a value being decoded. The path and name are computed lazily, only for errors. */
 export class Place {
   constructor(
     readonly errors: DecodeError[],
@@ -17,12 +17,11 @@ export class Place {
     private readonly label: string,
   ) {}
 
-  /** As the file names it. */
   get path(): Path {
     return this.above instanceof Place ? [...this.above.path, this.part] : this.above;
   }
 
-  /** As the docker command does in its errors: `Deploy.Replicas`. */
+  /** The field's name in Docker's errors, such as `Deploy.Replicas`. */
   get name(): string {
     const before = this.above instanceof Place ? this.above.name : '';
     return before === '' || this.label.startsWith('[') ? before + this.label : `${before}.${this.label}`;
@@ -33,17 +32,17 @@ export class Place {
   }
 }
 
-/** What `docker stack config` prints of a value: a map keeps its order. */
+/** A value ready for `docker stack config` to print. Maps keep their order. */
 export type Printed = string | number | bigint | boolean | null | readonly Printed[] | ReadonlyMap<string, Printed>;
 
 /**
- * One kind of value of the Compose format: how it is read, once variables are replaced, and how `docker stack config`
- * prints it. A missing value is undefined.
+ * A codec for one type of Compose value: it decodes the value after interpolation, and prints it like `docker stack
+ * config`. A missing value is undefined.
  */
 export interface Shape<T> {
   read(value: YamlValue, place: Place): T | undefined;
   print(value: T): Printed;
-  /** Whether a value is left out of what is printed. */
+  /** True if the value is omitted from the output. */
   isEmpty(value: T): boolean;
 }
 
@@ -80,7 +79,7 @@ export const flag: Shape<boolean> = {
   isEmpty: (value) => !value,
 };
 
-/** A number whose absence means something else than zero. */
+/** Creates an integer codec. With `keepsZero`, zero is distinct from a missing value. */
 const counted = (type: 'int' | 'uint', keepsZero: boolean): Shape<number> => ({
   read: (value, place) => {
     if (value === null) return undefined;
@@ -109,7 +108,7 @@ export const ratio: Shape<number> = {
   isEmpty: (value) => value === 0,
 };
 
-/** The docker command keeps ratios in 32 bits, and prints the shortest number that means the same there. */
+/** Returns the shortest number with the same float32 value, which is how Docker stores and prints ratios. */
 function shortestFloat(value: number): number {
   for (let digits = 1; digits < 10; digits++) {
     const short = Number(value.toPrecision(digits));
@@ -118,7 +117,7 @@ function shortestFloat(value: number): number {
   return value;
 }
 
-/** What a text means, by a function that throws the docker command's error. */
+/** Parses a scalar with `parse`, and records a thrown error as a decoding error. */
 export function parsed<T>(value: YamlValue, place: Place, parse: (value: string) => T): T | undefined {
   if (value === null) return undefined;
   try {
@@ -134,7 +133,7 @@ export function list<T>(item: Shape<T>): Shape<readonly T[]> {
       if (!isList(value)) return undefined;
       return value.flatMap((entry, index) => {
         const read = item.read(entry, place.at(index));
-        // An empty text is still an item.
+        // An empty string still counts as a list item.
         return read === undefined ? (entry === '' ? ['' as T] : []) : [read];
       });
     },
@@ -143,7 +142,7 @@ export function list<T>(item: Shape<T>): Shape<readonly T[]> {
   };
 }
 
-/** A mapping of names; an entry without content is `empty`. */
+/** Creates a codec for a mapping with arbitrary keys. An entry without a value becomes `empty`. */
 export function dictionary<T>(entry: Shape<T>, empty: T): Shape<Readonly<Record<string, T>>> {
   return {
     read: (value, place) => {
@@ -168,8 +167,8 @@ export function printMap<T>(
 }
 
 /**
- * A mapping with known entries, in the order in which the docker command prints them. `keepsEmpty`: one without content
- * still means something.
+ * Creates a codec for a mapping with fixed keys, listed in Docker's print order. With `keepsEmpty`, an empty mapping is
+ * printed too.
  */
 export function struct<T extends object>(fields: Fields<T>, keepsEmpty = false): Shape<T> {
   const entries = Object.entries<Field<unknown>>(fields).map(([key, field]) => {
@@ -201,25 +200,23 @@ function printFields<T extends object>(
   });
 }
 
-/** Names with an underscore or a hyphen stand as they are in errors, others as the docker command's own fields. */
+/** Returns a key's name in Docker's errors: capitalized, unless it contains an underscore or a hyphen. */
 function goName(key: string): string {
   return /[_-]/.test(key) ? key : key[0]!.toUpperCase() + key.slice(1);
 }
 
-/** What any YAML value prints as. */
 export function printPlain(value: YamlValue): Printed {
   if (isList(value)) return value.map(printPlain);
   if (isMap(value)) return printMap(value, printPlain);
   return value as Printed;
 }
 
-/** A printed value as plain data. */
 export function plainOf(value: Printed): YamlValue {
   if (value instanceof Map) return Object.fromEntries([...value].map(([key, item]) => [key, plainOf(item)]));
   return Array.isArray(value) ? value.map(plainOf) : (value as YamlValue);
 }
 
-/** The order in which Go's YAML writer sorts keys: numbers within names count as numbers, letters come last. */
+/** Compares keys like Go's YAML encoder: runs of digits compare numerically, and letters sort last. */
 function naturally(first: string, second: string): number {
   return isBefore([...first], [...second]) ? -1 : isBefore([...second], [...first]) ? 1 : 0;
 }
@@ -246,7 +243,7 @@ function isBefore(a: readonly string[], b: readonly string[]): boolean {
   return a.length < b.length;
 }
 
-/** The number from here on; when one side has a zero here, digits before it count in both. */
+/** Parses the digits from `start` on. If either key has a zero there, the preceding digits count too. */
 function numberAt(chars: readonly string[], start: number, other: string): { value: number; end: number } {
   let value = 0;
   if (chars[start] === '0' || other === '0') {

@@ -49,7 +49,7 @@ export const size: Shape<number> = {
   isEmpty: (value) => value === 0,
 };
 
-/** A list of texts; one text alone is a list of one. */
+/** A list of strings. A single string is read as a one-item list. */
 export const strings: Shape<readonly string[]> = {
   ...list(text),
   read: (value, place) => (typeof value === 'string' ? [value] : list(text).read(value, place)),
@@ -73,7 +73,9 @@ export const numbersOrStrings: Shape<readonly string[]> = {
   read: (value) => (isList(value) ? value.map(goText) : undefined),
 };
 
-/** `KEY=value` pairs as a list or a mapping. A key alone in a list, and a null in a mapping, are `alone`. */
+/**
+ * Creates a codec for `KEY=value` pairs, written as a list or a mapping. A key without a value gets the value `alone`.
+ */
 function pairs<T extends string | null>(alone: T): Shape<Readonly<Record<string, string | T>>> {
   return {
     read: (value) => {
@@ -99,7 +101,7 @@ export const labels = pairs('');
 export const variables = pairs(null);
 const options = labels;
 
-/** `host:address` pairs; a list keeps its order, a mapping is sorted. */
+/** `host:address` pairs. A list keeps its order, and a mapping is sorted. */
 const hosts: Shape<readonly string[]> = {
   ...strings,
   read: (value) => {
@@ -155,7 +157,7 @@ const port = struct<ComposePort>({
   protocol: { shape: text },
 });
 
-/** Short forms may stand for several ports each. */
+/** A list of ports. One entry in the short form may expand to several ports. */
 const ports: Shape<readonly ComposePort[]> = {
   ...list(port),
   read: (value, place) => {
@@ -317,7 +319,7 @@ export const credentialSpec = struct<NonNullable<ComposeService['credential_spec
   registry: { shape: text },
 });
 
-/** In the order in which the docker command prints a service. `oom_score_adj` is missing because it reads none. */
+/** A service's fields, in Docker's print order. `oom_score_adj` is absent because Docker doesn't read it. */
 export const service = struct<Omit<ComposeService, 'extras'>>({
   build: { shape: buildOrContext },
   cap_add: { shape: strings },
@@ -373,7 +375,7 @@ export const service = struct<Omit<ComposeService, 'extras'>>({
   working_dir: { shape: text },
 });
 
-/** `external: {name: x}` is the old way to say `external: true` and `name: x`. */
+/** `external: {name: x}` is the legacy form of `external: true` with `name: x`. */
 const external: Shape<{ readonly name?: string } | boolean> = {
   read: (value) => {
     if (!isMap(value)) return value === true ? true : undefined;

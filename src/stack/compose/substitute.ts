@@ -1,10 +1,10 @@
-/** Variables as Compose replaces them. The docker command has ways of its own (`template.ts`). */
+/** Compose's variable substitution. The docker command's variant is in `template.ts`. */
 import type { Lookup } from './template';
 
-/** A text with variables that cannot be read. */
+/** Thrown for a malformed variable reference. */
 export class BadTemplate extends Error {}
 
-/** A variable that must have a value has none; the message is the file's own. */
+/** Thrown when a required variable is unset. The message comes from the file. */
 export class MissingVariable extends Error {
   constructor(
     readonly variable: string,
@@ -17,7 +17,7 @@ export class MissingVariable extends Error {
 const expression = /^([_a-z][_a-z0-9]*)(?:(:?[-+?])([\s\S]*))?$/i;
 const plainName = /[_a-z][_a-z0-9]*/iy;
 
-/** The brace that closes the one at `open`; -1 when there is none. */
+/** Returns the offset of the brace that matches the brace at `open`, or -1. */
 function closing(text: string, open: number): number {
   let depth = 0;
   for (let at = open; at < text.length; at++) {
@@ -28,8 +28,8 @@ function closing(text: string, open: number): number {
 }
 
 /**
- * Replaces `$NAME`, `${NAME}` and the forms with `-`, `?` and `+`, whose texts may have variables themselves; `$$` is a dollar.
- * `unset` is told the names that have neither value nor default.
+ * Expands `$NAME`, `${NAME}` and the `-`, `?` and `+` forms, which may nest. `$$` is a literal dollar sign. Calls
+ * `unset` for each variable with neither a value nor a default.
  */
 export function substitute(text: string, lookup: Lookup, unset: (name: string) => void): string {
   let result = '';

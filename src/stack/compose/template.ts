@@ -1,27 +1,27 @@
-/** Gives a variable's value; undefined when it is not set. */
+/** Returns a variable's value, or undefined if it is unset. */
 export type Lookup = (name: string) => string | undefined;
 
-/** Looks variables up in `env`, also in what is added to it later. */
+/** Returns a lookup in `env` that also sees variables added later. */
 export const lookupIn =
   (env: Readonly<Record<string, string>>): Lookup =>
   (name) =>
     Object.hasOwn(env, name) ? env[name] : undefined;
 
-/** A variable in a text: `$NAME`, `${NAME}`, `${NAME:-default}` ... */
+/** A variable reference, such as `$NAME`, `${NAME}` or `${NAME:-default}`. */
 export interface VariableUse {
   readonly name: string;
-  /** Offsets in the text. */
+  /** The reference's offsets in the text. */
   readonly start: number;
   readonly end: number;
-  /** What it stands for when nothing sets it. */
+  /** The default value, used if the variable is unset. */
   readonly fallback?: string;
-  /** `$NAME-tail` without braces: the docker command takes what follows for a default, and drops it when NAME is set. */
+  /** The tail of an unbraced `$NAME-tail`. Docker treats it as a default, and drops it when NAME is set. */
   readonly swallowed?: string;
 }
 
 const variable = /\$(?:(\$)|([_a-z][_a-z0-9]*(?::?[-?][^}]*)?)|\{([_a-z][_a-z0-9]*(?::?[-?][^}]*)?)\}|)/gi;
 
-/** The text does not follow the format, or a variable that must be set is not. */
+/** Thrown for a malformed template or an unset required variable. */
 export class TemplateError extends Error {
   constructor(readonly template: string) {
     super(`Invalid template: ${JSON.stringify(template)}`);
@@ -29,7 +29,7 @@ export class TemplateError extends Error {
   }
 }
 
-/** Replaces variables as the docker command does, its oddities among them; throws a TemplateError. */
+/** Expands variables like the docker command, including its quirks. Throws a TemplateError. */
 export function substitute(template: string, lookup: Lookup): string {
   if (!template.includes('$')) return template;
   let error: TemplateError | undefined;
@@ -40,7 +40,7 @@ export function substitute(template: string, lookup: Lookup): string {
       error = new TemplateError(template);
       return '';
     }
-    // A variable that can be replaced makes up for an error before it.
+    // Like Docker, let a successful substitution clear an earlier error.
     error = undefined;
     const { name, operator, rest } = takeApart(expression);
     const value = lookup(name);
@@ -56,7 +56,7 @@ export function substitute(template: string, lookup: Lookup): string {
   return result;
 }
 
-/** The docker command looks for its operators in this order, not for the first one. */
+/** Docker tries the operators in this order, regardless of their position in the text. */
 const operators = [':-', '-', ':?', '?'] as const;
 
 function takeApart(expression: string): { name: string; operator?: (typeof operators)[number]; rest: string } {
@@ -66,7 +66,7 @@ function takeApart(expression: string): { name: string; operator?: (typeof opera
   return { name: expression.slice(0, at), operator, rest: expression.slice(at + operator.length) };
 }
 
-/** The variables of a text, in their order. */
+/** Returns the variable references of a string, in order. */
 export function variablesIn(template: string): VariableUse[] {
   if (!template.includes('$')) return [];
   return [...template.matchAll(variable)].flatMap((match): VariableUse[] => {

@@ -2,18 +2,17 @@ import type { Labels, Nanoseconds } from '../../api';
 import type { YamlMap } from '../yaml/values';
 
 /**
- * What stack files say, once variables are replaced and short forms are written out: the names are those of the Compose
- * format, the contents what the docker command makes of them. An entry that is missing, or has its zero value, is absent.
+ * The contents of stack files after interpolation, with short forms expanded. Keys follow the Compose format, and
+ * values are decoded as Docker does. Zero values are omitted.
  */
 export interface ComposeConfig {
   readonly version: string;
-  /** In the order of the file; sorted by name when several files were merged. */
+  /** The services in file order, or sorted by name if several files were merged. */
   readonly services: Readonly<Record<string, ComposeService>>;
   readonly networks: Readonly<Record<string, ComposeNetwork>>;
   readonly volumes: Readonly<Record<string, ComposeVolume>>;
   readonly secrets: Readonly<Record<string, ComposeFileObject>>;
   readonly configs: Readonly<Record<string, ComposeFileObject>>;
-  /** Entries that begin with `x-`. */
   readonly extras?: YamlMap;
 }
 
@@ -34,12 +33,12 @@ export interface ComposeService {
   readonly dns_search?: readonly string[];
   readonly domainname?: string;
   readonly entrypoint?: readonly string[];
-  /** Null: the variable is named, and nothing gives it a value. */
+  /** Null marks a variable that is listed without a value. */
   readonly environment?: Readonly<Record<string, string | null>>;
   readonly env_file?: readonly string[];
   readonly expose?: readonly string[];
   readonly external_links?: readonly string[];
-  /** `host:address`. */
+  /** Entries of the form `host:address`. */
   readonly extra_hosts?: readonly string[];
   readonly hostname?: string;
   readonly healthcheck?: ComposeHealthcheck;
@@ -52,7 +51,7 @@ export interface ComposeService {
   readonly logging?: { readonly driver?: string; readonly options?: Labels };
   readonly mac_address?: string;
   readonly network_mode?: string;
-  /** Null: joined, with nothing more to say. */
+  /** Null marks a network that is joined without options. */
   readonly networks?: Readonly<Record<string, ComposeAttachment | null>>;
   readonly pid?: string;
   readonly ports?: readonly ComposePort[];
@@ -138,7 +137,6 @@ export interface ComposeHealthcheck {
   readonly disable?: boolean;
 }
 
-/** How a service joins a network. */
 export interface ComposeAttachment {
   readonly aliases?: readonly string[];
   readonly driver_opts?: Labels;
@@ -166,7 +164,7 @@ export interface ComposeMount {
   readonly cluster?: Readonly<Record<string, never>>;
 }
 
-/** A secret or config as a service takes it. */
+/** A service's reference to a secret or config. */
 export interface FileReference {
   readonly source?: string;
   readonly target?: string;
@@ -202,10 +200,10 @@ export interface ComposeVolume {
   readonly extras?: YamlMap;
 }
 
-/** A secret or config as the file declares it. */
+/** A top-level declaration of a secret or config. */
 export interface ComposeFileObject {
   readonly name?: string;
-  /** Absolute, unless the object is external or has a driver. */
+  /** An absolute path, unless the object is external or has a driver. */
   readonly file?: string;
   readonly external?: boolean;
   readonly labels?: Labels;

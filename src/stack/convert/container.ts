@@ -3,7 +3,7 @@ import type { ComposeConfig, ComposeHealthcheck, ComposeService, ComposeUlimit }
 import { convertMount } from './mounts';
 import { scopedName, withStackLabel } from './namespace';
 
-/** The container of a service (API-104); throws an Error with the docker command's text. */
+/** Converts a Compose service to a container spec (API-104). Throws Docker's errors. */
 export function convertContainer(
   service: ComposeService,
   config: ComposeConfig,
@@ -43,14 +43,12 @@ export function convertContainer(
   });
 }
 
-/** Leaves out what is undefined. */
 export function defined<T extends object>(object: { [K in keyof T]: T[K] | undefined }): T {
   const result: Partial<T> = {};
   for (const key in object) if (object[key] !== undefined) result[key] = object[key];
   return result as T;
 }
 
-/** A list that says something. */
 export function filled<T>(list: readonly T[] | undefined): readonly T[] | undefined {
   return list && list.length > 0 ? list : undefined;
 }
@@ -60,7 +58,7 @@ function environment(variables: ComposeService['environment']): string[] {
   return pairs.map(([name, value]) => (value === null ? name : `${name}=${value}`)).sort(byBytes);
 }
 
-/** The order of Go's strings: that of their bytes, which is that of their code points. */
+/** Compares strings like Go: by bytes, which is code point order. */
 function byBytes(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
@@ -80,7 +78,7 @@ function convertHealthcheck(check: ComposeHealthcheck): HealthConfig {
   });
 }
 
-/** Names in the engine's way; what is added is not dropped, and ALL stands for all. */
+/** Normalizes capability names. An added capability is never also dropped, and ALL replaces the rest of its list. */
 function capabilities(added: readonly string[] = [], dropped: readonly string[] = []) {
   const normal = (names: readonly string[]) => {
     const all = new Set(names.map(normalCapability));

@@ -5,7 +5,7 @@ import { scopedName, withStackLabel } from './namespace';
 type Volumes = Readonly<Record<string, ComposeVolume>>;
 type Option = 'volume' | 'image' | 'bind' | 'tmpfs' | 'cluster';
 
-/** Options that a kind of mount does not take, in the order in which the docker command looks for them. */
+/** The options that each mount type rejects, in the order in which Docker checks them. */
 const refused: Readonly<Record<string, readonly Option[]>> = {
   volume: ['image', 'tmpfs', 'bind', 'cluster'],
   image: ['volume', 'bind', 'tmpfs', 'cluster'],
@@ -15,7 +15,7 @@ const refused: Readonly<Record<string, readonly Option[]>> = {
   cluster: ['tmpfs', 'bind', 'volume'],
 };
 
-/** A mount of a service as the engine takes it; throws an Error with the docker command's text. */
+/** Converts a Compose mount to an Engine API mount. Throws Docker's errors. */
 export function convertMount(mount: ComposeMount, volumes: Volumes, stack: string): Mount {
   const type = mount.type || 'volume';
   const options = refused[type];
@@ -74,7 +74,7 @@ function namedVolume(mount: ComposeMount, name: string, volumes: Volumes, stack:
 }
 
 function clusterVolume(source: string, volumes: Volumes, stack: string): Partial<Mount> {
-  // A group of volumes is not the stack's own.
+  // A volume group's name gets no stack prefix.
   if (source.startsWith('group:')) return {};
   return { Source: declared(source, volumes).name ?? scopedName(stack, source) };
 }

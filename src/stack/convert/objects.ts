@@ -2,21 +2,20 @@ import type { ConfigSpec, NetworkCreateRequest, SecretSpec } from '../../api';
 import type { ComposeConfig, ComposeFileObject, ComposeNetwork, ComposeService } from '../compose/types';
 import { scopedName, withStackLabel } from './namespace';
 
-/** The name of a network that a service joins when its file names none. */
+/** The network that a service joins if it lists no networks. */
 export const defaultNetwork = 'default';
 
-/** The networks that a service joins, by their names in the file. */
+/** Returns the networks that a service joins, by their names in the file. */
 export function networksOf({ networks = {} }: ComposeService): string[] {
   const joined = Object.keys(networks);
   return joined.length > 0 ? joined : [defaultNetwork];
 }
 
-/** The networks that any service joins; others are never made (API-101). */
+/** Returns the networks that any service joins. Unused networks are never created (API-101). */
 export function joinedNetworks(config: ComposeConfig): string[] {
   return [...new Set(Object.values(config.services).flatMap(networksOf))];
 }
 
-/** A network's name in the cluster. */
 export function networkName(stack: string, name: string, network: ComposeNetwork | undefined): string {
   return network?.name ?? scopedName(stack, name);
 }
@@ -38,7 +37,7 @@ export function convertNetwork(stack: string, name: string, network: ComposeNetw
   };
 }
 
-/** A secret without its data. */
+/** Returns a secret's spec without its data. */
 export function convertSecret(stack: string, name: string, secret: ComposeFileObject): SecretSpec {
   return {
     ...convertConfig(stack, name, secret),
@@ -46,7 +45,7 @@ export function convertSecret(stack: string, name: string, secret: ComposeFileOb
   };
 }
 
-/** A config without its data. */
+/** Returns a config's spec without its data. */
 export function convertConfig(stack: string, name: string, object: ComposeFileObject): ConfigSpec {
   return {
     Name: object.name ?? scopedName(stack, name),

@@ -2,7 +2,6 @@ import type { ConfigReference, FileTarget, SecretReference } from '../../api';
 import type { ComposeConfig, ComposeFileObject, ComposeService, FileReference } from '../compose/types';
 import { scopedName } from './namespace';
 
-/** IDs of secrets or configs by their names in the cluster. */
 export type Identifiers = ReadonlyMap<string, string>;
 
 interface Reference {
@@ -10,7 +9,7 @@ interface Reference {
   readonly file?: FileTarget;
 }
 
-/** The secrets of a service, by name in the cluster; throws an Error with the docker command's text. */
+/** Returns a service's secret references, with their names in the swarm. Throws Docker's errors. */
 export function secretReferences({ secrets = [] }: ComposeService, config: ComposeConfig, stack: string): Reference[] {
   return distinct(
     'secret',
@@ -18,7 +17,7 @@ export function secretReferences({ secrets = [] }: ComposeService, config: Compo
   );
 }
 
-/** The configs of a service, the one of its credentials among them. */
+/** Returns a service's config references, including that of its credential spec. */
 export function configReferences(service: ComposeService, config: ComposeConfig, stack: string): Reference[] {
   const files = (service.configs ?? []).map((reference) => fileReference('config', reference, config.configs, stack));
   const credentials = service.credential_spec?.config;

@@ -18,8 +18,8 @@ import { imageLabel, scopedName, withStackLabel } from './namespace';
 import { defaultNetwork, networkName } from './objects';
 
 /**
- * A service as `docker stack deploy` asks for it (API-101, API-104), with its secrets and configs already found in the cluster.
- * Throws an Error with the docker command's text, without the service's name.
+ * Builds the service spec that `docker stack deploy` sends (API-101, API-104), from already resolved secrets and
+ * configs. Throws Docker's errors, without the service's name.
  */
 export function convertService(
   name: string,
@@ -141,7 +141,7 @@ function convertEndpoint({ ports = [] }: ComposeService, mode = ''): EndpointSpe
   });
 }
 
-/** Networks that every node has of its own; they know no aliases. */
+/** Docker's built-in networks, which don't support aliases. */
 const predefined = new Set(['bridge', 'host', 'none', 'default']);
 
 function convertNetworks(

@@ -3,7 +3,9 @@ import type { ComposeConfig } from '../compose/types';
 import { configReferences, secretReferences, toConfigReferences, toSecretReferences } from './references';
 import { convertService } from './service';
 
-/** A service as a deployment would ask for it, without a cluster: names stand in place of IDs. Throws as `convertService` does. */
+/**
+ * Builds the spec that a deployment would send, but offline, with names in place of IDs. Throws like `convertService`.
+ */
 export function wantedSpec(name: string, config: ComposeConfig, stack: string): ServiceSpec {
   const service = config.services[name]!;
   const secrets = secretReferences(service, config, stack);

@@ -15,35 +15,35 @@ import { removeServices } from './remove';
 
 export type ResolveImage = 'always' | 'changed' | 'never';
 
-/** What a deployment needs of its surroundings. */
+/** The file access and output streams that a deployment needs. */
 export interface StackHost {
-  /** The contents of a file that a secret or config is made of, by absolute path. Throws an Error with a `code` as Node's. */
+  /** Reads the file of a secret or config by absolute path. Throws an Error with a Node-style `code`. */
   read(path: string): Promise<Uint8Array>;
-  /** Takes what the docker command prints on its standard output, line ends and all. */
+  /** Receives Docker's standard output, including newlines. */
   out(text: string): void;
-  /** The same for its standard error. */
+  /** Receives Docker's standard error. */
   err(text: string): void;
-  /** Stops before the next request. What was done stays, as with the docker command. */
+  /** Aborts before the next request. As in Docker, completed steps aren't undone. */
   readonly signal?: AbortSignal;
 }
 
 export interface DeployOptions {
   readonly stack: string;
-  /** Removes services of the stack that the file does not have. */
+  /** Removes the stack's services that are missing from the file. */
   readonly prune?: boolean;
   /**
-   * Folders that services mount are created on the nodes where they are missing; the docker command has no such option.
-   * With `false`, services that were deployed so keep that, and their tasks stay.
+   * If true, nodes create missing bind mount folders; Docker has no such option. If `false`, services deployed with the
+   * option keep it, so that their tasks aren't replaced.
    */
   readonly createsFolders?: boolean;
-  /** When the registry is asked for an image's digest. */
+  /** The policy for querying the registry for an image's digest. */
   readonly resolveImage?: ResolveImage;
   /**
-   * Gives the spec to send, in place of asking the registry; undefined leaves `service` as it is. Copies of a swarm need it:
-   * their registry doesn't know the digests of the original's.
+   * Returns the spec to send instead of querying the registry, or undefined to skip the update. Copies of a swarm need
+   * this, because their registry doesn't know the original's digests.
    */
   readonly finish?: (wanted: ServiceSpec, service?: Service) => Promise<ServiceSpec | undefined>;
-  /** The registry's credentials for an image, encoded as in `X-Registry-Auth`. */
+  /** Returns the registry credentials for an image, encoded for `X-Registry-Auth`. */
   readonly registryAuth?: (image: string) => string | undefined;
 }
 
@@ -54,9 +54,9 @@ export interface DeployedService {
 }
 
 /**
- * `docker stack deploy`: the same calls in the same order with the same lines (API-100, API-102). Objects are made in the order
- * of the file, where the docker command's order is random. Returns once all services are asked for; their tasks come later.
- * Throws a StackError with the docker command's text at the first thing that fails; what was made before it stays.
+ * Implements `docker stack deploy` with the same calls, order and output (API-100, API-102), except that objects are
+ * created in file order rather than random order. Doesn't wait for tasks. Throws a StackError with Docker's message at
+ * the first failure, and undoes nothing.
  */
 export async function deployStack(
   client: EngineClient,
@@ -69,7 +69,6 @@ export async function deployStack(
   return deployment.run();
 }
 
-/** Throws a StackError unless the docker command would go on with this name of a stack. */
 export function checkStackName(stack: string): void {
   if (stack.replace(/^["'\s]+/, '') === '') throw new StackError(`invalid stack name: ${JSON.stringify(stack)}`);
 }
@@ -140,7 +139,7 @@ class Deployment {
     }
   }
 
-  /** A network that is not the stack's own must be there already, in the whole swarm. */
+  /** Throws unless an external network exists and has swarm scope. */
   async #checkExternal(name: string): Promise<void> {
     if (['bridge', 'host', 'none', defaultNetwork].includes(name)) return;
     const network = await this.client.networks.inspect(name).catch((error: unknown) => {
@@ -224,7 +223,7 @@ class Deployment {
     const { resolveImage = 'always', registryAuth } = this.options;
     this.host.out(`Creating service ${given.Name}\n`);
     const auth = registryAuth?.(given.TaskTemplate.ContainerSpec?.Image ?? '');
-    // Warnings of new services are not told, neither here nor by the docker command.
+    // Like Docker, don't print warnings for new services.
     const spec =
       (await this.options.finish?.(given)) ??
       (resolveImage === 'never' ? withTag(given) : (await pinImage(this.client, given, auth)).spec);
@@ -232,7 +231,10 @@ class Deployment {
     return ID;
   }
 
-  /** An image that did not change keeps the digest that it got, so that nothing restarts (API-102). */
+  /**
+   * Updates a service. Unless the registry is queried, an unchanged image keeps its digest, so that no task restarts
+   * (API-102).
+   */
   async #update(service: Service, given: ServiceSpec): Promise<string> {
     const { resolveImage = 'always', registryAuth, finish } = this.options;
     const name = given.Name;
@@ -270,7 +272,6 @@ async function checkManager(client: EngineClient): Promise<void> {
   throw new StackError(`this node is not a swarm manager. ${advice}`);
 }
 
-/** The objects of one stack. */
 function stackFilter(stack: string) {
   return { label: [`${stackLabel}=${stack}`] };
 }

@@ -8,7 +8,10 @@ import { StackError } from './errors';
 
 const key = 'x-swarmscope';
 
-/** What the services of a stack say of their images, by their names in the cluster, as their label has it. Throws a StackError. */
+/**
+ * Returns the services' `x-swarmscope` image descriptions as label values, by full service name. Throws a StackError
+ * for an invalid description.
+ */
 export function descriptionsOf({ services }: ComposeConfig, stack: string): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const [name, { extras, image = name }] of Object.entries(services)) {
@@ -23,7 +26,6 @@ export function descriptionsOf({ services }: ComposeConfig, stack: string): Read
   return found;
 }
 
-/** The spec with what is said of its image. */
 export function withDescription(spec: ServiceSpec, text: string | undefined): ServiceSpec {
   const container = spec.TaskTemplate.ContainerSpec;
   if (text === undefined || !container) return spec;
@@ -31,7 +33,7 @@ export function withDescription(spec: ServiceSpec, text: string | undefined): Se
   return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ContainerSpec } };
 }
 
-/** The same for a deployment: a real engine is told nothing. */
+/** Returns the image descriptions to deploy. A real engine gets none. */
 export async function descriptionsFor(client: EngineClient, config: ComposeConfig, stack: string) {
   const found = descriptionsOf(config, stack);
   const isSimulated =

@@ -1,6 +1,6 @@
 import { EngineApiError } from '../../client/transport';
 
-/** A stack could not be deployed or removed; the message is the docker command's. */
+/** Thrown when a stack can't be deployed or removed. The message is Docker's. */
 export class StackError extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options);
@@ -12,13 +12,13 @@ export function isNotFound(error: unknown): boolean {
   return error instanceof EngineApiError && error.status === 404;
 }
 
-/** An error as the docker command prints it: what an engine refuses has its name before it. */
+/** Formats an error like the docker command, which prefixes errors from the daemon. */
 export function daemonText(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
   return error instanceof EngineApiError ? `Error response from daemon: ${message}` : message;
 }
 
-/** Does one step; an error is told with what was being done. */
+/** Runs an action, and wraps its error in a StackError prefixed with `doing`. */
 export async function step<T>(doing: string, action: () => Promise<T>): Promise<T> {
   try {
     return await action();
@@ -34,7 +34,7 @@ const reasons: Readonly<Record<string, string>> = {
   EISDIR: 'is a directory',
 };
 
-/** Why a file could not be read, in Go's words. */
+/** Formats a file read error like Go. */
 export function readProblem(path: string, error: unknown): string {
   const { code = '', message = '' } = error as { code?: string; message?: string };
   return code === 'EISDIR' ? `read ${path}: ${reasons.EISDIR}` : `open ${path}: ${reasons[code] ?? message}`;

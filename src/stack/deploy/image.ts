@@ -2,7 +2,7 @@ import type { ServiceSpec, TaskSpec } from '../../api';
 import type { DistributionInspect, EngineClient } from '../../client/engine-client';
 import { familiarName, parseReference } from '../../formats/reference';
 
-/** The image's name with its tag, `latest` if there is none; what cannot be read stays as it is. */
+/** Adds the tag `latest` to an untagged image name. An invalid name is returned unchanged. */
 export function taggedImage(image: string): string {
   try {
     const { repository, tag, digest } = parseReference(image);
@@ -12,7 +12,7 @@ export function taggedImage(image: string): string {
   }
 }
 
-/** Why the docker command refuses an image's name; undefined when it takes it. */
+/** Returns Docker's error for an invalid image name, or undefined. */
 export function imageProblem(image: string | undefined): string | undefined {
   if (!image) return 'no image specified';
   if (/^(sha256:)?[a-f0-9]{64}$/.test(image)) return undefined;
@@ -26,11 +26,11 @@ export function imageProblem(image: string | undefined): string | undefined {
 
 export interface PinnedSpec {
   readonly spec: ServiceSpec;
-  /** The docker command's words when no registry could tell the digest. */
+  /** Docker's warning if the registry returned no digest. */
   readonly warning?: string;
 }
 
-/** Asks the registry for the digest and platforms of a service's image, as the docker command does before it sends a spec. */
+/** Queries the registry for the digest and platforms of a service's image, as Docker does before it sends a spec. */
 export async function pinImage(client: EngineClient, given: ServiceSpec, registryAuth?: string): Promise<PinnedSpec> {
   const spec = withTag(given);
   const image = spec.TaskTemplate.ContainerSpec!.Image!;
@@ -41,10 +41,10 @@ export async function pinImage(client: EngineClient, given: ServiceSpec, registr
   }
 }
 
-/** The spec with the digest and the platforms of a registry's answer. */
+/** Adds the digest and platforms of a registry's response to a spec. */
 export function pinned(spec: ServiceSpec, { Descriptor, Platforms }: DistributionInspect): ServiceSpec {
   const platforms = (Platforms ?? []).map(({ architecture = '', os = '' }) => {
-    // Nodes name the variant as well (armv7l), so this architecture would match none.
+    // Nodes report ARM with a variant (armv7l), so plain "arm" would match no node.
     const Architecture = architecture.toLowerCase() === 'arm' ? '' : architecture;
     return { ...(Architecture ? { Architecture } : {}), ...(os ? { OS: os } : {}) };
   });
@@ -56,7 +56,6 @@ export function pinned(spec: ServiceSpec, { Descriptor, Platforms }: Distributio
   });
 }
 
-/** The spec with a tag in its image's name. */
 export function withTag(spec: ServiceSpec): ServiceSpec {
   const container = spec.TaskTemplate.ContainerSpec;
   return withTask(spec, { ContainerSpec: { ...container, Image: taggedImage(container?.Image ?? '') } });

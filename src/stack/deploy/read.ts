@@ -7,22 +7,21 @@ import { SourceDocument } from '../yaml/source';
 import { readProblem, StackError } from './errors';
 import { imageProblem } from './image';
 
-/** Where stack files come from. */
 export interface StackFiles {
-  /** The content of a file, by absolute path. Throws an Error with a `code` as Node's. */
+  /** Reads a file by absolute path. Throws an Error with a Node-style `code`. */
   read(path: string): Promise<Uint8Array>;
-  /** Absolute path of the folder that relative paths are seen from. */
+  /** The absolute path against which relative paths are resolved. */
   readonly folder: string;
   readonly env: Readonly<Record<string, string>>;
-  /** What was read before, by its text: files that are read again, with other variables, need not be taken apart again. */
+  /** A cache of parsed files by their text, for loading them again with other variables. */
   readonly documents?: Map<string, SourceDocument>;
-  /** For a file named `-`. */
+  /** Reads standard input, for the file name `-`. */
   readonly stdin?: () => Promise<Uint8Array>;
 }
 
 /**
- * Reads stack files as the docker command does for its `-c` options, with the files that they name in `env_file`. What is wrong
- * in them is in the result. Throws a StackError when a stack file itself cannot be read.
+ * Reads the stack files of the `-c` options and their `env_file` files. Errors in the contents are part of the result.
+ * Throws a StackError only if a stack file is unreadable.
  */
 export async function readStack(
   names: readonly string[],
@@ -61,8 +60,8 @@ async function readFile(name: string, from: StackFiles): Promise<string> {
 }
 
 /**
- * What `docker stack deploy` says about files before it asks the engine anything: notes for its standard error, and why it
- * stops, if it does.
+ * Returns the notices that `docker stack deploy` prints to standard error before it contacts the engine, and the error
+ * that stops it, if any.
  */
 export function beforeDeploy(stack: LoadedStack): { readonly notes: string; readonly refusal?: string } {
   const raw = stack.sources.map((source) => source.raw);

@@ -7,8 +7,8 @@ import { daemonText, step } from './errors';
 type Printer = Pick<StackHost, 'out' | 'err'>;
 
 /**
- * `docker stack rm` of one stack (API-105): its services, secrets, configs and networks. Gives false when something could not be
- * removed; each failure is told on `err` without a line's end, as the docker command does.
+ * Implements `docker stack rm` for one stack (API-105). Returns false if an object couldn't be removed. Like Docker,
+ * writes each failure to `err` without a newline.
  */
 export async function removeStack(client: EngineClient, stack: string, host: Printer): Promise<boolean> {
   const filters = { label: [`${stackLabel}=${stack}`] };
@@ -34,7 +34,6 @@ export async function removeStack(client: EngineClient, stack: string, host: Pri
   return done.every(Boolean);
 }
 
-/** Removes services in the order of their names. */
 export function removeServices(client: EngineClient, services: readonly Service[], host: Printer): Promise<boolean> {
   const sorted = services.map(toNamed).sort((a, b) => (a.name < b.name ? -1 : 1));
   return removeAll('service', sorted, (id) => client.services.remove(id), host);

@@ -5,7 +5,7 @@ import type { NamesByID } from '../compare/predefined';
 import type { ComposeDeploy, ComposeGenericResource, ComposeUpdate } from '../compose/types';
 import { defined, filled } from '../convert/container';
 
-/** The `deploy` section of a service; undefined when all is as usual. */
+/** Converts a spec to a service's `deploy` section, or undefined if the section would be empty. */
 export function composeDeploy(spec: ServiceSpec, ids: NamesByID): ComposeDeploy | undefined {
   const { TaskTemplate: task, Labels, Mode = {}, EndpointSpec } = comparable(spec, ids);
   const { Limits, Reservations } = task.Resources ?? {};
@@ -46,7 +46,6 @@ const modes: Readonly<Record<string, string | undefined>> = {
   GlobalJob: 'global-job',
 };
 
-/** An object that says something. */
 export function some<T extends object>(object: T | null | undefined): T | undefined {
   return object && Object.keys(object).length > 0 ? object : undefined;
 }
@@ -63,7 +62,7 @@ function discrete(resources: readonly GenericResource[] = []): ComposeGenericRes
   });
 }
 
-/** Defaults that `docker service inspect` prints are left out. */
+/** Converts the restart policy, omitting the default that `docker service inspect` prints. */
 function restartPolicy(spec: ServiceSpec): ComposeDeploy['restart_policy'] {
   const { RestartPolicy: policy } = spec.TaskTemplate;
   if (!policy) return undefined;
@@ -77,7 +76,7 @@ function restartPolicy(spec: ServiceSpec): ComposeDeploy['restart_policy'] {
   });
 }
 
-/** What differs from the defaults. */
+/** Converts an update or rollback config, omitting default values. */
 function composeUpdate(spec: ServiceSpec, kind: 'UpdateConfig' | 'RollbackConfig'): ComposeUpdate | undefined {
   const usual = interpolateService({ ...spec, UpdateConfig: undefined, RollbackConfig: undefined })[kind]!;
   const given = interpolateService(spec)[kind]!;

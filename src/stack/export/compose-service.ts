@@ -7,10 +7,9 @@ import { imageLabel } from '../convert/namespace';
 import { taggedImage } from '../deploy/image';
 import { composeDeploy, some } from './compose-deploy';
 
-/** What the objects around a service are called in its file. */
+/** Translates the swarm's object names to their names in a stack file. */
 export interface FileNames {
   readonly ids: NamesByID;
-  /** Names in the swarm to names in the file. */
   readonly service: (name: string) => string;
   readonly network: (name: string) => string;
   readonly volume: (mount: Mount) => string;
@@ -18,7 +17,10 @@ export interface FileNames {
   readonly config: (name: string) => string;
 }
 
-/** A service in the words of a stack file: `convertService` makes the same spec of it, but for what no file can say. */
+/**
+ * Converts a spec to a Compose service. The inverse of `convertService`, except for fields that stack files can't
+ * express.
+ */
 export function composeService(spec: ServiceSpec, names: FileNames): ComposeService {
   const { TaskTemplate: task, EndpointSpec } = comparable(spec, names.ids);
   const container = task.ContainerSpec ?? {};
@@ -86,7 +88,10 @@ export function composeService(spec: ServiceSpec, names: FileNames): ComposeServ
   });
 }
 
-/** As the file had it while the service still runs that image, and without the digest that a registry added. */
+/**
+ * Returns the image as written in the original file if the service still runs it, otherwise without the digest added by
+ * the registry.
+ */
 function imageOf({ Labels, TaskTemplate }: ServiceSpec): string {
   const image = taggedImage(TaskTemplate.ContainerSpec?.Image ?? '');
   const named = Labels?.[imageLabel];

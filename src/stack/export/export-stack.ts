@@ -12,20 +12,19 @@ import { wantedSpec } from '../convert/wanted';
 import { some } from './compose-deploy';
 import { composeService } from './compose-service';
 
-/** A stack as a file has it. */
 export interface ExportedStack {
   readonly config: ComposeConfig;
-  /** What no stack file can say, by the name of its service: members of the spec. */
+  /** The spec fields that a stack file can't express, by service. */
   readonly lost: readonly { readonly service: string; readonly member: string }[];
-  /** Services that run an image by a digest which the file leaves out. */
+  /** Services whose image digest is omitted from the file. */
   readonly unpinned: readonly { readonly service: string; readonly digest: string }[];
-  /** Services with values that a plan would hide. */
+  /** Services with values that a plan would hide as credentials. */
   readonly withCredentials: readonly string[];
 }
 
 type Writable<T> = Record<string, T>;
 
-/** Names of one kind of objects in the file, each once. */
+/** Assigns each object of one kind a unique key in the file. */
 class Keys {
   readonly #keys = new Map<string, string>();
 
@@ -44,8 +43,8 @@ class Keys {
 }
 
 /**
- * Writes what runs of a stack as a stack file: deployed, it changes nothing. An empty name stands for the services that are of
- * no stack. Secrets and configs are external, since nobody can read the contents of secrets.
+ * Exports a running stack as a stack file that deploys without changes. An empty name selects the services outside any
+ * stack. Secrets and configs become external, because a secret's contents can't be read.
  */
 export function exportStack({ services = [], networks = [], configs = [] }: ClusterView, stack: string): ExportedStack {
   const own = services.filter(({ Spec }) => (Spec.Labels?.[stackLabel] ?? '') === stack);
@@ -107,11 +106,11 @@ export function exportStack({ services = [], networks = [], configs = [] }: Clus
 
 const alphabetically = (a: Service, b: Service) => (a.Spec.Name < b.Spec.Name ? -1 : 1);
 
-/** Members of a spec that come back as something else. */
+/** Returns the spec fields that don't survive a round trip through the stack file. */
 function lostOf(spec: ServiceSpec, config: ComposeConfig, stack: string, ids: ReadonlyMap<string, string>): string[] {
   const name = shortName(stack, spec.Name);
   const back = wantedSpec(name, config, stack);
-  // A stack gives each service its own name as an alias. It does no harm to a service that came without one.
+  // A stack adds each service's name as an alias, which is harmless if the original lacked it.
   const own = spec.TaskTemplate.Networks?.some(({ Aliases }) => Aliases?.includes(name));
   const Networks = back.TaskTemplate.Networks!.map((one) =>
     own ? one : { ...one, Aliases: one.Aliases?.filter((alias) => alias !== name) },
@@ -120,7 +119,7 @@ function lostOf(spec: ServiceSpec, config: ComposeConfig, stack: string, ids: Re
   return differingMembers({ ...adapted(comparable(spec, ids), after), Name: '' }, after);
 }
 
-/** Swarm gives networks without a subnet one of these. */
+/** Matches the subnets that Swarm assigns by default. */
 const usualSubnet = /^10\.\d+\.\d+\.0\/24$/;
 
 function composeNetwork(
@@ -163,7 +162,7 @@ function composeVolume(stack: string, key: string, { Type, Source = '', VolumeOp
   });
 }
 
-/** Without what goes without saying: a service has one task, and joins the network `default` when it names none. */
+/** Omits `replicas: 1`, and a service's `networks` if it joins only `default`. */
 function tidied(config: ComposeConfig): ComposeConfig {
   const { [defaultNetwork]: usual, ...networks } = config.networks;
   const joinsUsual = ({ networks: joined = {} }: ComposeService) =>
@@ -181,10 +180,7 @@ function tidied(config: ComposeConfig): ComposeConfig {
   return { ...config, services: Object.fromEntries(services), networks: isPlain ? networks : config.networks };
 }
 
-/**
- * The text of a stack file. Dollars are doubled, so that no variable is read from them. Values that a snapshot leaves out become
- * variables that must be set.
- */
+/** Prints a stack file with dollar signs escaped. Values hidden by a snapshot become required variables. */
 export function stackText(config: ComposeConfig): string {
   const text = printConfig(escaped(config));
   const hidden = new RegExp(`^( +)(\\w+): ${hiddenValue.replace(/[()]/g, '\\$&')}$`, 'gm');
@@ -194,7 +190,6 @@ export function stackText(config: ComposeConfig): string {
     .replaceAll(hiddenValue, () => `\${HIDDEN_${++count}:?}`);
 }
 
-/** The same data with dollar signs doubled. */
 export function escaped<T>(value: T): T {
   if (typeof value === 'string') return value.replaceAll('$', '$$$$') as T;
   if (Array.isArray(value)) return value.map(escaped) as T;

@@ -52,7 +52,7 @@ const mount = fc.oneof(
   }),
 );
 
-/** A service of the stack `shop` as an engine might show it. */
+/** Generates specs for a service of the stack `shop`, as an engine might return them. */
 const service: fc.Arbitrary<ServiceSpec> = fc.record({
   Name: fc.constant('shop_web'),
   Labels: labels.map((own) => ({ ...own, 'com.docker.stack.namespace': 'shop' })),

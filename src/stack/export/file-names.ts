@@ -3,7 +3,9 @@ import { scopedName, shortName } from '../convert/namespace';
 import { networkName } from '../convert/objects';
 import type { FileNames } from './compose-service';
 
-/** The names that a stack's own files have for things; what they don't name loses the stack's prefix. */
+/**
+ * Maps the swarm's object names to their keys in the stack's files. Undeclared objects just lose the stack's prefix.
+ */
 export function fileNames(config: ComposeConfig, stack: string, ids: FileNames['ids']): FileNames {
   const keys = (names: readonly (readonly [name: string, key: string])[]) => {
     const known = new Map(names);

@@ -6,11 +6,13 @@ import { parseReference } from '../../formats/reference';
 import { closest } from '../../formats/spelling';
 import type { ComposeConfig } from '../compose/types';
 
-/** Images that no one described: they are assumed to start, to stay up and to answer where their stack expects it. */
+/**
+ * Returns the stack's images that have no description. They are assumed to start, stay up and listen where the stack
+ * expects.
+ */
 export const assumedImages = (config: ComposeConfig, images?: string): string[] =>
   imagesWith((manifest) => manifest?.definition.unknown ?? false, config, images);
 
-/** Images of a stack that the registry doesn't have. */
 export const missingImages = (config: ComposeConfig, images?: string): string[] =>
   imagesWith((manifest) => manifest === undefined, config, images);
 
@@ -32,7 +34,7 @@ function imagesWith(
   });
 }
 
-/** For names that are almost those of popular images, which were probably meant: `ngnix` -> `nginx`. */
+/** Suggests popular images for likely typos: `ngnix` -> `nginx`. */
 export function meantImages(names: readonly string[]): Readonly<Record<string, string>> {
   const popular = describedNames.filter((name) => !name.includes('/'));
   return Object.fromEntries(

@@ -12,17 +12,16 @@ import { requiredLines } from './required-variables';
 import type { OpenVariable } from './variables';
 import { openVariables } from './variables';
 
-/** What only the user knows, and the files alone do not tell. */
+/** Inputs that the stack files need and only the user can supply. */
 export interface MissingInputs {
-  /** Variables that must have a value. */
+  /** Required variables that are unset. */
   readonly variables: readonly string[];
-  /** Files of configs, secrets and variables that are not there, by absolute path. */
+  /** The absolute paths of missing config, secret and env files. */
   readonly files: readonly string[];
 }
 
 export const isMissing = ({ variables, files }: MissingInputs): boolean => variables.length + files.length > 0;
 
-/** All that is missing, together. */
 export function missingText({ variables, files }: MissingInputs): string {
   const lines = [
     ...(variables.length > 0 ? ['These variables need a value:', ...variables.map((name) => `  ${name}`)] : []),
@@ -33,31 +32,28 @@ export function missingText({ variables, files }: MissingInputs): string {
 
 export interface CompleteStack {
   readonly loaded: LoadedStack;
-  /** The variables that it was read with, examples included. */
+  /** The variables used for loading, including example values. */
   readonly env: StackFiles['env'];
   readonly read: StackHost['read'];
   readonly missing: MissingInputs;
-  /** Variables that nothing sets, and files that are not there, whether examples took their place or not. */
+  /** All unset variables and missing files, whether or not examples replaced them. */
   readonly gaps: { readonly variables: readonly OpenVariable[]; readonly files: readonly string[] };
-  /** What was assumed, as commands that do the same. */
+  /** The assumptions made, as equivalent shell commands. */
   readonly assumed: readonly string[];
 }
 
 export interface Completion {
-  /**
-   * Variables without which the files would say something else get an example, and so do files of variables that are not there:
-   * few people keep them with their stacks.
-   */
+  /** Uses examples for unset optional variables and for missing env files, which are rarely kept with a stack. */
   readonly fillsGaps: boolean;
-  /** Also variables that must have a value, and all files that are not there. */
+  /** Also uses examples for required variables and all other missing files. */
   readonly fillsAll?: boolean;
-  /** Whether the `.env` file beside the first file fills gaps before examples do. */
+  /** Reads the `.env` file beside the first stack file before falling back to examples. */
   readonly readsDotEnv?: boolean;
 }
 
 /**
- * Reads stack files as `docker stack deploy` does, and tells together all that is missing. What is assumed instead is in
- * `assumed`. Throws a StackError when a stack file itself cannot be read.
+ * Reads stack files like `docker stack deploy`, but reports all missing inputs at once, and lists their substitutes in
+ * `assumed`. Throws a StackError if a stack file is unreadable.
  */
 export async function completeStack(
   names: readonly string[],
@@ -84,7 +80,7 @@ export async function completeStack(
   env = { ...env, ...Object.fromEntries(filled.map(({ name, example }) => [name, example])) };
   for (const { name, example } of filled) assumed.push(`export ${name}=${example}`);
   const absent = new Set<string>();
-  /** Contents of the files that are assumed. */
+  /** Example contents for missing files, by path. */
   const examples = new Map<string, string>();
   const read = async (path: string): Promise<Uint8Array> => {
     const example = examples.get(path);
@@ -99,7 +95,7 @@ export async function completeStack(
   const variables = variableFiles(whole, folder);
   const contents = contentFiles(whole);
   const isFilled = (text = '') => variablesIn(text).some(({ name }) => filled.some((one) => one.name === name));
-  // Nobody can have a file whose place is an example.
+  // A file whose path contains an example value can't exist, so its contents are assumed too.
   const guessed = new Set(
     [...contentFiles(first)].flatMap(([name, text]) => (isFilled(text) ? (contents.get(name) ?? []) : [])),
   );
@@ -107,7 +103,7 @@ export async function completeStack(
     if (absent.has(path) || !(await unreadable(path))) continue;
     absent.add(path);
     const services = variables.get(path);
-    // The engine refuses empty secrets and configs.
+    // The engine rejects empty secrets and configs.
     const lines = services?.flatMap((service) => requiredLines(service)) ?? [assumedText];
     if (fillsAll || (fillsGaps && (services || guessed.has(path)))) examples.set(path, [...new Set(lines)].join('\n'));
   }
@@ -131,7 +127,7 @@ export async function completeStack(
   };
 }
 
-/** The files of a stack's configs and secrets, by section and name. */
+/** Returns the file paths of a stack's configs and secrets, keyed by section and name. */
 function contentFiles({ config }: LoadedStack): ReadonlyMap<string, string> {
   return new Map(
     (['secrets', 'configs'] as const).flatMap((section) =>
@@ -142,7 +138,7 @@ function contentFiles({ config }: LoadedStack): ReadonlyMap<string, string> {
   );
 }
 
-/** Files of variables, with the services that name them. */
+/** Maps each env file to the services that use it. */
 function variableFiles({ config }: LoadedStack, folder: string): ReadonlyMap<string, readonly ComposeService[]> {
   const found = new Map<string, ComposeService[]>();
   for (const service of Object.values(config.services)) {
@@ -154,7 +150,7 @@ function variableFiles({ config }: LoadedStack, folder: string): ReadonlyMap<str
   return found;
 }
 
-/** Undefined for a file that Compose cannot read. */
+/** Parses a `.env` file, or returns undefined if Compose would reject it. */
 function variablesOf(
   text: string,
   env: Readonly<Record<string, string>>,

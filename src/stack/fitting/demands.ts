@@ -6,28 +6,26 @@ import { parseConstraints } from '../../swarm/constraint';
 import type { ComposeConfig, ComposeService } from '../compose/types';
 import { networksOf } from '../convert/objects';
 
-/** What one service asks of the machines that it runs on. */
+/** A service's requirements for the machines that run it. */
 export interface Demand {
   readonly constraints: readonly Constraint[];
   readonly tasks: number;
-  /** How many of its tasks one machine can have. */
+  /** The maximum number of the service's tasks on one machine. */
   readonly perMachine: number;
-  /** Machines that its tasks need: more than one where they cannot share one. */
+  /** The number of machines needed: more than one if the tasks can't share a machine. */
   readonly machines: number;
-  /** What one task reserves. */
   readonly reserves: Reserved;
   readonly plugins: readonly EnginePlugin[];
 }
 
-/** What tasks reserve. */
 export interface Reserved {
   readonly cpus: number;
   readonly memory: number;
-  /** By kind. */
+  /** Counts of generic resources, by kind. */
   readonly generic: ReadonlyMap<string, number>;
 }
 
-/** A trial with more machines takes long, and shows nothing more. */
+/** A trial with more machines is slow and shows nothing new. */
 const mostMachines = 50;
 const ownLogDrivers = new Set(
   'awslogs fluentd gcplogs gelf journald json-file local none splunk syslog logentries'.split(' '),
@@ -35,11 +33,11 @@ const ownLogDrivers = new Set(
 
 const tasksOf = ({ deploy = {} }: ComposeService) => (deploy.mode?.startsWith('global') ? 1 : (deploy.replicas ?? 1));
 
-/** What the services ask for. Constraints that cannot be read are left to the engine, which refuses them. */
+/** Returns each service's requirements. Skips services with invalid constraints, which the engine rejects later. */
 export function demandsOf(config: ComposeConfig): Demand[] {
   return Object.values(config.services).flatMap((service) => {
     const { constraints: written = [], max_replicas_per_node: most } = service.deploy?.placement ?? {};
-    // An image for one processor limits the nodes as a constraint does.
+    // A single-architecture image restricts placement like a constraint.
     const processors = (platformsOf(service.image ?? '') ?? []).map(kernelName);
     const constraints = [...written, ...processors.map((name) => `node.platform.arch==${name}`)];
     const tasks = tasksOf(service);
@@ -64,19 +62,22 @@ function reservedByTask({ deploy }: ComposeService): Reserved {
   return { cpus: Number(cpus) || 0, memory, generic: new Map(generic) };
 }
 
-/** More than the largest machines have: who asks for that meant something else, and no machine is made for it. */
+/**
+ * Reservations above these limits exceed the largest real machines. They count as mistakes, and no machine is sized for
+ * them.
+ */
 const most = { cpus: 512, memory: 32 * 1024 ** 4 };
 const isPossible = ({ cpus, memory }: { readonly cpus: number; readonly memory: number }) =>
   cpus <= most.cpus && memory <= most.memory;
 
-/** What all tasks of a stack reserve together, so that any of its machines has room for them. */
+/** Sums the reservations of all of a stack's tasks, so that any one machine can be sized to hold them. */
 export function reservedBy({ services }: ComposeConfig): Reserved {
   let [cpus, memory, limit] = [0, 0, 0];
   const generic = new Map<string, number>();
   for (const service of Object.values(services)) {
     const tasks = tasksOf(service);
     const each = reservedByTask(service);
-    // The engine refuses a limit that is above what its machine has.
+    // The engine rejects a CPU limit above the machine's CPU count.
     const ownLimit = Number(service.deploy?.resources?.limits?.cpus) || 0;
     if (isPossible({ cpus: ownLimit, memory: 0 })) limit = Math.max(limit, ownLimit);
     if (!isPossible(each)) continue;
@@ -87,7 +88,7 @@ export function reservedBy({ services }: ComposeConfig): Reserved {
   return { cpus: Math.max(cpus, limit), memory, generic };
 }
 
-/** Drivers of volumes, logs and networks that an engine has only when somebody installed them. */
+/** Returns the volume, log and network drivers that the services need installed as plugins. */
 export function pluginsOf(
   services: readonly ComposeService[],
   { volumes, networks }: Pick<ComposeConfig, 'volumes' | 'networks'>,

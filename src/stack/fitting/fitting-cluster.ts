@@ -9,12 +9,14 @@ import type { Reserved } from './demands';
 import { demandsOf, pluginsOf, reservedBy } from './demands';
 import { commandsFor, machinesFor, nodeOf } from './machines';
 
-/** A cluster on which a stack can work, and what of it the stack's files do not make themselves. */
+/** A cluster on which a stack can run, with the prerequisites that the stack's files don't create. */
 export interface FittingCluster {
   readonly view: ClusterView;
-  /** Commands that make the same on a real swarm, one each. What no command makes is a comment. */
+  /**
+   * The commands that create the prerequisites on a real swarm. A prerequisite without a command is a shell comment.
+   */
   readonly assumed: readonly string[];
-  /** Folders of each machine. */
+  /** The folders that must exist on every machine. */
   readonly folders: readonly string[];
   readonly plugins: readonly EnginePlugin[];
 }
@@ -22,19 +24,18 @@ export interface FittingCluster {
 const usualMemory = 8 * 1024 ** 3;
 const usualCpus = 2;
 const ownNetworks = new Set(['bridge', 'host', 'ingress', 'none', defaultNetwork]);
-/** Where each Linux machine has something. */
+/** Matches paths that exist on every Linux machine. */
 const systemPath =
   /^\/(?:(?:dev|proc|sys|run|var\/run|var\/lib\/(?:docker|dbus)|var\/log|lib|usr|bin|sbin|boot|tmp|etc\/(?:localtime|timezone|hostname|hosts|machine-id|passwd|group|os-release|resolv\.conf|ssl|docker))(?:\/|$)|$)/;
 
-/** Paths with an ending, but for folders such as `conf.d` and `.ssh`. */
+/** Matches paths with a file extension, except folders such as `conf.d` and `.ssh`. */
 const isFile = /[^/]\.(?!d$)[a-z][a-z0-9]*$/i;
 
-/** A command that changes one machine, and is needed on all that have the service. */
 const onEach = (command: string): string => `${command}  # on each node`;
 
 /**
- * Puts together the cluster that a stack expects: what its files call external, and what its services ask of machines. `files`:
- * mounted paths that only have to be copied.
+ * Builds the cluster that a stack expects, with its external objects and suitable machines. `files` holds the mounted
+ * paths that only need copying.
  */
 export function fittingCluster(
   config: ComposeConfig,
@@ -73,18 +74,18 @@ export function fittingCluster(
   };
 }
 
-/** What a machine has on which all that is reserved finds room. */
+/** Returns a machine size that holds the reservations and is at least the default size. */
 export function withUsual({ cpus, memory, generic }: Reserved): Reserved {
   return { cpus: Math.max(usualCpus, Math.ceil(cpus)), memory: Math.max(usualMemory, 2 * memory), generic };
 }
 
-/** What machines have of which nobody said what they have: room for the stack. */
+/** Returns the size assumed for machines of unspecified size: large enough for the stack. */
 export function unknownRoom(config: ComposeConfig): { readonly cpus: number; readonly memoryBytes: number } {
   const { cpus, memory } = withUsual(reservedBy(config));
   return { cpus, memoryBytes: memory };
 }
 
-/** Says so of machines that are larger than usual. */
+/** Returns a shell comment with a machine's size, if that exceeds the default. */
 export const roomComment = (who: string, { cpus, memory }: Pick<Reserved, 'cpus' | 'memory'>): string[] =>
   cpus > usualCpus || memory > usualMemory ? [`# ${who} ${cpus} CPUs and ${formatSize(memory)} of memory`] : [];
 
@@ -126,11 +127,11 @@ function viewOf(secrets: readonly string[], configs: readonly string[], networks
   };
 }
 
-/** Those that not every machine has. */
+/** Returns the mounted folders that a plain Linux machine lacks. */
 export const askedFolders = (config: ComposeConfig): string[] =>
   foldersOf(config).filter((folder) => !systemPath.test(folder));
 
-/** Folders of machines that services mount, by themselves or as volumes. */
+/** Returns the host folders that services mount, directly or through bind volumes. */
 export function foldersOf(config: ComposeConfig): string[] {
   const sources = Object.values(config.services).flatMap(({ volumes = [] }) =>
     volumes.flatMap(({ type, source }) => (type === 'bind' && source ? [source] : [])),
@@ -139,13 +140,12 @@ export function foldersOf(config: ComposeConfig): string[] {
   return [...new Set([...sources, ...bound])].sort();
 }
 
-/** Folders and file servers that volumes of the local driver mount. */
+/** Returns the mount options of local volumes that refer to a folder or file server. */
 const mountsOf = ({ volumes }: ComposeConfig) =>
   Object.values(volumes).flatMap(({ driver = 'local', driver_opts: { type = '', o = '', device = '' } = {} }) =>
     driver === 'local' && device !== '' ? [{ type, o, device }] : [],
   );
 
-/** Folders of file servers that volumes mount, as comments. */
 const sharesOf = (config: ComposeConfig): string[] =>
   mountsOf(config).flatMap(({ type, o, device }) => {
     const [, host = '', path = ''] = /^(?:\/\/)?([^:/]*):?(\/.*)$/.exec(device) ?? [];

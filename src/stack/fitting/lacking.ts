@@ -10,15 +10,18 @@ import { fittingCluster, roomComment, withUsual } from './fitting-cluster';
 import type { Machine } from './machines';
 import { commandsFor, fits, made, plain } from './machines';
 
-/** Something that a simulated swarm lacks for a stack. */
+/** An object or machine that must be added to a simulated swarm before a stack can run. */
 export interface Addition {
-  /** What does the same on a real swarm. */
+  /** The equivalent commands for a real swarm. */
   readonly commands: readonly string[];
-  /** Adds it; the result takes it back, and rejects while it is still in use. */
+  /** Applies the addition, and returns an undo function that rejects while the object is in use. */
   add(): Promise<() => Promise<unknown>>;
 }
 
-/** What a simulated swarm lacks of the one on which a stack can work. Tasks of the stack itself take no room from it. */
+/**
+ * Returns the additions that a simulated swarm needs to run a stack. The stack's own tasks don't count against free
+ * resources.
+ */
 export async function lackingFor(client: EngineClient, config: ComposeConfig, stack: string): Promise<Addition[]> {
   const [networks, secrets, configs, nodes, services, tasks] = await Promise.all([
     client.networks.list(),
@@ -65,18 +68,17 @@ export async function lackingFor(client: EngineClient, config: ComposeConfig, st
   ];
 }
 
-/** A machine on which tasks of the stack can run. */
 interface Host {
   machine: Machine;
   free: Reserved;
   readonly plugins: readonly EnginePlugin[];
-  /** It gets labels, or is new. */
+  /** True if the machine is new or needs labels. */
   isChanged: boolean;
-  /** The services that a new one is for. */
+  /** The services for which a new machine is added. */
   readonly services?: Demand[];
 }
 
-/** Places the tasks of each service where they fit. Where none does, a machine gets labels, or a new one comes. */
+/** Places each service's tasks, and returns the machines that must be labelled or added for all tasks to fit. */
 function lackingMachines(config: ComposeConfig, nodes: readonly Node[], tasks: readonly Task[]): Host[] {
   const demands = demandsOf(config);
   const whole = withUsual(reservedBy(config));
@@ -107,7 +109,7 @@ function lackingMachines(config: ComposeConfig, nodes: readonly Node[], tasks: r
         const index = nextFree();
         const machine =
           made(plain(index, 'worker'), demand.constraints) ?? made(plain(index, 'manager'), demand.constraints);
-        // No machine can be all that it asks for: the task waits, and says why.
+        // No machine can satisfy the service, so its task stays pending with the reason.
         if (!machine || names.has(machine.hostname) || hosts.length >= nodes.length + mostNew) break;
         names.add(machine.hostname);
         host = { machine: { ...machine, named: true }, free: whole, plugins, isChanged: true, services: [] };
@@ -121,7 +123,7 @@ function lackingMachines(config: ComposeConfig, nodes: readonly Node[], tasks: r
   return hosts.filter(({ isChanged }) => isChanged);
 }
 
-/** More machines show nothing more. */
+/** Adding more machines than this shows nothing new. */
 const mostNew = 50;
 
 function hostOf({ ID, Spec, Description, Status }: Node, tasks: readonly Task[]): Host {
@@ -175,7 +177,7 @@ const hasRoom = ({ free, plugins }: Host, { reserves, plugins: needed }: Demand)
     plugins.some((one) => one.Type === Type && one.Name.replace(/:latest$/, '') === Name),
   );
 
-/** What the services of a new machine reserve there, all of their tasks together. */
+/** Returns the resources and plugins that a new machine needs for all tasks of its services. */
 function roomOf(services: readonly Demand[]) {
   const generic = new Map<string, number>();
   let [cpus, memory] = [0, 0];

@@ -7,29 +7,29 @@ import type { Demand } from './demands';
 
 type Writable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** A machine that is to be made, as its constraints will see it. */
+/** A planned machine, with the properties that placement constraints test. */
 export interface Machine {
   hostname: string;
   role: 'manager' | 'worker';
   labels: Record<string, string>;
   engineLabels: Record<string, string>;
-  /** As the kernel names it. */
+  /** The architecture by its kernel name, such as `x86_64`. */
   architecture: string;
-  /** Its node's ID and its address, where a constraint names them. */
+  /** The node ID, if a constraint requires a particular one; likewise `address`. */
   id?: string;
   address?: string;
-  /** A constraint named it: its name and architecture stay. */
+  /** True if a constraint named the machine, which fixes its hostname and architecture. */
   named: boolean;
-  /** It is in a swarm already: only its node's labels can change. */
+  /** True if the machine is already in the swarm, so that only its node labels can change. */
   exists?: boolean;
 }
 
-/** A machine that nobody named is there in a usual swarm when it is one of the first three. */
+/** True for the three machines of a default swarm, unless a constraint named them. */
 const isUsual = ({ hostname, named }: Machine): boolean => !named && /^swarm-[123]$/.test(hostname);
 
 /**
- * Commands that bring such a machine into a swarm, as they also work in `swarmscope sh`. What no command does is a comment.
- * `resources`: what a new one has by kind.
+ * Returns the commands that add a machine to a swarm; they also work in `swarmscope sh`. Steps without a command become
+ * shell comments. `resources` holds a new machine's generic resources.
  */
 export function commandsFor(machine: Machine, resources: ReadonlyMap<string, number> = new Map()): string[] {
   const { hostname, role, labels, engineLabels, architecture, id, address, exists } = machine;
@@ -58,7 +58,6 @@ export function commandsFor(machine: Machine, resources: ReadonlyMap<string, num
   ];
 }
 
-/** A machine as a node of a swarm. */
 export function nodeOf({ hostname, role, labels, engineLabels, architecture, id, address }: Machine): Writable<Node> {
   return {
     ID: id ?? hostname,
@@ -80,7 +79,10 @@ export const fits = (machine: Machine, constraints: readonly Constraint[]) => {
   return constraints.every((constraint) => constraintHolds(constraint, node));
 };
 
-/** The machine as a constraint wants it; undefined where no machine can be made so, or this one is something else already. */
+/**
+ * Returns the machine changed to meet a constraint, or undefined if the constraint is impossible or conflicts with the
+ * machine.
+ */
 function adapted(machine: Machine, { key, operator, value }: Constraint): Machine | undefined {
   if (operator === '!=') return machine;
   const lower = key.toLowerCase();
@@ -103,14 +105,14 @@ function adapted(machine: Machine, { key, operator, value }: Constraint): Machin
   return undefined;
 }
 
-/** The address itself, or one for this machine in a subnet. */
+/** Returns a constraint's address, or picks an address for the machine if the constraint names a subnet. */
 function addressIn(value: string, { hostname }: Machine): string {
   const [base = '', length] = value.split('/');
   const number = Number(/\d+$/.exec(hostname)?.[0] ?? 1);
   return length === undefined ? base : base.replace(/\d+$/, (last) => String(Number(last) + number));
 }
 
-/** The machine changed so that it meets the constraints; undefined when that is not possible. */
+/** Returns the machine changed to meet all constraints, or undefined if that is impossible. */
 export function made(machine: Machine, constraints: readonly Constraint[]): Machine | undefined {
   let result: Machine | undefined = machine;
   for (const constraint of constraints) {
@@ -120,7 +122,6 @@ export function made(machine: Machine, constraints: readonly Constraint[]): Mach
   return fits(result, constraints) ? result : undefined;
 }
 
-/** A machine as simulations have it by default. */
 export const plain = (index: number, role: Machine['role']): Machine => ({
   hostname: `swarm-${index + 1}`,
   role,
@@ -130,7 +131,6 @@ export const plain = (index: number, role: Machine['role']): Machine => ({
   named: false,
 });
 
-/** Whether one of the others is called so already, or has the ID or address. */
 const isThere = ({ hostname, id, address }: Machine, others: readonly Machine[]): boolean =>
   others.some(
     (one) =>
@@ -139,7 +139,7 @@ const isThere = ({ hostname, id, address }: Machine, others: readonly Machine[])
       (address !== undefined && one.address === address),
   );
 
-/** Machines on which all services find as many places as they need, as far as any machines can have them. */
+/** Plans machines that give every service the placements it needs, as far as that is possible. */
 export function machinesFor(demands: readonly Demand[]): Machine[] {
   let machines = [plain(0, 'manager'), plain(1, 'worker'), plain(2, 'worker')];
   const count = ({ constraints }: Demand) => machines.filter((machine) => fits(machine, constraints)).length;
@@ -165,7 +165,7 @@ export function machinesFor(demands: readonly Demand[]): Machine[] {
       }
       const added =
         made(plain(machines.length, 'worker'), constraints) ?? made(plain(machines.length, 'manager'), constraints);
-      // No machine can be all that it asks for: the plan shows why.
+      // No machine can satisfy the service; the plan will show why.
       if (!added || isThere(added, machines)) break;
       machines.push(added);
     }

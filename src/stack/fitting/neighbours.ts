@@ -4,7 +4,7 @@ import { quoted } from '../../formats/words';
 import type { ComposeConfig } from '../compose/types';
 import { scopedName } from '../convert/namespace';
 
-/** A service of another stack, on a network that both join. */
+/** A service of another stack on a shared network. */
 export interface Neighbour {
   readonly host: string;
   readonly network: string;
@@ -14,8 +14,8 @@ export interface Neighbour {
 export const unknownHost = /(?:upstream|host name|resolve host:?|bad address|ENOTFOUND) ["']?([\w.-]+)/;
 
 /**
- * Hosts that tasks miss and that other stacks may have: those of services on external networks. A name that is almost one of the
- * stack's own is a mistake.
+ * Returns the hosts that tasks on external networks fail to resolve, which other stacks may provide. A name close to
+ * one of the stack's own services counts as a typo instead.
  */
 export function missedNeighbours(
   pending: readonly { readonly service: string; readonly message: string }[],
@@ -27,14 +27,14 @@ export function missedNeighbours(
     const name = Object.keys(services).find((one) => scopedName(stack, one) === service);
     const joined = Object.keys(services[name ?? '']?.networks ?? {}).find((key) => networks[key]?.external);
     if (host === undefined || joined === undefined) return [];
-    // Short names are near each other by chance.
+    // Short names resemble each other by chance, so they aren't checked for typos.
     if (host.length > 3 && closest(host, Object.keys(services)) !== undefined) return [];
     return [[host, { host, network: networks[joined]?.name ?? joined }] as const];
   });
   return [...new Map(found).values()];
 }
 
-/** It answers on these besides those that the stack names with it. */
+/** Ports on which an assumed neighbour listens, besides those that the stack names. */
 const usualPorts = '80 443 1883 3000 3306 5432 5672 6379 8000 8080 9000 9092 9200 27017';
 
 const nameOf = ({ host }: Neighbour): string => host.replaceAll('.', '-');
@@ -42,7 +42,6 @@ const nameOf = ({ host }: Neighbour): string => host.replaceAll('.', '-');
 export const neighbourCommand = (one: Neighbour): string =>
   `docker service create --detach --name ${nameOf(one)} --network name=${quoted(one.network)},alias=${one.host} IMAGE`;
 
-/** As the description of a cluster has it. */
 export function neighbourService(one: Neighbour): Service {
   const Name = nameOf(one);
   return {

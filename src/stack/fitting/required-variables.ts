@@ -3,7 +3,7 @@ import { Registry } from '../../daemon/images/registry';
 import { parseReference } from '../../formats/reference';
 import type { ComposeService } from '../compose/types';
 
-/** Variables without which a service's image ends at its start, and that the stack doesn't set: lines of a file that sets them. */
+/** Returns env file lines for the variables that a service's image needs to start and that the stack doesn't set. */
 export function requiredLines({ image = '', environment }: ComposeService, images?: string): readonly string[] {
   const registry = new Registry(images === undefined ? {} : { images: parseCatalogue(images) });
   const given = new Set(Object.keys(environment ?? {}));
@@ -11,7 +11,7 @@ export function requiredLines({ image = '', environment }: ComposeService, image
   try {
     required = registry.known(parseReference(image))?.definition.required ?? [];
   } catch {
-    // The deployment tells what is wrong with the name.
+    // The deployment reports the invalid image name.
   }
   return required.flatMap(({ any }) => {
     const isSet = any.some((one) => given.has(one.split('=')[0]!) || given.has(`${one}_FILE`));

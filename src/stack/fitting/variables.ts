@@ -3,24 +3,23 @@ import { variablesIn } from '../compose/template';
 import type { Path, YamlValue } from '../yaml/values';
 import { isList, isMap } from '../yaml/values';
 
-/** A variable that a stack's files use and nothing sets. */
 export interface OpenVariable {
   readonly name: string;
-  /** The files say that it must have a value (`${NAME:?why}`); else it would be empty. */
+  /** True if the files require a value (`${NAME:?why}`). Other unset variables expand to nothing. */
   readonly isRequired: boolean;
-  /** A value with which the files make sense. */
+  /** An example value that makes the files valid. */
   readonly example: string;
 }
 
 interface Use {
   readonly path: Path;
-  /** The port that the service's health check asks. */
+  /** The port that the service's health check connects to. */
   readonly checked?: string | undefined;
   readonly before: string;
   readonly after: string;
 }
 
-/** The variables without value and default, in the order of the files. */
+/** Returns the variables with neither a value nor a default, in file order. */
 export function openVariables(files: readonly YamlValue[], lookup: Lookup): OpenVariable[] {
   const found = new Map<string, { isRequired: boolean; uses: Use[] }>();
   const note = (name: string, isRequired: boolean, use: Use): void => {
@@ -34,7 +33,7 @@ export function openVariables(files: readonly YamlValue[], lookup: Lookup): Open
     else if (isMap(value)) for (const [key, item] of Object.entries(value)) look(item, [...path, key]);
     const [section, , key, name] = path;
     if (section === 'services' && key === 'environment' && path.length === 4) {
-      // A name alone takes its value from outside.
+      // An `environment` entry without a value takes it from the shell.
       const item = typeof value === 'string' ? value : '';
       const alone = typeof name === 'number' ? item : value === null ? String(name) : '';
       if (/^\w+$/.test(alone) && lookup(alone) === undefined) note(alone, false, { path, before: '', after: '' });
@@ -53,18 +52,17 @@ export function openVariables(files: readonly YamlValue[], lookup: Lookup): Open
   let unused = 100;
   return [...found].map(([name, { isRequired, uses }]) => {
     const examples = uses.map((use) => exampleFor(name, use, () => unused++));
-    // Where only some texts are possible, others do not count. Paths and names take what a port or a size takes.
+    // Prefer the example of the most restricted use: a port or size is also valid in a path or name.
     const bound = examples.filter(({ isBound }) => isBound);
     const { text } = bound.find(({ isFree }) => !isFree) ?? bound[0] ?? examples[0]!;
     return { name, isRequired, example: text };
   });
 }
 
-/** Gives a number that no other example has. */
 type Unused = () => number;
 type Example = string | ((use: Use, word: string, unused: Unused) => string | undefined);
 
-/** What may stand at a place of a stack file, for places that do not take any text. The first that fits counts. */
+/** Example values for fields that don't accept arbitrary text, by path. The first match wins. */
 const possible: readonly (readonly [place: RegExp, example: Example])[] = [
   [/^version$/, '3.8'],
   [
@@ -107,7 +105,7 @@ const possible: readonly (readonly [place: RegExp, example: Example])[] = [
   [/\/(delay|monitor|window|interval|timeout|start_period|start_interval|stop_grace_period)$/, '10s'],
 ];
 
-/** The one number after a host or an option that the health check of a service has. */
+/** Returns the port that follows `localhost` or a port option in a service's health check. */
 function checkedPort(files: readonly YamlValue[], [section, name]: Path): string | undefined {
   if (section !== 'services' || name === undefined) return undefined;
   for (const file of files) {
@@ -124,9 +122,9 @@ function checkedPort(files: readonly YamlValue[], [section, name]: Path): string
 
 interface Chosen {
   readonly text: string;
-  /** Its place does not take any text. */
+  /** True if the field doesn't accept arbitrary text. */
   readonly isBound: boolean;
-  /** It is made of the variable's name, and could be another one. */
+  /** True if the example derives from the variable's name, so that any other word would do. */
   readonly isFree: boolean;
 }
 
@@ -151,12 +149,12 @@ function image({ before, after }: Use, word: string): string {
 
 function port({ path, before, after, checked }: Use, _: string, unused: Unused): string {
   if (before.endsWith('/')) return 'tcp';
-  // An address stands before two ports.
+  // A variable that precedes two ports is an IP address.
   const isAddress = path[2] === 'ports' && before === '' && /^:(\$\{[^}]*\}|[^:])*:/.test(after);
   return isAddress ? '0.0.0.0' : (checked ?? String(8_000 + unused()));
 }
 
-/** The numbers that an address lacks, with the length of the subnet. */
+/** Returns the missing octets and prefix length of a subnet. */
 function subnet({ before, after }: Use, _: string, unused: Unused): string {
   const others = (before + after.split('/')[0]).match(/\$\{[^}]*\}|\$\w+|\d+/g)?.length ?? 0;
   const numbers = ['10', '200', String(unused())];
@@ -164,7 +162,7 @@ function subnet({ before, after }: Use, _: string, unused: Unused): string {
   return `${numbers.join('.')}.0${after.startsWith('/') ? '' : '/24'}`;
 }
 
-/** By the key that it is compared with. */
+/** Returns an example value that suits the constraint's key. */
 function constraint({ before, after }: Use, word: string): string {
   if (before + after === '') return 'node.platform.os==linux';
   const key = /^\s*([\w.]+)\s*[=!]=\s*$/.exec(before)?.[1] ?? '';
@@ -177,7 +175,7 @@ function constraint({ before, after }: Use, word: string): string {
   return known[key as keyof typeof known] ?? word;
 }
 
-/** Usual values of variables by their names, for programs that check it. The first that fits counts. */
+/** Typical values by variable name, for programs that validate them. The first match wins. */
 const usual: readonly (readonly [name: RegExp, example: string])[] = [
   [/^TZ$|time_?zone$/i, 'UTC'],
   [/(^|_)P?[UG]ID$/i, '1000'],
@@ -198,5 +196,4 @@ const usual: readonly (readonly [name: RegExp, example: string])[] = [
   [/(^|_)region$/i, 'us-east-1'],
 ];
 
-/** By the name alone. */
 const general = (name: string, word: string): string => usual.find(([pattern]) => pattern.test(name))?.[1] ?? word;

@@ -3,12 +3,12 @@ import { isRecord } from '../../formats/collections';
 
 type ObjectKind = 'network' | 'secret' | 'config' | 'service';
 
-/** What becomes of one object of the cluster. Objects that stay as they are have no entry. */
+/** A planned change to one cluster object. Unchanged objects have no entry. */
 export interface ObjectChange {
   readonly kind: ObjectKind;
   readonly name: string;
   readonly change: 'create' | 'update' | 'remove';
-  /** Of an updated service: the parts of its spec that differ (`TaskTemplate.ContainerSpec.Image`). */
+  /** The paths that differ in an updated service's spec, such as `TaskTemplate.ContainerSpec.Image`. */
   readonly fields?: readonly string[];
 }
 
@@ -29,7 +29,7 @@ export async function objectsOf({ networks, secrets, configs, services }: Engine
   return new Map(objects.map((object) => [`${object.kind} ${object.name}`, object]));
 }
 
-/** In the order of their kinds, as a deployment makes them. */
+/** Returns the changes between two sets of objects, by kind in the order of a deployment. */
 export function changesBetween(old: Objects, now: Objects): ObjectChange[] {
   const changes: ObjectChange[] = [];
   for (const [key, { kind, name, spec }] of now) {
@@ -44,7 +44,7 @@ export function changesBetween(old: Objects, now: Objects): ObjectChange[] {
   return changes;
 }
 
-/** Paths of the values that differ; lists are compared as a whole. */
+/** Returns the paths of the values that differ. Lists are compared as a whole. */
 function differences(a: unknown, b: unknown, path = ''): string[] {
   if (isRecord(a) && isRecord(b)) {
     const keys = new Set([...Object.keys(a), ...Object.keys(b)]);

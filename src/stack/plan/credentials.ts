@@ -1,4 +1,4 @@
-// Keeps credentials out of a plan's messages, and gives a snapshot's services the values that it hides.
+// Keeps credentials out of a plan's messages, and restores the values that a snapshot hides.
 import type { ServiceSpec } from '../../api';
 import type { Known } from '../../formats/credentials';
 import { hiddenValue, knownFrom, namesIn, shownOutput, shownText } from '../../formats/credentials';
@@ -14,12 +14,14 @@ function specOf(key: string, { loaded, stack }: Files): ServiceSpec | undefined 
   try {
     return wantedSpec(key, loaded.config, stack);
   } catch {
-    // The deployment reports it.
+    // The deployment reports the invalid service.
     return undefined;
   }
 }
 
-/** The cluster with the files' values where a snapshot hides its own. `hidden` has the names of those values, by service. */
+/**
+ * Fills the values hidden by a snapshot with the files' values. The result's `hidden` names those values, by service.
+ */
 export function withFileValues(
   cluster: ClusterView,
   options: Files,
@@ -45,14 +47,14 @@ export function withFileValues(
   return { cluster: { ...cluster, services, tasks }, hidden };
 }
 
-/** A refusal of the docker command, which may quote a value of the files. */
+/** Hides the values that a Docker error may quote from the files. */
 export const shownRefusal = (refusal: string): string =>
   shownText(refusal).replace(
     /(interpolation format for \S+\.(?:environment|labels|command|entrypoint|test|options|driver_opts)\b\S*: )".*"/g,
     `$1${hiddenValue}`,
   );
 
-/** Errors and the logs of programs may repeat a service's values or its secrets. */
+/** Hides the credentials and secret contents that a plan's errors and logs may quote. */
 export function withoutQuotedValues(plan: Plan, options: PlanOptions, secrets: readonly string[]): Plan {
   let known: Known | undefined;
   const collect = (): Known => {

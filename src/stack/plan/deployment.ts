@@ -1,4 +1,4 @@
-// Deploys a stack to the copy of a swarm, with the specs that the docker command would send to the original.
+// The result of deploying a stack to a swarm's copy, with the specs that Docker would send to the original.
 import type { ContainerSpec, Mount, PortConfig, Service, ServiceSpec, TaskSpec } from '../../api';
 import { isJob } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
@@ -18,7 +18,7 @@ import type { PlanOptions } from './plan';
 
 export interface Deployed {
   readonly refusal?: string;
-  /** By service: a reason for new tasks that the files don't show. */
+  /** Reasons for replacing tasks that the files don't show, by service name. */
   readonly reasons: ReadonlyMap<string, Message>;
   /** The specs of the services that were created or updated, by name. */
   readonly sent: ReadonlyMap<string, ServiceSpec>;
@@ -27,11 +27,11 @@ export interface Deployed {
 export const imageOf = (task: TaskSpec | undefined): string => task?.ContainerSpec?.Image ?? '';
 const withoutDigest = (image: string) => image.replace(/@.*/, '');
 
-/** Whether the docker command asks the registry about a service's image. */
+/** True if Docker would query the registry for a service's image. */
 export const asksRegistry = ({ resolveImage = 'always' }: PlanOptions, image: string, stored?: ServiceSpec): boolean =>
   resolveImage === 'always' || (resolveImage === 'changed' && image !== stored?.Labels?.[imageLabel]);
 
-/** `staying` has the services whose specs say the same as the files. */
+/** Deploys the stack in the trial. `staying` names the services whose specs already match the files. */
 export async function deploy(
   trial: TrialCluster,
   options: PlanOptions,
@@ -80,7 +80,7 @@ export async function deploy(
     return spec;
   };
   const silent = () => {};
-  // Docker takes the services in random order, so the plan takes the order in which a moved port is still in use.
+  // Docker deploys services in random order, so try the worst order, in which a moved port is still in use.
   const { services } = loaded.config;
   const taker = movedPorts(options)[0]?.to;
   const refusal = await deployStack(
@@ -96,7 +96,9 @@ export async function deploy(
   return { refusal, reasons, sent };
 }
 
-/** The spec with the digest and the platforms that it would get. Without an answer, a tag is taken to be where it was. */
+/**
+ * Adds the digest and platforms that the spec would get. Without a registry answer, assumes that the tag hasn't moved.
+ */
 async function resolve(
   trial: TrialCluster,
   options: PlanOptions,
@@ -136,8 +138,8 @@ function withImageOf(other: TaskSpec, spec: ServiceSpec): ServiceSpec {
 }
 
 /**
- * A part that means the same in both specs, and that SwarmKit finds different: for it, an empty part isn't an absent one, and
- * order counts. `docker service update` leaves such parts.
+ * Returns a field that is equivalent in both specs but that SwarmKit sees as changed, because it distinguishes empty
+ * from absent and respects order. `docker service update` leaves such fields behind.
  */
 function rewrittenPart(
   stored: ServiceSpec,
@@ -159,12 +161,12 @@ function rewrittenPart(
   });
   const [one, other] = [formOf(stored), formOf(wanted)];
   const sorted = (part: unknown) => [part].flat().sort();
-  // Other ports are a change that the files show.
+  // Different ports are a real change, which the files already show.
   if (!sameSpec(sorted(one.ports), sorted(other.ports))) return undefined;
   return Object.keys(one).find((part) => !sameSpec(one[part], other[part]));
 }
 
-/** The mount whose files a health check reads. */
+/** Returns the mount whose files the health check reads. */
 export function checkedMount({ Healthcheck, Mounts = [], Dir = '/' }: ContainerSpec = {}): Mount | undefined {
   const words = (Healthcheck?.Test ?? []).slice(1).flatMap((text) => text.split(/[\s"'=<>;&|()]+/));
   const readsFiles = words.some((word) => /^(test|\[|cat|grep|ls|stat|find)$/.test(word));
@@ -175,11 +177,10 @@ export function checkedMount({ Healthcheck, Mounts = [], Dir = '/' }: ContainerS
   );
 }
 
-/** The manager's container that has a port already. */
 export const holderOf = ({ PublishedPort, Protocol }: PortConfig, cluster: PlanOptions['cluster']) =>
   cluster?.manager?.ports?.find(({ port, protocol }) => port === PublishedPort && protocol === (Protocol || 'tcp'));
 
-/** Adds what is known about a service's new tasks, before the first of them starts. */
+/** Adds precedents (known outcomes) for a service's new tasks before any of them starts. */
 function addPrecedents(
   trial: TrialCluster,
   { cluster, registry, withRegistryAuth }: PlanOptions,
@@ -205,7 +206,7 @@ function addPrecedents(
     const Err = `Bind for 0.0.0.0:${held.port} failed: port is already allocated by the container ${held.container}`;
     all.push(precedentOf(task, ['Ports', 'NodeID'], { Kind: 'failed', Err }));
   }
-  // The simulation was wrong about the present containers, so its opinion of the new programs is worth nothing.
+  // If the simulation misjudged the current containers, its verdict on the new ones isn't trusted either.
   const standIns = known.filter((precedent) => !isFailure(precedent));
   const own = guesses.filter((guess) => guess.service === name);
   const kinds = [
@@ -216,7 +217,7 @@ function addPrecedents(
   const Kind = (['runs', 'healthy', 'starts'] as const).find((kind) => kinds.includes(kind));
   const Waived = own.flatMap(({ waives }) => waives ?? []);
   if (Kind) all.push(precedentOf(task, ['ContainerSpec', 'LogDriver'], { Kind, Waived }));
-  // A rollback starts the old spec again.
+  // Keep the old precedents too, because a rollback starts the old spec again.
   all.push(...standIns.map((precedent) => ({ ...precedent, When: {} })));
   if (all.length + known.length > 0) trial.changePrecedents(name, () => all);
 }

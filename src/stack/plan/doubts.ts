@@ -1,4 +1,4 @@
-// Lists the assumptions that a plan's verdict depends on: "Not checked".
+// Lists the assumptions behind a plan's verdict, shown under "Not checked".
 
 import type { Node } from '../../api';
 import { hostnameOf, someOf, verbatim } from '../../diagnosis/finding';
@@ -17,7 +17,10 @@ import { nodesFor } from './evidence';
 import { settingsOf } from './fields';
 import type { PlanOptions } from './plan';
 
-/** A specific doubt is about something in this deployment. A standing one holds for most, and has one line for each code. */
+/**
+ * An unverified assumption. A specific doubt concerns this deployment; a standing doubt applies to most deployments and
+ * gets one line per code.
+ */
 export interface Doubt<Text = Message> {
   readonly kind: 'specific' | 'standing';
   readonly code: string;
@@ -39,7 +42,6 @@ const standing = (code: string, services: readonly Pick<Tried, 'name'>[], messag
   message,
 });
 
-/** A standing doubt names this many things. */
 const mostNames = 12;
 const namesOf = (services: readonly Tried[]) => someOf(services.map(({ name }) => name));
 const imagesOf = (services: readonly Tried[]) =>
@@ -49,7 +51,7 @@ const imagesOf = (services: readonly Tried[]) =>
   );
 const hostnamesOf = (nodes: readonly Node[]) => someOf(nodes.map(hostnameOf).sort());
 
-/** `unknown` has the images that aren't described. */
+/** Yields the doubts about the tried services. `unknown` lists the images without a description. */
 export function* doubtsOf(
   options: PlanOptions,
   services: readonly Tried[],
@@ -73,7 +75,7 @@ export function* doubtsOf(
       );
   }
   const isReal = cluster && !state;
-  // More replicas of a spec that runs need no assumption.
+  // Scaling up a spec that already runs needs no assumption.
   const programs = starting.filter(
     ({ image, before, rollout }) =>
       (isReal || unknown.includes(image)) && (!before || rollout!.updates.length > 0 || rollout!.before === 0),
@@ -101,7 +103,7 @@ export function* doubtsOf(
   }
 }
 
-/** The settings that depend on a node or a program, unless a running task proves them. */
+/** Yields doubts about settings that depend on a node or a program, unless a running task proves that they work. */
 function* settingDoubts(
   { name, image, before, running, wanted }: Tried,
   { cluster, showValues }: PlanOptions,
@@ -132,7 +134,7 @@ function* settingDoubts(
     }
     const isUnchanged = on === 'node' && running.some(({ NodeID }) => proven?.has(NodeID)) && present.has(text);
     const open = nodes.filter((node) => !proven?.has(node.ID) && !(isUnchanged && oldNodes.includes(node)));
-    // Without a swarm, the folders and volumes are among the assumed commands.
+    // Without a swarm, the assumed commands already cover folders and volumes.
     if (cluster?.nodes ? open.length === 0 : on === 'place' && !cluster) continue;
     ofNodes.push(short);
     for (const node of open) unproven.add(node);
@@ -153,7 +155,7 @@ function* settingDoubts(
   );
 }
 
-/** A manager shows only its own containers' ports. */
+/** Yields doubts about host ports, because a manager reports only its own containers' ports. */
 function* portDoubts({ name, before, wanted, running }: Tried, { cluster }: PlanOptions): Generator<Doubt> {
   for (const port of wanted.EndpointSpec?.Ports ?? []) {
     if (port.PublishMode !== 'host' || !port.PublishedPort) continue;
@@ -224,7 +226,7 @@ function* contentDoubts({ stack, loaded, cluster }: PlanOptions): Generator<Doub
     );
 }
 
-/** `hidden` has the names of the values that a snapshot hides, by service. */
+/** Returns a doubt about the values that a snapshot hides. `hidden` names them by service. */
 export function hiddenValueDoubts(hidden: ReadonlyMap<string, string>): Doubt[] {
   const values = [...hidden].slice(0, mostNames).map(([service, names]) => verbatim(`${names} (${service})`));
   const services = [...hidden.keys()].map((name) => ({ name }));
@@ -233,11 +235,10 @@ export function hiddenValueDoubts(hidden: ReadonlyMap<string, string>): Doubt[] 
   return hidden.size > 0 ? [standing('hidden-values', services, message)] : [];
 }
 
-/** The parts of the swarm that the copy lacks, in the engine's words. */
 export const uncopiedDoubts = (errors: readonly string[]): Doubt[] =>
   errors.map((error) => ({ kind: 'specific', code: 'uncopied', services: [], message: verbatim(error) }));
 
-/** `meant` has the popular image that each of some names is close to. */
+/** Returns doubts about misspelled images. `meant` maps each such name to the suggested image. */
 export const spellingDoubts = (services: readonly Tried[], meant: Readonly<Record<string, string>>): Doubt[] =>
   services
     .filter(({ image }) => Object.hasOwn(meant, image))

@@ -33,7 +33,7 @@ async function plan(stack: object, cluster: ClusterView, more: Partial<PlanOptio
   return withFlaws(tried, loaded, checkStacks([{ stack: loaded, name: 'shop' }], { cluster }));
 }
 
-/** A swarm of two nodes that runs a stack. Only the original knows that acme/bad crashes. */
+/** Returns a two-node swarm that runs a stack. Only this original, not its copies, knows that acme/bad crashes. */
 async function swarmWith(stack: object): Promise<ClusterView> {
   const images = 'images: [{name: acme/bad, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}]';
   const trial = await TrialCluster.open({ host: nodeTimers, nodes: 2, images });
@@ -42,7 +42,7 @@ async function swarmWith(stack: object): Promise<ClusterView> {
   return readCluster(trial.client).finally(() => trial.close());
 }
 
-/** The same swarm, as if its tasks ran with a setting that the simulation refuses. */
+/** Edits a swarm so that its tasks appear to run with a setting that the simulation rejects. */
 const withSetting = (cluster: ClusterView, from: string, to: string): ClusterView =>
   JSON.parse(JSON.stringify(cluster).replaceAll(from, to));
 

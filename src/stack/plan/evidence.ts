@@ -1,4 +1,4 @@
-// Collects what the tasks of the real swarm prove, for each service of the files.
+// Collects what the real swarm's tasks prove about each service in the stack files.
 import type { Node, Service, ServiceSpec, Task } from '../../api';
 import { isRunning, takesTasks } from '../../diagnosis/observation';
 import { meets } from '../../diagnosis/slots';
@@ -10,19 +10,18 @@ import type { TrialCluster } from '../trial/trial-cluster';
 import { settingsOf } from './fields';
 import type { PlannedRollout, PlanOptions } from './plan';
 
-/** A service of the files, before and after the trial. */
 export interface Tried {
   readonly name: string;
-  /** Its image as the files name it. */
+  /** The image as written in the files. */
   readonly image: string;
   readonly before: Service | undefined;
-  /** Its tasks that ran before. */
+  /** The tasks that were running before the trial. */
   readonly running: readonly Task[];
-  /** The spec that was deployed. After a rollback, `after` has another one. */
+  /** The deployed spec. It differs from the spec of `after` if the service rolled back. */
   readonly wanted: ServiceSpec;
   readonly after: StoredService;
   readonly rollout: PlannedRollout | undefined;
-  /** The deployment starts tasks of it. */
+  /** True if the deployment starts tasks of this service. */
   readonly starts: boolean;
 }
 
@@ -46,7 +45,7 @@ export function triedServices(
   });
 }
 
-/** The IDs of the nodes on which a task runs with a setting, by the setting's key. */
+/** Maps each setting's key to the IDs of the nodes on which a task runs with that setting. */
 export type Evidence = ReadonlyMap<string, ReadonlySet<string | undefined>>;
 
 export function evidenceOf(cluster: ClusterView | undefined): Evidence {
@@ -56,6 +55,6 @@ export function evidenceOf(cluster: ClusterView | undefined): Evidence {
   return evidence;
 }
 
-/** The nodes that may get a new task of a spec. The trial's own choice among them is only one of the possible ones. */
+/** Returns all nodes eligible for a spec's new tasks, not just the nodes that the trial picked. */
 export const nodesFor = ({ TaskTemplate }: ServiceSpec, cluster: ClusterView | undefined): Node[] =>
   cluster?.nodes?.filter((node) => takesTasks(node) && meets(TaskTemplate.Placement?.Constraints, node)) ?? [];

@@ -1,35 +1,37 @@
-// Says for each field of a service's spec whether a plan can know its effect. The compiler refuses a field without an entry.
+// Classifies each field of a service spec by whether a plan can predict its effect. A field without an entry is a
+// compile error.
 import type { ContainerSpec, Limit, ResourceRequirements, ServiceSpec, TaskSpec } from '../../api';
 import type { NodeSetting } from '../../swarm/precedent';
 import { writtenSize } from '../compare/written';
 
-/** One value of a field whose effect depends on something that the simulation doesn't have. */
+/** A field value whose effect depends on a real node or program, which the simulation lacks. */
 export interface Setting extends Omit<Dependency<never>, 'parts'> {
-  /** In the words of a stack file. */
+  /** The setting in stack file notation. */
   readonly text: string;
-  /** Equal for equal settings. It has the parts that `text` leaves out. */
+  /** A key that identifies equal settings. It includes the details that `text` omits. */
   readonly key: string;
 }
 
-/** A text, or a text with details that may be credentials. */
+/** A setting's text, optionally with details that may contain credentials. */
 type Part = string | readonly [text: string, details: unknown];
 
 interface Dependency<T> {
   /**
-   * `node`: its kernel or its engine. `place`: a folder or a volume, which each node needs for itself, also when the field stays the
-   * same. `program`: the image, or the program in it.
+   * The setting's dependency. `node`: the kernel or engine. `place`: a folder or volume that every node needs, even if
+   * the field is unchanged. `program`: the image or its program.
    */
   readonly on: 'node' | 'place' | 'program';
   readonly parts: (value: T) => readonly Part[];
-  /** The simulation's error for such a value, which a running task overrules. */
+  /** Matches the simulation's error for this setting. A real running task overrules that error. */
   readonly error?: RegExp;
-  /** The container's setting that the copy then leaves out. */
+  /** The container setting that the copy ignores once the error is overruled. */
   readonly waives?: NodeSetting;
 }
 
 /**
- * `decided`: the simulation decides its outcome. `inert`: it can't stop a task from starting. `routine`: it depends on the program,
- * and changes with most releases, so one standing doubt covers it. `nested`: it has a table of its own.
+ * Classifies every field of a type. `decided`: the simulation decides the outcome. `inert`: can't stop a task from
+ * starting. `routine`: depends on the program but changes with most releases, so one standing doubt covers it.
+ * `nested`: has its own table.
  */
 type Table<T> = {
   readonly [Field in keyof T]-?: 'decided' | 'inert' | 'routine' | 'nested' | Dependency<NonNullable<T[Field]>>;
@@ -94,7 +96,7 @@ const containerFields: Table<ContainerSpec> = {
   },
 };
 
-/** Paths that each Linux machine with an engine has. */
+/** Matches paths that exist on every Linux machine with Docker. */
 const everywhere = /^\/(|dev|proc|sys|tmp|etc|etc\/localtime|var\/log|(var\/)?run(\/docker\.sock)?)\/?$/;
 
 const limitFields: Table<Limit> = {
@@ -129,7 +131,7 @@ const taskFields: Table<TaskSpec> = {
   },
 };
 
-/** Ports in host mode also depend on the node. Tasks don't show them, so `doubts.ts` looks at the service. */
+/** Host-mode ports also depend on the node, but task specs lack them, so `doubts.ts` checks the service instead. */
 export const serviceFields: Table<ServiceSpec> = {
   Name: 'decided',
   Labels: 'inert',

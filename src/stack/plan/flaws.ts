@@ -7,14 +7,17 @@ import { scopedName } from '../convert/namespace';
 import type { Plan, PlanFailure, PlanFlaw } from './plan';
 import { isSound } from './verdict';
 
-/** Errors that stop a new task although a stand-in may run in the trial, with the keys whose change brings them. */
+/** Errors that stop a real task even if its stand-in runs in the trial, each with the keys whose change triggers it. */
 const stopping: Readonly<Record<string, readonly string[] | undefined>> = {
   'bad-health-check': ['healthcheck'],
   'health-check-cycle': [],
   'moved-data': ['image', 'volumes'],
 } satisfies Partial<Record<PageCode, readonly string[]>>;
 
-/** Errors about the start of tasks. If the trial works, the tasks that run or the order of events overrule them for now. */
+/**
+ * Errors about starting tasks. A successful trial downgrades them, because running tasks or the order of events avoid
+ * them for now.
+ */
 const aboutStarts: ReadonlySet<string> = new Set([
   ...Object.keys(stopping),
   ...([
@@ -30,7 +33,7 @@ const aboutStarts: ReadonlySet<string> = new Set([
   ] satisfies PageCode[]),
 ]);
 
-/** Adds the errors and warnings of `check` to a plan, so that they and the verdict agree. */
+/** Adds the errors and warnings of `check` to a plan, and keeps the verdict consistent with them. */
 export function withFlaws(tried: Plan, stack: LoadedStack, found: readonly Diagnostic[], words = english): Plan {
   const documents = new Map(stack.sources.map((source) => [source.name, source.document]));
   const lineOf = ({ file, range }: Diagnostic) => documents.get(file)!.position(range.start).line;
@@ -82,7 +85,7 @@ function stopsTask({ code }: Diagnostic, name: string, { services = [], rollouts
   return change === 'create' || fields.some(({ path }) => keys.includes(String(path[0])));
 }
 
-/** A guess, and an error that the trial overrules, are warnings that say so. */
+/** Downgrades guesses, and errors that the trial overrules, to warnings with an explanation. */
 function weighed({ code, severity, message }: Diagnostic, works: boolean): Pick<Diagnostic, 'severity' | 'message'> {
   if (code === 'unknown-name')
     return {
@@ -97,7 +100,7 @@ function weighed({ code, severity, message }: Diagnostic, works: boolean): Pick<
   return { severity, message };
 }
 
-/** Hosts that only other stacks can have, on networks that this one joins: as comments, for the assumptions of a plan. */
+/** Returns the hosts that other stacks must provide on shared networks, as shell comments for a plan's assumptions. */
 export function assumedHosts(stack: LoadedStack, { stack: name, refusal, assumed = [] }: Plan): string[] {
   if (refusal !== undefined) return [];
   const unknown = (cluster?: ClusterView) =>
@@ -105,7 +108,7 @@ export function assumedHosts(stack: LoadedStack, { stack: name, refusal, assumed
   const placeOf = ({ file, range }: Diagnostic) => `${file} ${range.start}`;
   const faults = new Set(unknown().map(placeOf));
   const { services, networks } = stack.config;
-  // Where nobody else is, each name of others is missing.
+  // Checking against an empty swarm reveals every name expected from other stacks.
   const lines = unknown({ services: [] }).flatMap((one) => {
     const [service, host] = one.message.values.map(String);
     const joined = Object.keys(services[service!]?.networks ?? {}).filter((key) => networks[key]?.external);

@@ -1,4 +1,4 @@
-// Finds the failures in a trial that only rest on a guess of the simulation. The plan is then tried again without them.
+// Finds trial failures that rest only on the simulation's guesses, so that the plan can retry without them.
 import type { ContainerSpec } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -11,10 +11,13 @@ import { settingsOf } from './fields';
 import type { Failure } from './outcome';
 import type { PlanOptions } from './plan';
 
-/** An assumption under which a service's new tasks get further. It has no doubt if a running task or another doubt covers it. */
+/**
+ * An assumption that lets a service's new tasks get further. `doubt` is absent if a running task or another doubt
+ * covers it.
+ */
 export interface Guess {
   readonly service: string;
-  /** As in a precedent. */
+  /** The kind of precedent to add. */
   readonly kind: 'starts' | 'healthy' | 'runs';
   readonly waives?: NodeSetting;
   readonly doubt?: Doubt;
@@ -24,7 +27,7 @@ export interface Guess {
 export const isSameGuess = (a: Guess, b: Guess): boolean =>
   a.service === b.service && a.kind === b.kind && a.waives === b.waives;
 
-/** Returns undefined for a failure that is sure. */
+/** Returns the assumption that would avoid a failure, or undefined if the failure is certain. */
 export function guessFor(
   service: Tried,
   { error, isUnhealthy, isProven }: NonNullable<Failure['end']>,
@@ -79,7 +82,7 @@ export function guessFor(
   return { ...guess, doubt: specific(isUnhealthy ? 'health-check' : 'program', name, doubt) };
 }
 
-/** Whether an error names something that only the real machines have: kernel files, stored files, or hosts outside the swarm. */
+/** True if an error refers to resources that only real machines have: kernel files, stored files or outside hosts. */
 function lacksSomething(error: string, { Mounts = [], Secrets, Configs }: ContainerSpec, hasData: boolean): boolean {
   if (/(n't|not) simulated|\/(proc|sys)\/|timed out|unreachable|no route to host/i.test(error)) return true;
   if ((Secrets || Configs) && /\b(tls|ssl|x509|pem|certificate)/i.test(error)) return true;
@@ -87,12 +90,12 @@ function lacksSomething(error: string, { Mounts = [], Secrets, Configs }: Contai
   return /no such file|not found|not exist/i.test(error) && stored.some(({ Target }) => error.includes(`${Target}/`));
 }
 
-/** Commands that work in the simulation as they really do. The last three ask a server. */
+/** Commands that the simulation reproduces faithfully. The last three contact a server. */
 const exact = /^(true|false|exit|test|\[|cat|grep|ls|stat|echo|sleep|sh|bash|curl|wget|nc)$/;
 
-/** Whether the outcome of a health check rests on the imitation of a program. */
+/** True if a health check's result depends on an imitated program. */
 function isImitated(container: ContainerSpec, error: string): boolean {
-  // The catalogue knows which programs an image has.
+  // A missing program is a real failure, because the catalogue lists each image's programs.
   if (/^its health check ends with (127|126|-1)\b|: not found$|executable file not found/.test(error)) return false;
   const test = container.Healthcheck?.Test?.slice(1).join(' ');
   if (!test || /\/(proc|sys|dev\/tcp)\/|\.(pid|sock)\b/.test(test)) return true;
@@ -105,7 +108,7 @@ function isImitated(container: ContainerSpec, error: string): boolean {
     return !/connection refused/i.test(error) || /tls|ssl/i.test(JSON.stringify(container));
   if (!programs.some((program) => /^(curl|wget|nc)$/.test(program))) return false;
   const { Command, Args, Configs, Mounts = [], Env = [] } = container;
-  // An imitated server follows only some of its settings.
+  // An imitated server honours only some of its settings.
   return (
     Boolean(Command ?? Args ?? Configs) ||
     Mounts.length > 0 ||

@@ -1,4 +1,4 @@
-// Finds the tasks that would start without the volume that they have now.
+// A warning that a service's new tasks would start without their current volume.
 import type { Mount, Task, TaskSpec } from '../../api';
 import { hostnameOf, someOf } from '../../diagnosis/finding';
 import { isJob, isRunning } from '../../diagnosis/observation';
@@ -13,9 +13,8 @@ import type { PlanOptions } from './plan';
 
 export interface LeftData<Text = Message> {
   readonly service: string;
-  /** The volume that the service has now. */
   readonly volume: string;
-  /** False where it depends on the scheduler's choice of a node. */
+  /** False if the outcome depends on which node the scheduler picks. */
   readonly isCertain: boolean;
   readonly message: Text;
 }
@@ -25,7 +24,7 @@ const volumesOf = ({ ContainerSpec }: TaskSpec): Mount[] =>
     ({ Type, VolumeOptions }) => Type === 'volume' && VolumeOptions?.DriverConfig?.Options?.type !== 'tmpfs',
   ) ?? [];
 
-/** `replaced` has the names of the services whose tasks are replaced. */
+/** Yields the volumes that new tasks would leave behind. `replaced` names the services whose tasks are replaced. */
 export function* leftData(
   { cluster, stack }: PlanOptions,
   services: readonly Tried[],
@@ -43,7 +42,7 @@ export function* leftData(
     const { name, before, running, wanted, after } = service;
     if (isJob(after) || (before && !replaced.has(name)) || !service.starts) continue;
     const mounts = wanted.TaskTemplate.ContainerSpec?.Mounts ?? [];
-    // A new service that mounts the volume of one that left the files is that service under another name.
+    // A new service that mounts the volume of a service dropped from the files counts as that service, renamed.
     const tasks = before ? running : ofFormer;
     const present = new Map(
       tasks.flatMap(({ Spec }) => volumesOf(Spec)).map((mount) => [mount.Source || mount.Target, mount]),
@@ -82,7 +81,7 @@ function* moved(
 ): Generator<LeftData> {
   const holders = cluster.nodes?.filter(({ ID }) => tasks.some(({ NodeID }) => NodeID === ID)) ?? [];
   const nodes = nodesFor(wanted, cluster);
-  // A paused node keeps its tasks, but it takes no new one.
+  // A paused node keeps its tasks but accepts no new tasks.
   const left = holders.filter((node) => !nodes.includes(node));
   const from = someOf((left.length > 0 ? left : holders).map(hostnameOf).sort());
   const isGlobal = wanted.Mode?.Global !== undefined;
@@ -98,7 +97,7 @@ function* moved(
     yield { ...found, message };
     return;
   }
-  // A volume with a template in its name belongs to one slot.
+  // A volume whose name has a task template belongs to a single slot.
   if (nodes.length <= (volume.includes('{{.Task') ? 1 : holders.length)) return;
   const message = say(
     '{0} may start on another node, with an empty volume: {1} stays behind on {2}. A placement constraint keeps it there.',
@@ -109,7 +108,10 @@ function* moved(
   yield { ...found, message };
 }
 
-/** Whether each node has a volume of its own under this name. The spec doesn't show the driver of an external volume. */
+/**
+ * True if a volume is local to each node. An external volume's driver isn't in the spec, so the swarm's volume list
+ * supplies it.
+ */
 function isLocal({ Source, VolumeOptions }: Mount, { volumes = [] }: ClusterView): boolean {
   const known = volumes.find(({ Name }) => Name === Source);
   const { Name = known?.Driver, Options = known?.Options } = VolumeOptions?.DriverConfig ?? {};

@@ -2,18 +2,18 @@ import type { Plan } from './plan';
 import { alike, changeText, fieldText, outageText, planText, verdictText } from './text';
 import { flawsOf, outagesOf, unexplainedTasks, warningTexts } from './verdict';
 
-/** GitHub refuses a comment of more than 65,536 characters. This leaves room for a few lines around the plan. */
+/** GitHub rejects comments over 65,536 characters. This limit leaves room for a few lines around the plan. */
 const mostCharacters = 62_000;
 
 interface Detail {
   readonly whole: boolean;
   readonly values: boolean;
-  /** The most entries of each list below "Not checked", and of each list up to it. */
+  /** The maximum length of each list after "Not checked". `first` limits the lists up to that section. */
   readonly later: number;
   readonly first: number;
 }
 
-/** A plan for a comment on a proposed change. One that is too long loses its details first. */
+/** Formats a plan as a pull request comment. An oversized plan loses its details first. */
 export function planMarkdown(plan: Plan): string {
   let detail: Detail = { whole: true, values: true, later: 4_096, first: 4_096 };
   for (;;) {
@@ -51,7 +51,7 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
         prose(changeText(one)),
         values ? one.fields.map((field) => code(fieldText(field))).join('<br>') : '…',
       ];
-      // Even in code, a bar would end the cell.
+      // A pipe ends a table cell even inside a code span.
       return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
     });
   const flaws = (severity: 'error' | 'warning') =>
@@ -111,13 +111,13 @@ function markdown(plan: Plan, { whole, values, later, first }: Detail): string {
   ].join('\n');
 }
 
-/** Text that makes no tag, link, mention or emphasis. An underscore within a word makes none. */
+/** Escapes tags, links, mentions and emphasis. Underscores inside words are already safe. */
 const escaped = (text: string) =>
   text.replace(/[&<>[\]`*\\~$]|(?<![a-z\d])[_@]|_(?![a-z\d])/gi, (char) =>
     char === '@' ? '@&#8203;' : `&#${char.charCodeAt(0)};`,
   );
 
-/** Text that stays text: in a span of code with more backticks than it has. */
+/** Wraps text in a code span, using more backticks than any run in the text. */
 function span(text: string): string {
   const longest = Math.max(0, ...[...text.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longest + 1);

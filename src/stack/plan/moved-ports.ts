@@ -1,4 +1,4 @@
-// Finds the published ports that pass from one service to another. Docker takes the services of a stack in random order.
+// A published port that moves between services. That is risky, because Docker deploys services in random order.
 import type { PortConfig } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -8,7 +8,7 @@ import type { PlanOptions } from './plan';
 
 export interface MovedPort {
   readonly port: number;
-  /** The keys of the two services in the files. */
+  /** The file's key of the service that loses the port; `to` gains it. */
   readonly from: string;
   readonly to: string;
 }
@@ -34,13 +34,13 @@ export function movedPorts({ stack, loaded: { config }, cluster }: PlanOptions):
   );
 }
 
-/** Whether some order of the services frees each port in time. Services that swap their ports have none. */
+/** True if some order of the services frees each port in time. No such order exists if services swap ports. */
 function hasLuckyOrder(moves: readonly MovedPort[]): boolean {
   const blocked = moves.filter(({ from }) => moves.some(({ to }) => to === from));
   return blocked.length === 0 || (blocked.length < moves.length && hasLuckyOrder(blocked));
 }
 
-/** Explains a refusal that another order of the services avoids. */
+/** Explains a port conflict that another order of the services would avoid. */
 export function chanceOf(refusal: string, options: PlanOptions): { doubt: Doubt; advice: Message } | undefined {
   const moves = movedPorts(options);
   const move = moves.find(({ port }) => refusal.includes(`port '${port}' is already in use`));

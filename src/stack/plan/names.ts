@@ -8,9 +8,8 @@ export interface LostName {
   readonly name: string;
 }
 
-/** What can be resolved where, for the services of a stack. */
 export interface KnownNames {
-  /** All names on each network: of services, and their aliases. */
+  /** The service names and aliases on each network. */
   readonly on: ReadonlyMap<string, ReadonlySet<string>>;
   /** The networks of each running service of the stack, and its own names. */
   readonly from: ReadonlyMap<string, Asker>;
@@ -42,11 +41,11 @@ export function knownNames(trial: TrialCluster, stack: string): KnownNames {
   return { on, from };
 }
 
-/** Which of the names are gone from where they were, while the asking service still runs. */
+/** Returns the names that services resolved before the deployment and, though still running, no longer resolve. */
 export async function lostNames(trial: TrialCluster, before: KnownNames, stack: string): Promise<LostName[]> {
   const now = knownNames(trial, stack);
   const running = runningTasks(trial);
-  /** Of each network: names that nobody has there any more. */
+  /** The names that disappeared, by network. */
   const gone = new Map<string, readonly string[]>();
   for (const [network, names] of before.on) {
     const still = now.on.get(network);
@@ -58,7 +57,7 @@ export async function lostNames(trial: TrialCluster, before: KnownNames, stack: 
     if (!after) continue;
     const missed = networks.flatMap((one) => (after.includes(one) ? gone.get(one)! : [...before.on.get(one)!]));
     for (const name of new Set(missed)) {
-      // It may have the name on another network, or another thing may.
+      // The name may still resolve on another network, or belong to another object.
       if (own.has(name) || after.some((one) => now.on.get(one)?.has(name))) continue;
       if (!(await resolves(trial, running.get(from)!.ID, name))) lost.push({ from, name });
     }
@@ -66,7 +65,6 @@ export async function lostNames(trial: TrialCluster, before: KnownNames, stack: 
   return lost;
 }
 
-/** A running task of each service, by the service's name. */
 function runningTasks(trial: TrialCluster): Map<string, StoredTask> {
   const names = new Map(trial.all('service').map(({ ID, Spec }) => [ID, Spec.Name]));
   const tasks = trial.all('task').filter(({ Status }) => Status.State === 'running');

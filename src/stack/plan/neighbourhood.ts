@@ -4,12 +4,12 @@ import type { ComposeConfig } from '../compose/types';
 import { scopedName, stackLabel } from '../convert/namespace';
 import { joinedNetworks, networkName } from '../convert/objects';
 
-/** So many services are copied in any case: tasks then find the same nodes as in the swarm itself. */
+/** A swarm with up to this many services is copied whole, so that tasks get the same nodes as in the original. */
 const fewServices = 100;
 
 /**
- * A large swarm without the services that can't get in the way of a stack: those that share no network with it, publish no port and
- * reserve nothing. A plan for a swarm of hundreds of services takes a moment then.
+ * Speeds up plans for large swarms by dropping the services that can't affect the stack: they share no network with it,
+ * publish no port and reserve nothing.
  */
 export function neighbourhood(cluster: ClusterView, config: ComposeConfig, stack: string): ClusterView {
   const { services = [], networks = [] } = cluster;
@@ -20,7 +20,7 @@ export function neighbourhood(cluster: ClusterView, config: ComposeConfig, stack
     const { Networks = [], Resources, Placement } = Spec.TaskTemplate;
     return (
       Spec.Labels?.[stackLabel] === stack ||
-      // The name may be taken.
+      // A service with the stack's prefix may cause a name conflict.
       Spec.Name.startsWith(scopedName(stack, '')) ||
       [...(Endpoint?.Ports ?? []), ...(Spec.EndpointSpec?.Ports ?? [])].length > 0 ||
       Object.values(Resources?.Reservations ?? {}).some(Boolean) ||

@@ -1,4 +1,5 @@
-// Lets a deployment take its course in the copy, and diagnoses the stack's services afterwards.
+// Thresholds for abandoning a trial: a service has made more than `tasks` tasks after `after` milliseconds, or is stuck
+// with more than `ends` tasks.
 
 import type { Service } from '../../api';
 import type { ServiceFinding, ServiceState } from '../../diagnosis';
@@ -19,12 +20,12 @@ import type { WaitingTask } from '../trial/waiting-tasks';
 import { brief, endOf } from '../trial/waiting-tasks';
 
 export const hopeless = { after: 5 * 60_000, tasks: 25, ends: 3 };
-/** How often it is asked, in milliseconds of the trial, whether tasks are refused for good. */
+/** The interval, in simulated milliseconds, between checks for permanently rejected tasks. */
 const looksAgain = 15_000;
-/** A deployment may take this long, beside the waits that its services ask for. */
+/** The time allowed for a deployment, on top of the delays that its services configure. */
 const patience = 30 * 60_000;
 
-/** Lets time pass until the services rest or won't get any further. Gives the time from which they rest. */
+/** Advances the clock until the services settle or stop progressing. Returns the time at which they settled. */
 export async function waitFor(trial: TrialCluster, recorder: RolloutRecorder, isOwn: Counts, signal?: AbortSignal) {
   const nodes = trial.all('node').length;
   const own = trial.all('service').filter(({ Spec }) => isOwn(Spec.Name));
@@ -41,7 +42,7 @@ export async function waitFor(trial: TrialCluster, recorder: RolloutRecorder, is
       return signal?.aborted || isStuck || isHopeless();
     },
   };
-  // The same spec again clears the status of a running update, which goes on unseen (ORCH-83).
+  // Resending the same spec clears the status of a running update, but the update continues (ORCH-83).
   const { store } = trial.swarm;
   const goesOn = ({ ID }: StoredService): boolean => {
     const service = store.get('service', ID);
@@ -65,7 +66,7 @@ export async function waitFor(trial: TrialCluster, recorder: RolloutRecorder, is
   return restedAt;
 }
 
-/** The most milliseconds that a sound update of a service takes. */
+/** Returns an upper bound, in milliseconds, for a service's successful update. */
 function updateTime({ Spec: { Mode, UpdateConfig, TaskTemplate } }: StoredService, nodes: number): number {
   const { Parallelism = 1, Delay = 0, Monitor = 0 } = UpdateConfig ?? {};
   const { Healthcheck, StopGracePeriod = 0 } = TaskTemplate.ContainerSpec ?? {};
@@ -74,15 +75,18 @@ function updateTime({ Spec: { Mode, UpdateConfig, TaskTemplate } }: StoredServic
   return ((steps + 1) * step + Monitor) / 1e6;
 }
 
-/** The one reason for which a service makes the deployment fail. */
+/** The main reason why a service makes the deployment fail. */
 export interface Failure extends Pick<ServiceFinding, 'code' | 'message' | 'evidence'> {
   readonly service: string;
   readonly fix?: Message;
-  /** The end of a task that the deployment started. `isProven`: tasks of the real swarm ended like this. */
+  /** The error that ended a new task. `isProven` is true if the real swarm's tasks ended the same way. */
   readonly end?: { readonly error: string; readonly isUnhealthy: boolean; readonly isProven: boolean };
 }
 
-/** The failures, and the warnings about the other services. A deployment works only if the judge finds each service well. */
+/**
+ * Returns the failed services and the warnings about the others. A deployment succeeds only if every service is
+ * diagnosed as well.
+ */
 export async function outcomeOf(
   trial: TrialCluster,
   isOwn: Counts,
@@ -101,7 +105,7 @@ export async function outcomeOf(
       ? state.findings.find(({ code }) => code === 'update-paused' || code === 'rolled-back')
       : undefined;
     const finding = stopped ?? (state.kind === 'sick' ? state.findings[0] : undefined);
-    // A job may run for days, which is a doubt and no failure.
+    // A job may run for days, so a running job is a doubt, not a failure.
     const isFine = state.kind === 'well' || (isJob(service) && state.running > 0);
     if (!finding && !waiting && isFine) {
       warnings.push(...state.findings.filter(({ severity }) => severity === 'warning'));
@@ -119,7 +123,7 @@ export async function outcomeOf(
       end,
     });
   }
-  // The trial ends early when a service fails, so another update may just not have had its time.
+  // The trial stops early when a service fails, so other unfinished updates may only have lacked time.
   return { failures: failures.length > 0 ? failures : unfinished, warnings };
 }
 
@@ -130,7 +134,7 @@ function unready({ Spec: { Name }, UpdateStatus }: Service, { reason }: ServiceS
     : { code: 'tasks-missing', message: say('Not all tasks of {0} would run.', Name), evidence };
 }
 
-/** The first end among a rollout's tasks that the copy's history still has, or else the first error. */
+/** Returns the error of a rollout's first ended task that is still in the history, or else the first recorded error. */
 async function firstEnd(trial: TrialCluster, { tasks = [] }: Partial<Rollout> = {}): Promise<Failure['end']> {
   const { store } = trial.swarm;
   const ended = tasks.filter(({ states }) => /^(failed|rejected|complete)$/.test(states.at(-1)!.state));
@@ -143,7 +147,10 @@ async function firstEnd(trial: TrialCluster, { tasks = [] }: Partial<Rollout> = 
   return { error: brief(error), isUnhealthy: end?.isUnhealthy ?? false, isProven: !!precedent && isFailure(precedent) };
 }
 
-/** The doctor's advice about a task that has ended leads to logs and commands of a swarm, which a plan's task doesn't have. */
+/**
+ * Chooses the fix for a failure. The doctor's advice about ended tasks isn't used, because a plan's tasks have no logs
+ * to inspect.
+ */
 function fixOf({ Spec }: Service, finding: ServiceFinding | undefined, end: Failure['end']): Message | undefined {
   if (!end) return finding?.fix;
   if (end.isProven && end.error.startsWith('exits'))

@@ -25,7 +25,7 @@ ${more}
 networks: {front: {}}
 `;
 
-/** What `docker inspect` would tell of a cluster that runs this. */
+/** Returns the inspected state of a cluster that runs this stack file. */
 async function running(text: string): Promise<ClusterView> {
   const trial = await TrialCluster.open({ host: nodeTimers });
   await deployStack(trial.client, load(text).config, { stack: 'shop' }, { read, out: () => {}, err: () => {} });

@@ -54,76 +54,81 @@ import { emptiedValues, variablesBehind } from './unset-variables';
 import { emptiedCode } from './verdict';
 import { warningsOf } from './warnings';
 
-/** What `docker stack deploy` would do to a cluster. All of it is data; times are milliseconds from the deployment on. */
+/**
+ * The predicted effects of `docker stack deploy` on a cluster, as plain data. Times are milliseconds since the
+ * deployment began.
+ */
 export interface Plan {
   readonly stack: string;
-  /** Why the docker command or the engine would refuse it; what comes before it would still be done. */
+  /**
+   * The error with which the docker command or the engine would reject the deployment. Earlier steps would still take
+   * effect.
+   */
   readonly refusal?: string;
   /** Consequences of a refusal in the middle of the deployment, and advice. */
   readonly refusalNotes?: readonly string[];
-  /** Volumes without which new tasks would start. */
   readonly leftData?: readonly LeftData<string>[];
-  /** The reasons for which a deployment that the engine takes would fail: one for each service. */
+  /** The reasons why an accepted deployment would fail, one per service. */
   readonly failures?: readonly PlanFailure[];
-  /** Effects that don't make it fail, such as edits that Docker ignores. */
+  /** Effects that don't fail the deployment, such as edits that Docker ignores. */
   readonly warnings?: readonly { readonly code: string; readonly message: string }[];
   readonly objects: readonly ObjectChange[];
-  /** Each service of the stack; absent when the deployment is refused before anything is tried. */
+  /** The plan for each service; absent if the deployment is rejected before the trial. */
   readonly services?: readonly ServicePlan[];
-  /** The course of each service that the deployment moves, with all tasks. */
+  /** The rollout of each affected service, with all its tasks. */
   readonly rollouts: readonly PlannedRollout[];
   readonly pending: readonly WaitingTask[];
-  /** Names that a container of the stack could resolve before, and cannot afterwards. */
+  /** Names that the stack's containers can resolve before the deployment but not after it. */
   readonly lostNames: readonly LostName[];
-  /** When all services had come to rest; undefined if the deployment fails. */
+  /** The time at which all services settled; undefined if the deployment fails. */
   readonly settledAt?: number;
-  /** What was assumed, as commands that make the same on a real swarm; nothing on a cluster that was given. */
+  /**
+   * The assumed prerequisites, as commands for a real swarm. A cluster passed by the caller gets no such assumptions.
+   */
   readonly assumed?: readonly string[];
-  /** Images that no one described: they are assumed to work. */
+  /** Images without a description, which are assumed to work. */
   readonly assumedImages?: readonly string[];
-  /** Popular images that some of them, and names without an image, were probably meant to be. */
+  /** Suggested popular images for undescribed or missing images that look like typos. */
   readonly meantImages?: Readonly<Record<string, string>>;
-  /** Variables and files that only the user has. Nothing was tried without them. */
+  /** Variables and files that the user must supply. If any are missing, no trial runs. */
   readonly missing?: MissingInputs;
-  /** The plan with examples for all that is missing. */
+  /** The plan that results from using examples for the missing inputs. */
   readonly withExamples?: Plan;
-  /** The errors and warnings of `check`. */
   readonly flaws?: readonly PlanFlaw[];
-  /** The assumptions that the verdict depends on, and the parts of the cluster that couldn't be copied. */
+  /** The assumptions behind the verdict, and the parts of the cluster that couldn't be copied. */
   readonly doubts: readonly string[];
-  /** The same with their kinds and services. Specific ones come first. */
+  /** The doubts with their kinds and services. Specific doubts come first. */
   readonly notChecked?: readonly Doubt<string>[];
 }
 
 export interface PlanFailure {
   readonly service: string;
-  /** As of `swarmscope doctor`. */
+  /** The code that `swarmscope doctor` uses for this failure. */
   readonly code: string;
   readonly message: string;
   readonly evidence: readonly string[];
-  /** Empty where the evidence says it all. */
+  /** The suggested fix; empty if the evidence is enough. */
   readonly fix: string;
 }
 
-/** Something that a trial doesn't show, with its place in a stack file. */
+/** A problem in a stack file that a trial doesn't reveal, with its location. */
 export interface PlanFlaw {
   readonly file: string;
   readonly line: number;
   readonly severity: Severity;
-  /** As of `swarmscope check`. */
+  /** The code that `swarmscope check` uses for this problem. */
   readonly code: string;
   readonly message: string;
-  /** The change that mends it. */
   readonly fix?: string;
-  /** A failure, or the data that stays behind, says the same. */
+  /** True if a failure or a left-behind volume already reports this problem. */
   readonly isRepeated?: boolean;
 }
 
 export interface PlannedRollout extends Rollout {
-  /** Tasks before the deployment, and the fewest that ran at any time during it. */
+  /** The number of running tasks before the deployment. `lowest` is the minimum during the deployment. */
   readonly before: number;
   readonly lowest: number;
-  /** How long no task ran, although some did before. */
+  /** The time for which a previously running service had no running task. */
   readonly down?: number;
   readonly isJob?: true;
 }
@@ -131,45 +136,42 @@ export interface PlannedRollout extends Rollout {
 export interface PlanOptions {
   readonly stack: string;
   readonly loaded: LoadedStack;
-  /** The variables that `loaded` was read with. With them, the plan names the unset ones that do harm. */
+  /** The variables with which `loaded` was read. If present, the plan reports harmful unset variables. */
   readonly env?: Readonly<Record<string, string>>;
-  /** The cluster as it is; one on which the stack can work when absent. */
+  /** The current cluster. If absent, the plan assumes a cluster that fits the stack. */
   readonly cluster?: ClusterView;
-  /** The same cluster as `client.lab.state()` gives it, where it is simulated: then the copy is exact. */
+  /** A simulated cluster's state from `client.lab.state()`, which makes the copy exact. */
   readonly state?: readonly string[] | undefined;
   readonly prune?: boolean;
   readonly resolveImage?: ResolveImage;
   readonly withRegistryAuth?: boolean;
-  /** Absent where the registries can't be asked. */
+  /** The registries' answers; absent if they can't be queried. */
   readonly registry?: RegistryAnswers;
-  /** By image: the registry, if the user has a login there. */
+  /** Maps an image to its registry if the user is logged in there. */
   readonly logins?: ReadonlyMap<string, string>;
-  /** Shows credentials too. */
   readonly showValues?: boolean;
-  /** The plan's texts in another language, by their English form. */
+  /** Translations of the plan's texts, keyed by the English text. */
   readonly translations?: Readonly<Record<string, string>>;
   readonly profile?: ProfileName;
   readonly seed?: number;
   readonly host: HostTimers;
-  /** Contents of the files that secrets and configs are made of. */
   readonly read: StackHost['read'];
-  /** Files beside the stack, which its services may mount. */
+  /** The local file system, for files that the services mount. */
   readonly disk?: Files;
   readonly signal?: AbortSignal;
-  /** Additions to the image catalogue, as text. */
+  /** Extra entries for the image catalogue, as YAML. */
   readonly images?: string;
-  /** What was assumed when the files were read. */
+  /** The assumptions made while reading the files. */
   readonly assumed?: readonly string[];
   readonly missing?: MissingInputs;
 }
 
-/** Of a config that has others than the file, in base64: the engine refuses to change them. */
+/** Base64 placeholder data for a config that differs from its file, so that the engine rejects the update. */
 const otherContents = btoa('other contents');
 
-/** So many services of other stacks are assumed at most. */
 const mostNeighbours = 10;
 
-/** Tries a deployment on a copy of the cluster. The cluster itself is not asked, and nothing in it changes. */
+/** Tries a deployment on a copy of the cluster, without contacting or changing the original. */
 export async function planStack(options: PlanOptions): Promise<Plan> {
   const { plan } = await planWithNeighbours(options);
   const { stack, loaded, cluster, env } = options;
@@ -193,13 +195,12 @@ const wordsFor =
   (message: Message) =>
     inWords(message, (text, ...values) => english({ text: translations?.[text] ?? text, values }));
 
-/** The services of other stacks that a stack asks for on external networks. Only a trial shows them. */
+/** Runs a trial to find the other stacks' services that this stack needs on external networks. */
 export async function neighboursOf(options: PlanOptions): Promise<readonly Neighbour[]> {
   const isJoined = Object.values(options.loaded.config.networks).some(({ external }) => external);
   return isJoined ? (await planWithNeighbours(options)).neighbours : [];
 }
 
-/** The plan, and the services of other stacks that it assumes. */
 async function planWithNeighbours(
   options: PlanOptions,
 ): Promise<{ readonly plan: Plan; readonly neighbours: readonly Neighbour[] }> {
@@ -218,14 +219,14 @@ async function planWithNeighbours(
   }
 }
 
-/** `more` has the guesses under which another trial would get further. */
+/** Runs one trial. `more` lists the guesses with which another trial would get further. */
 async function tryOnce(
   options: PlanOptions,
   neighbours: readonly Neighbour[],
   guesses: readonly Guess[] = [],
 ): Promise<{ readonly plan: Plan; readonly more?: readonly Guess[] }> {
   const { stack, loaded, host, profile, seed, images, missing } = options;
-  // A file that says what no stack file may say is refused before anybody looks for others.
+  // Report an invalid stack file before reporting missing variables and files.
   const isReadable = ['variable', 'value', undefined].includes(loaded.problems[0]?.kind);
   if (missing && isMissing(missing) && isReadable)
     return { plan: { ...refused(stack, missingText(missing)), missing } };
@@ -242,7 +243,7 @@ async function tryOnce(
   const fitting = options.cluster ? undefined : fittingCluster(loaded.config, files);
   const given = options.cluster && withFileValues(options.cluster, options);
   const cluster: ClusterView = given?.cluster ?? { ...fitting!.view, services: neighbours.map(neighbourService) };
-  // Descriptions of clusters don't name the folders of their machines.
+  // A cluster description doesn't list its machines' folders, so assume that the mounted folders exist.
   const folders = foldersOf(loaded.config).filter((folder) => !files.has(folder));
   const machines = machinesOf(cluster, {
     folders,
@@ -257,7 +258,7 @@ async function tryOnce(
     const names = Object.keys(loaded.config.services).filter((name) => !moved.has(name));
     staying = new Set(names.map((name) => scopedName(stack, name)));
   } catch {
-    // The deployment tells it at its place.
+    // The deployment reports this error at the right step.
   }
   const removed = changes.flatMap(({ service, change }) => (change === 'remove' ? [service] : []));
   const own = new Set([...Object.keys(loaded.config.services), ...removed].map((name) => scopedName(stack, name)));
@@ -267,9 +268,9 @@ async function tryOnce(
     const contents = await knownContents(options);
     const uncopied = await copyCluster(trial, neighbourhood(cluster, loaded.config, stack), contents, descriptions);
     const recorder = new RolloutRecorder(trial);
-    // Other services may be in trouble for good. That is no matter of this stack.
+    // Wait only for this stack, because other services may be permanently broken.
     const isOwn = (service: string) => own.has(service);
-    // A description without tasks stands for a swarm at rest.
+    // A description without tasks stands for a settled swarm, so let the copy settle first.
     if (!cluster.tasks && (await settle(trial, patienceWithCopy)) === undefined)
       await waitFor(trial, recorder, isOwn, options.signal);
     const old = await objectsOf(trial.client);
@@ -295,7 +296,7 @@ async function tryOnce(
     const { failures, warnings } = await outcomeOf(trial, isOwn, rollouts, pending);
     const works = failures.length === 0 && !options.signal?.aborted;
     let settledAt = works ? restedAt : undefined;
-    // Tasks that do their work once leave fewer than the service asks for, and nothing more happens.
+    // Run-once tasks never reach the replica count, so use the time of their last change.
     if (works && recorder.mostTasks(isOwn) <= hopeless.tasks) settledAt ??= recorder.began + recorder.lastMoment(isOwn);
     const known = { ...options, cluster: given?.cluster };
     const tried = triedServices(trial, known, sent, rollouts, oldTasks);
@@ -344,7 +345,7 @@ async function tryOnce(
         ...warnings,
       ].map(({ code, message }) => ({ code, message: words(message) })),
       objects,
-      // The docker command stops at the first refusal: the services behind it stay as they are.
+      // Docker stops at the first error, so later services stay unchanged.
       services: refusal === undefined ? services : services.filter(({ service }) => done.has(service)),
       rollouts,
       pending,
@@ -359,7 +360,7 @@ async function tryOnce(
     const secrets = [...contents].flatMap(([key, data]) =>
       key.startsWith('secrets ') ? new TextDecoder().decode(fromBase64(data)) : [],
     );
-    // An exact copy makes no guesses: its original is the same simulation.
+    // An exact copy needs no guesses, because its original is the same simulation.
     const more = (trial.isExact ? [] : tried).flatMap((service) => {
       const end = failures.find((failure) => failure.service === service.name)?.end;
       return (end && guessFor(service, end, known, evidence)) ?? [];
@@ -375,8 +376,8 @@ function refused(stack: string, refusal: string): Plan {
 }
 
 /**
- * What is in the secrets and configs of the cluster, by kind and name, as far as the stack's files tell: nobody can read secrets,
- * and a snapshot has fingerprints of configs alone.
+ * Infers the contents of the cluster's secrets and configs from the stack's files, by kind and name. Secrets can't be
+ * read, and snapshots hold only fingerprints of configs.
  */
 async function knownContents({ stack, loaded, read, cluster }: PlanOptions): Promise<ReadonlyMap<string, string>> {
   const data = new Map<string, string>();

@@ -1,4 +1,4 @@
-// Asks the registries about a stack's images, through the swarm's engine.
+// A registry's answer about an image, obtained through the swarm's engine.
 import type { DistributionInspect, EngineClient } from '../../client/engine-client';
 import type { Logins } from '../../client/registry-login';
 import { serverOf } from '../../client/registry-login';
@@ -9,18 +9,18 @@ import type { ComposeConfig } from '../compose/types';
 import { taggedImage } from '../deploy/image';
 
 export type RegistryAnswer =
-  /** `needsLogin`: the registry refuses the same question without the user's login. */
+  /** `needsLogin` is true if the registry refuses the request without the user's login. */
   | { readonly kind: 'found'; readonly found: DistributionInspect; readonly needsLogin: boolean }
   /** `local`: the registry lacks the image, but a node has it. */
   | { readonly kind: 'missing' | 'local' }
-  /** `isDenied`: the registry wants another login, so the docker command gets no digest either. */
+  /** `isDenied` is true if the registry denied access, so that Docker gets no digest either. */
   | { readonly kind: 'unknown'; readonly why: string; readonly isDenied?: boolean };
 
-/** By the image's name with its tag. */
+/** Registry answers by tagged image name. */
 export type RegistryAnswers = ReadonlyMap<string, RegistryAnswer>;
 
 const atOnce = 8;
-/** In milliseconds. An engine without a way to the registry takes minutes to give up. */
+/** Milliseconds to wait for a registry. An engine that can't reach one takes minutes to give up. */
 const patience = 15_000;
 
 export const imagesOf = ({ services }: ComposeConfig): string[] => [
@@ -74,7 +74,7 @@ export async function askRegistries(
   return answers;
 }
 
-/** The engine passes on Harbor's "artifact NAME not found" with status 500. */
+/** True if the registry lacks the image. The engine forwards Harbor's "artifact NAME not found" with status 500. */
 const isMissing = (error: unknown): boolean =>
   isRefusal(error) &&
   (/manifest unknown|name unknown|\b(artifact|repository|manifest( for)?|tag) (\S+ )?not found/i.test(error.message) ||

@@ -3,22 +3,20 @@ import type { ComposeConfig } from '../compose/types';
 import { scopedName } from '../convert/namespace';
 import type { PlannedRollout } from './plan';
 
-/** What a deployment does to one service. */
 export interface ServicePlan {
-  /** Its name in the swarm. */
   readonly service: string;
   /**
-   * `update`: its tasks stay. `replace`: new tasks take the place of the old ones. `leave`: the files don't have it, and without
-   * `--prune` it stays.
+   * `update` keeps the service's tasks, and `replace` replaces them. `leave` marks a service that is missing from the
+   * files but stays without `--prune`.
    */
   readonly change: 'none' | 'update' | 'replace' | 'create' | 'remove' | 'leave';
-  /** What differs, in the words of the stack file. */
+  /** The changed fields, in stack file notation. */
   readonly fields: ServiceChange['fields'];
-  /** A reason for new tasks that the files don't show. */
+  /** A reason for replacing tasks that the files don't show. */
   readonly reason?: string;
 }
 
-/** All services of a stack, in the order of its files; what the files no longer have comes last. */
+/** Returns a plan for each service, in file order. Services that are missing from the files come last. */
 export function servicePlans(
   { services }: ComposeConfig,
   stack: string,
@@ -40,7 +38,7 @@ export function servicePlans(
   });
 }
 
-/** Whether new tasks come in the place of old ones. Restarts after a task's own end, and further replicas, don't count. */
+/** True if a rollout replaces old tasks. Restarts and added replicas don't count. */
 function replacesTasks({ tasks, updates, isJob }: PlannedRollout, oldTasks: ReadonlySet<string>): boolean {
   if (tasks.every(({ id }) => oldTasks.has(id))) return false;
   const stopsOld = tasks.some(({ id, states }) => oldTasks.has(id) && states.at(-1)!.state === 'shutdown');

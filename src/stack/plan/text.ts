@@ -13,7 +13,9 @@ const marks: Readonly<Record<ObjectChange['change'], string>> = { create: '+', u
 const section = (title: string, lines: readonly string[]): string[] =>
   lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`), ''] : [];
 
-/** A plan as text: the verdict, data that stays behind, the outages and the assumptions; then warnings, changes, and the course of each service. */
+/**
+ * Formats a plan: the verdict, left-behind data, outages and assumptions, followed by warnings, changes and rollouts.
+ */
 export function planText(plan: Plan): string {
   const { stack, refusal, rollouts, lostNames, settledAt, doubts } = plan;
   const { failures = [], assumed = [], refusalNotes = [], leftData = [] } = plan;
@@ -90,7 +92,7 @@ function pendingLines(pending: Plan['pending']): string[] {
   ]);
 }
 
-/** How a deployment would go on if nothing were missing. */
+/** Describes the deployment's outcome with examples in place of the missing inputs. */
 function exampleLines({ refusal, pending, settledAt }: Plan): string[] {
   if (refusal !== undefined) return ['With examples in their place, it would still be refused:', ...indented(refusal)];
   if (settledAt !== undefined)
@@ -98,7 +100,7 @@ function exampleLines({ refusal, pending, settledAt }: Plan): string[] {
   return ['With examples in their place, these tasks would not run:', ...pendingLines(pending)];
 }
 
-/** Tasks that wait, by service and reason: the first ones, and how many more there are. */
+/** Groups waiting tasks by service and reason. Each group lists its first tasks and counts the rest. */
 export function alike(pending: Plan['pending']): { readonly tasks: Plan['pending']; readonly more: number }[] {
   const groups = new Map<string, Plan['pending'][number][]>();
   for (const task of pending) {
@@ -113,7 +115,7 @@ export function alike(pending: Plan['pending']): { readonly tasks: Plan['pending
   }));
 }
 
-/** What the plan takes for granted, for the head of a report. */
+/** Formats a plan's assumptions for the top of a report. */
 export function assumptionLines({
   assumed = [],
   assumedImages = [],
@@ -134,7 +136,6 @@ export function assumptionLines({
   return lines;
 }
 
-/** Objects that are made, changed or removed, and each service with what differs. */
 function changeLines({ objects, services = [] }: Plan): string[] {
   const known = new Set(services.map(({ service }) => service));
   const others = objects.filter(({ kind, name }) => kind !== 'service' || !known.has(name));
@@ -153,7 +154,6 @@ function changeLines({ objects, services = [] }: Plan): string[] {
 
 const serviceMarks = { update: '~', replace: '~', create: '+', remove: '-', leave: '=', none: '=' } as const;
 
-/** What becomes of a service, for people. */
 const changeWords = {
   none: 'unchanged',
   update: 'updated in place, its tasks stay',
@@ -166,7 +166,7 @@ const changeWords = {
 export const changeText = ({ change, reason }: ServicePlan): string =>
   changeWords[change] + (reason ? `: ${reason}` : '');
 
-/** `deploy.replicas: 2 → 3`; what is only on one side is said to be added or removed. */
+/** Formats a field change, such as `deploy.replicas: 2 → 3`, or as "added" or "removed". */
 export function fieldText({ path, old, new: now }: FieldChange): string {
   const name = path.join('.');
   if (old === undefined && now === undefined) return `${name} (another order, or a value that no stack file can set)`;
@@ -186,7 +186,7 @@ function changeLine({ kind, name, change, fields = [] }: ObjectChange): string {
   return `  ${marks[change]} ${kind} ${name}${shown.length > 0 ? `  (${shown.join(', ')})` : ''}`;
 }
 
-/** A line for each slot, with its tasks one after the other. */
+/** Formats a rollout with one line per slot, listing the slot's tasks in order. */
 function rolloutLines({ service, tasks, before, lowest, updates }: PlannedRollout, { pending }: Plan): string[] {
   const slots = [...new Set(tasks.map((task) => task.slot))];
   const shown = slots.slice(0, mostSlots).map((slot) => {
@@ -207,7 +207,7 @@ function rolloutLines({ service, tasks, before, lowest, updates }: PlannedRollou
   ];
 }
 
-/** `nginx:1.28 on swarm-2 from 3.1s`; undefined for a task that never ran. */
+/** Returns text such as `nginx:1.28 on swarm-2 from 3.1s`, or undefined for a task that never ran. */
 function courseText({ states, image, node, stopAt }: TaskCourse): string | undefined {
   const ran = states.find(({ state }) => state === 'running');
   if (!ran) return undefined;
@@ -217,7 +217,7 @@ function courseText({ states, image, node, stopAt }: TaskCourse): string | undef
 }
 
 const mostSlots = 20;
-/** A task that ends again and again has no course worth reading. */
+/** A slot that ran more tasks than this is summarized instead of listed. */
 const mostCourses = 3;
 
 const indented = (text: string) =>
@@ -226,7 +226,7 @@ const indented = (text: string) =>
     .split('\n')
     .map((line) => `  ${line}`);
 
-/** Milliseconds as seconds with one decimal, or longer ones as Go prints them. */
+/** Formats milliseconds as a Go duration, rounded to a tenth of a second. */
 export function seconds(milliseconds: number): string {
   return formatDuration(Math.round(milliseconds / 100) * 100e6);
 }

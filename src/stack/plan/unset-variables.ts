@@ -1,4 +1,4 @@
-// Finds the effects of variables that nothing sets: the values that they empty, and the refusals that they cause.
+// Finds the values that unset variables empty, and the errors that they cause.
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { ClusterView } from '../checks';
@@ -15,14 +15,13 @@ import type { Path } from '../yaml/values';
 
 type Environment = Readonly<Record<string, string>>;
 
-/** The variables that the files use, and that have neither a value nor a default. */
 export const unsetVariables = ({ sources }: LoadedStack, env: Environment): OpenVariable[] =>
   openVariables(
     sources.map(({ raw }) => raw),
     lookupIn(env),
   );
 
-/** A text of the files in which an unset variable becomes empty. */
+/** A use of an unset variable, which expands to the empty string. */
 interface Blank {
   readonly name: string;
   readonly path: Path;
@@ -37,7 +36,7 @@ function blanksOf({ sources, config }: LoadedStack, env: Environment): Blank[] {
         fallback || Object.hasOwn(env, name) ? [] : { name, path, text },
       ),
     );
-  // A name without a value takes its value from outside.
+  // An `environment` entry without a value takes it from the shell.
   const alone = Object.entries(config.services).flatMap(([service, { environment = {} }]) =>
     Object.entries(environment).flatMap(([name, value]) =>
       value === null ? { name, path: ['services', service, 'environment', name], text: '' } : [],
@@ -48,7 +47,7 @@ function blanksOf({ sources, config }: LoadedStack, env: Environment): Blank[] {
 
 const isPairs = (path: Path): boolean => path.some((key) => key === 'environment' || key === 'labels');
 
-/** Whether a changed field of a service comes from the text. */
+/** True if a service's changed field comes from the string with the unset variable. */
 function comesFrom(field: FieldChange, service: string, { path, text }: Blank, env: Environment): boolean {
   const [section, key = '', ...rest] = path;
   if (section === 'services' && key !== service) return false;
@@ -61,7 +60,7 @@ function comesFrom(field: FieldChange, service: string, { path, text }: Blank, e
   return !isPairs(rest) || substitute(text, lookupIn(env)).endsWith(String(field.new ?? ''));
 }
 
-/** One warning for each unset variable that empties a value of a running service, or a part of it. */
+/** Returns a warning for each unset variable that empties all or part of a running service's value. */
 export function emptiedValues(cluster: ClusterView, loaded: LoadedStack, stack: string, env: Environment): Message[] {
   const blanks = loaded.refusal === undefined ? blanksOf(loaded, env) : [];
   if (blanks.length === 0) return [];
@@ -69,7 +68,7 @@ export function emptiedValues(cluster: ClusterView, loaded: LoadedStack, stack: 
   try {
     changes = compareStack(cluster, loaded.config, stack, true);
   } catch {
-    // The deployment reports it.
+    // The deployment reports this error.
     return [];
   }
   const places = new Map<string, Set<string>>();
@@ -88,7 +87,7 @@ export function emptiedValues(cluster: ClusterView, loaded: LoadedStack, stack: 
   );
 }
 
-/** The same files with examples for some variables. Files of `env_file` aren't read. */
+/** Reloads the files with example values for the given variables. Doesn't read `env_file` files. */
 function withExamples(loaded: LoadedStack, env: Environment, variables: readonly OpenVariable[]): LoadedStack {
   return loadStack({
     files: loaded.sources.map(({ name, document }) => ({ name, text: document.text })),
@@ -98,8 +97,8 @@ function withExamples(loaded: LoadedStack, env: Environment, variables: readonly
 }
 
 /**
- * Names the unset variables that cause a refusal; undefined if it also comes with examples for them. `refusalOf` tries a
- * deployment, and is needed only for refusals of the engine.
+ * Names the unset variables that cause a refusal, or returns undefined if example values don't avoid it. `refusalOf`
+ * tries a deployment, and is needed only for the engine's refusals.
  */
 export async function variablesBehind(
   refusal: string,
@@ -119,7 +118,7 @@ export async function variablesBehind(
   if (beforeDeploy(loaded).refusal !== undefined) {
     causes = unset.filter((variable) => refusalWithout(variable) !== remaining);
   } else if (refusalOf) {
-    // The engine takes any text in these places.
+    // The engine accepts any text in these fields.
     const isFreeText = (path: Path) => isPairs(path) || path[2] === 'command' || path[2] === 'entrypoint';
     const suspects = new Set(blanksOf(loaded, env).flatMap(({ name, path }) => (isFreeText(path) ? [] : name)));
     if (suspects.size > 0 && (await refusalOf(filled)) !== refusal)

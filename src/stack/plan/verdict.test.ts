@@ -25,7 +25,9 @@ const plan = (stack: object, cluster: ClusterView, more: Partial<PlanOptions> = 
   planStack({ stack: 'shop', loaded: load(stack), cluster, host: nodeTimers, read, ...more });
 const changed = { environment: { A: '2' } };
 
-/** A swarm of one node after these deployments. Only the original knows that acme/bad crashes. */
+/**
+ * Returns a one-node swarm after these deployments. Only this original, not its copies, knows that acme/bad crashes.
+ */
 async function swarmAfter(...stacks: object[]) {
   const images = 'images: [{name: acme/bad, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}]';
   const trial = await TrialCluster.open({ host: nodeTimers, nodes: 1, images });

@@ -1,45 +1,43 @@
 import type { TaskCourse } from '../trial/rollout';
 import type { Plan, PlanFlaw } from './plan';
 
-/** Whether the engine takes a deployment, its updates complete, and all of its tasks come to run. */
+/** True if the engine accepts the deployment, its updates complete and all its tasks run. */
 export const isSound = ({ refusal, settledAt }: Plan): boolean => refusal === undefined && settledAt !== undefined;
 
-/** Whether a plan has no specific doubt, and leaves no data behind. */
+/** True if a plan has no specific doubt and leaves no data behind. */
 export const isCertain = ({ notChecked = [], leftData = [] }: Plan): boolean =>
   leftData.length === 0 && notChecked.every(({ kind }) => kind === 'standing');
 
-/** Whether the order in which Docker takes the services decides about the refusal. */
+/** True if the refusal depends on the random order in which Docker deploys services. */
 export const isRefusedByChance = ({ notChecked = [] }: Plan): boolean =>
   notChecked.some(({ code }) => code === 'service-order');
 
-/** The flaws of one severity that the plan doesn't name in another place. */
+/** Returns the flaws of one severity that the plan doesn't report elsewhere. */
 export const flawsOf = ({ flaws = [] }: Plan, severity: PlanFlaw['severity']): PlanFlaw[] =>
   flaws.filter((flaw) => flaw.severity === severity && !flaw.isRepeated);
 
-/** The waiting tasks of the services for which the plan names no failure. */
+/** Returns the waiting tasks of services that have no reported failure. */
 export const unexplainedTasks = ({ pending, failures = [] }: Plan): Plan['pending'] =>
   pending.filter((task) => !failures.some(({ service }) => service === task.service));
 
-/** Whether a deployment changes anything in the cluster. */
 export const hasChanges = ({ objects, services = [] }: Plan): boolean =>
   objects.length > 0 || services.some(({ change }) => change !== 'none' && change !== 'leave');
 
-/** The code of the warning that an unset variable empties a value. */
 export const emptiedCode = 'emptied-value';
 
-/** A plan's warnings as texts. Those about emptied values belong right below the verdict. */
+/** Returns a plan's warning texts. Warnings about emptied values are separate, to be shown right below the verdict. */
 export function warningTexts({ warnings = [] }: Plan): { emptied: string[]; others: string[] } {
   const texts = (isEmptied: boolean) =>
     warnings.filter(({ code }) => (code === emptiedCode) === isEmptied).map(({ message }) => message);
   return { emptied: texts(true), others: texts(false) };
 }
 
-/** A service that runs now, and has no running task at some time. */
+/** A period in which a currently running service has no running task. */
 export interface Outage {
   readonly service: string;
-  /** Absent if it doesn't come back. */
+  /** The outage's duration; absent if the service never recovers. */
   readonly milliseconds?: number;
-  /** An old task uses its grace period meanwhile, and serves its open connections (DISC-110). */
+  /** True if an old task keeps serving its open connections during its grace period (DISC-110). */
   readonly keepsConnections?: true;
 }
 
@@ -47,7 +45,7 @@ export const outagesOf = ({ rollouts, pending }: Plan): Outage[] =>
   rollouts
     .filter(({ before, lowest, isJob }) => before > 0 && lowest === 0 && !isJob)
     .map(({ service, capacity, tasks }) => {
-      // A task that crashes again and again may run at the last moment.
+      // A crash-looping task may happen to be running at the end, so it doesn't count as recovered.
       const failing = new Set(pending.flatMap((one) => (one.service === service ? one.slot : [])));
       const isBack = capacity.at(-1)!.running > 0 && tasks.some(({ slot }) => !failing.has(slot));
       if (!isBack) return { service };
@@ -56,13 +54,16 @@ export const outagesOf = ({ rollouts, pending }: Plan): Outage[] =>
       return { service, milliseconds, ...(keepsConnections && { keepsConnections }) };
     });
 
-/** A task gets no new connections this many milliseconds after it was told to stop, however long it then runs (ORCH-120). */
+/** Milliseconds after a stop request until a task gets no new connections, however long it keeps running (ORCH-120). */
 const leavesAfter = 1_000;
 
-/** A task that heeds its stop signal has ended within this many milliseconds. */
+/** A task that handles its stop signal exits within this many milliseconds. */
 const promptStop = 3_000;
 
-/** The milliseconds in which no task serves, if each does so for `lasts` after it was told to stop. */
+/**
+ * Returns the milliseconds in which no task serves, if each task serves for `lasts` milliseconds after its stop
+ * request.
+ */
 function silentTime(tasks: readonly TaskCourse[], lasts: number): number {
   const spans = tasks.flatMap(({ states, stopAt = Infinity }) => {
     const at = states.findIndex(({ state }) => state === 'running');
@@ -76,7 +77,7 @@ function silentTime(tasks: readonly TaskCourse[], lasts: number): number {
   return Math.round(sum);
 }
 
-/** A plan as JSON has it: the verdict, the outages and the assumptions come first. */
+/** Returns a plan's JSON form, with the verdict, outages and assumptions first. */
 export function planReport(plan: Plan): object {
   const { stack, refusal, failures, leftData = [], doubts, notChecked = [], assumed, assumedImages, ...rest } = plan;
   const verdict = isSound(plan) ? 'works' : 'fails';

@@ -1,4 +1,4 @@
-// Finds the effects of a deployment that don't make it fail, and that people don't expect.
+// A surprising effect of a deployment that doesn't make it fail.
 import type { Labels, NetworkResource, ServiceSpec } from '../../api';
 import { someOf } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
@@ -18,7 +18,7 @@ export interface Warning {
   readonly message: Message;
 }
 
-/** `all` has the specs of the whole swarm after the deployment. */
+/** Returns a deployment's warnings. `all` holds the specs of the whole swarm after the deployment. */
 export const warningsOf = (
   options: PlanOptions,
   services: readonly Tried[],
@@ -31,7 +31,7 @@ export const warningsOf = (
   ...staleProxies(services, all),
 ];
 
-/** The keys whose values differ. The values themselves may be credentials. */
+/** Returns the keys whose values differ, without the values, which may be credentials. */
 function differing(section: string, present: Labels | null | undefined, wanted: Labels | null | undefined): string[] {
   const known = withWantedValues(present, wanted);
   return Object.keys({ ...present, ...wanted })
@@ -66,7 +66,10 @@ function* ignoredNetworkEdits({ stack, loaded: { config }, cluster }: PlanOption
   }
 }
 
-/** Only the manager shows its volumes. On other nodes, a volume has the options with which a service mounts it now. */
+/**
+ * Warns of volume edits that Docker ignores. Only the manager's volumes can be listed, so other nodes' options are
+ * inferred from the current mounts.
+ */
 function* ignoredVolumeEdits({ stack, loaded, cluster }: PlanOptions, services: readonly Tried[]): Generator<Warning> {
   const mounts = services.flatMap(({ before }) => before?.Spec.TaskTemplate.ContainerSpec?.Mounts ?? []);
   const present = groupBy(
@@ -104,7 +107,7 @@ function* missingLogins(
   { logins, withRegistryAuth, registry: answers }: PlanOptions,
   services: readonly Tried[],
 ): Generator<Warning> {
-  // A registry's answer says whether the image is private, and then the plan has a doubt or nothing to say.
+  // Skip images that the registry found: its answer shows whether they are private, which a doubt then covers.
   const isOpen = ({ starts, image }: Tried) => starts && answers?.get(taggedImage(image))?.kind !== 'found';
   const pulling = withRegistryAuth ? [] : services.filter(isOpen);
   for (const [registry, users] of groupBy(pulling, ({ image }) => logins?.get(taggedImage(image)))) {
@@ -136,7 +139,7 @@ function* heldPorts({ cluster }: PlanOptions, services: readonly Tried[]): Gener
   }
 }
 
-/** Traefik sends requests straight to tasks, and lists them only from time to time. */
+/** Warns that Traefik may send requests to stopped tasks, because it routes directly to tasks and polls their list. */
 function* staleProxies(services: readonly Tried[], all: readonly ServiceSpec[]): Generator<Warning> {
   const proxies = all.filter(({ TaskTemplate }) => /(^|\/)traefik([:@]|$)/.test(imageOf(TaskTemplate)));
   for (const { name, after, rollout } of services) {

@@ -1,5 +1,5 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 
-/** Tells contents apart without showing them. */
+/** Hashes contents so that they can be compared without being revealed. */
 export const fingerprint = (bytes: Uint8Array): string => `sha256:${bytesToHex(sha256(bytes))}`;

@@ -7,16 +7,15 @@ import type { ClusterView } from '../checks';
 import type { ManagerView } from '../checks/cluster/cluster-view';
 import { fingerprint } from './fingerprint';
 
-/** A swarm as it was at one moment: all that a copy of it is made of. */
+/** A snapshot of a swarm, with everything needed to copy it. */
 export interface SwarmSnapshot extends ClusterView {
-  /** The form of the file, for later versions. */
   readonly snapshot: 1;
   readonly info: Pick<SystemInfo, 'Name' | 'ServerVersion' | 'OperatingSystem' | 'KernelVersion'>;
 }
 
 type Listed = 'engine' | 'nodes' | 'services' | 'networks' | 'secrets' | 'configs' | 'tasks' | 'volumes';
 
-/** What plans and checks need of a swarm. It is only asked. Throws an Error that says why it can't be read. */
+/** Reads the swarm state that plans and checks need, without changing it. Throws an Error that explains a failure. */
 export async function readCluster(client: EngineClient): Promise<ClusterView & Required<Pick<ClusterView, Listed>>> {
   const { ServerVersion: engine, SystemTime, Swarm } = await infoOfManager(client);
   const [nodes, services, networks, secrets, configs, tasks, volumes, manager] = await Promise.all([
@@ -57,7 +56,7 @@ async function readManager(client: EngineClient, nodeID: string): Promise<Manage
   return { nodeID, ...(ports && { ports }) };
 }
 
-/** All that can be read of a swarm, for a file. Throws an Error that says why it can't be read. */
+/** Reads a full snapshot of a swarm, for saving to a file. Throws an Error that explains a failure. */
 export async function readSnapshot(client: EngineClient, withEnv = false): Promise<SwarmSnapshot> {
   const { Name, ServerVersion, OperatingSystem, KernelVersion } = await infoOfManager(client);
   const view = await readCluster(client);
@@ -74,7 +73,7 @@ export async function readSnapshot(client: EngineClient, withEnv = false): Promi
   return withEnv ? snapshot : withoutCredentials(snapshot);
 }
 
-/** Networks that services use and no list has: the managers' own `host` and its like. */
+/** Fetches the networks that services use but the API doesn't list, such as the managers' `host`. */
 async function unlisted(
   client: EngineClient,
   services: readonly Service[],
@@ -89,7 +88,10 @@ async function unlisted(
   return found.filter((network) => network !== undefined);
 }
 
-/** A proxy before the socket may let only the swarm's own lists pass. A broken answer is still an error. */
+/**
+ * Returns undefined if a request fails, since a socket proxy may allow only the swarm's routes. A malformed response
+ * still throws.
+ */
 const ifAllowed = <T>(question: Promise<T>): Promise<T | undefined> =>
   question.catch((error: unknown) => (isBrokenAnswer(error) ? Promise.reject(error) : undefined));
 
@@ -101,7 +103,7 @@ async function ask<T>({ transport }: EngineClient, kind: string, question: Promi
   }
 }
 
-/** Node has its own words for an engine that went away in the middle of a request or an answer. */
+/** Returns an error's message, rewording Node's errors for a connection lost during a request. */
 function whyOf({ message }: Error): string {
   return message.replace(/^.*(?:\baborted|socket hang up|ECONNRESET)( \(.*\))?$/s, 'the connection was lost$1');
 }
@@ -109,7 +111,7 @@ function whyOf({ message }: Error): string {
 async function infoOfManager(client: EngineClient): Promise<SystemInfo> {
   const { label } = client.transport;
   const info = await client.system.info().catch((error: Error) => {
-    // What a transport says of an engine that it can't reach has the address in it.
+    // A transport's error for an unreachable engine already includes the address.
     const why = whyOf(error);
     const said = why.includes(label) ? why : `${label}: ${why}`;
     throw new Error(said, { cause: error });

@@ -8,10 +8,10 @@ import { dressNodes } from './machines';
 import type { TrialCluster } from './trial-cluster';
 
 /**
- * Makes a trial's swarm like the one that is described: nodes, networks, secrets, configs, services and tasks, by the same names.
- * `descriptions` has what is said of the images of services, by name: real engines do not keep it. `contents` has data (in base64)
- * of secrets and configs where it is known, by `secrets NAME` and `configs NAME`. Gives what could not be made alike, in the
- * engine's words.
+ * Recreates a described swarm in a trial, with the same nodes, networks, secrets, configs, services and tasks.
+ * `descriptions` holds image descriptions by service name, which real engines don't store. `contents` holds known
+ * base64 data, keyed by `secrets NAME` or `configs NAME`. Returns the engine's errors for objects that couldn't be
+ * copied.
  */
 export async function copyCluster(
   trial: TrialCluster,
@@ -35,7 +35,8 @@ export async function copyCluster(
   );
   await make('network ingress', () => copyIngress(trial, view));
   for (const network of networks) {
-    // A network that got no subnet shows neither its driver nor the range that it asked for. A taken range keeps it so.
+    // A network that got no subnet reports neither its driver nor its requested range. Requesting a taken range
+    // reproduces that state.
     const taken = network.Driver === '' && (await client.networks.list()).find(({ Ingress }) => Ingress);
     const request = likewise(taken ? { ...network, Driver: 'overlay', IPAM: taken.IPAM } : network);
     await make(`network ${network.Name}`, () => client.networks.create({ ...request, Scope: 'swarm' }));
@@ -71,26 +72,26 @@ export async function copyCluster(
   return failures;
 }
 
-/** Gives the routing mesh the subnet that it has in the swarm, or removes it if the swarm has none. */
+/** Copies the ingress network's subnet, or removes that network if the swarm has none. */
 async function copyIngress({ client }: TrialCluster, { networks, tasks }: ClusterView): Promise<void> {
   const subnetOf = (network?: NetworkResource) => network?.IPAM.Config?.[0]?.Subnet;
   const wanted = networks?.find(({ Ingress }) => Ingress);
   const own = (await client.networks.list()).find(({ Ingress }) => Ingress);
-  // A description that was written by hand has no tasks, and names only some networks.
+  // A hand-written description has no tasks and lists only some networks, so the copy keeps its ingress network.
   if (own && !wanted && networks && tasks) await client.networks.remove(own.Id);
   if (!wanted || !own || subnetOf(wanted) === undefined || subnetOf(wanted) === subnetOf(own)) return;
   await client.networks.remove(own.Id);
   await client.networks.create({ ...likewise(wanted), Ingress: true });
 }
 
-/** The manager refuses tasks whose overlay network meets one of its own bridges. */
+/** Copies the manager's bridge networks, because it rejects tasks whose overlay network overlaps them. */
 async function copyBridges(trial: TrialCluster, { manager, networks = [] }: ClusterView): Promise<void> {
   const machine = manager && trial.swarm.store.get('node', manager.nodeID)?.Description?.Hostname;
   if (!machine) return;
   for (const network of networks) {
     if (network.Scope !== 'local' || network.Driver !== 'bridge' || /^(bridge|docker_gwbridge)$/.test(network.Name))
       continue;
-    // A range that is refused here belongs to another bridge of the copy, which has the same effect.
+    // If the range is refused, another bridge of the copy already has it, with the same effect.
     await trial
       .clientOf(machine)
       .networks.create(likewise(network))
@@ -98,7 +99,7 @@ async function copyBridges(trial: TrialCluster, { manager, networks = [] }: Clus
   }
 }
 
-/** A trial that goes on from a state has it all: services go that aren't to be in it. */
+/** Removes the services that the description doesn't list from a trial restored from a saved state. */
 async function leaveOut({ client }: TrialCluster, { services }: ClusterView): Promise<string[]> {
   const wanted = services && new Set(services.map(({ Spec }) => Spec.Name));
   for (const { ID, Spec } of await client.services.list())
@@ -113,7 +114,7 @@ function likewise(network: NetworkResource) {
     Driver,
     Internal,
     Attachable,
-    // The engine numbers the networks itself.
+    // The engine assigns VXLAN IDs itself.
     Options: Object.fromEntries(Object.entries(Options ?? {}).filter(([key]) => !key.endsWith('vxlanid_list'))),
     Labels,
     ...(IPAM.Config && IPAM.Config.length > 0 ? { IPAM: { Driver: IPAM.Driver, Config: IPAM.Config } } : {}),
@@ -126,7 +127,6 @@ interface Ids {
   readonly networks: ReadonlyMap<string, string>;
 }
 
-/** A service's spec with the IDs that its networks, secrets and configs have in the trial. */
 function moved(
   Spec: ServiceSpec,
   { secrets, configs, networks }: Ids,
@@ -139,7 +139,7 @@ function moved(
     TaskTemplate: {
       ...Spec.TaskTemplate,
       ContainerSpec: {
-        // A cluster may be described by names and ports alone.
+        // A cluster description may list only names and ports, without images.
         Image: 'unknown',
         ...container,
         ...(Secrets && {

@@ -77,7 +77,7 @@ it('a copy of a swarm takes the place of a simulation, and goes on as one', asyn
 });
 
 it('a stored copy keeps a paused update, fails what fails in the original, and runs what runs there', async () => {
-  // The copy knows none of this: to it, the first image ends at once and the second one works.
+  // Only the original gets this catalogue. The copy believes that the first image exits at once and the second works.
   const images = `images:
   - {name: postgres, command: [serve]}
   - {name: acme/db, command: [serve], behaviour: {runsFor: 1s, exitCode: 3}}`;

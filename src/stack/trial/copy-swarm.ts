@@ -11,27 +11,27 @@ export interface SwarmCopyOptions {
   readonly host: HostTimers;
   readonly profile?: ProfileName;
   readonly seed?: number;
-  /** Additions to the image catalogue, as text. */
+  /** Extra entries for the image catalogue, as YAML. */
   readonly images?: string | undefined;
   readonly signal?: AbortSignal;
 }
 
 export interface SwarmCopy {
-  /** The simulated swarm, as lines of a journal without a past. */
+  /** The simulated swarm's state, as journal lines without history. */
   readonly lines: readonly string[];
-  /** What of the swarm could not be made alike. */
+  /** Errors for the parts of the swarm that couldn't be copied. */
   readonly doubts: readonly string[];
 }
 
-/** How long the services of a copy may take to run. */
+/** The time allowed for a copy's services to start. */
 const patience = 10 * 60_000;
 
-/** Makes a simulated swarm like one that runs, with the same nodes, services, tasks, networks and names. */
+/** Creates a simulated copy of a running swarm, with the same nodes, services, tasks, networks and names. */
 export async function copySwarm({ cluster, signal, ...options }: SwarmCopyOptions): Promise<SwarmCopy> {
   const trial = await TrialCluster.open({ ...options, ...machinesOf(cluster) });
   try {
     const doubts = await copyCluster(trial, cluster);
-    // A copy with tasks is the swarm as it is now, also in the middle of an update.
+    // A copy with tasks already mirrors the swarm, even in mid-update, so only a copy without tasks has to settle.
     if (!cluster.tasks) await settle(trial, patience, signal);
     return { lines: await trial.client.lab.state(), doubts };
   } finally {

@@ -1,4 +1,4 @@
-// Puts the tasks of a real swarm into its copy, while the copy's managers stand still.
+// Writes a real swarm's tasks into its copy while the copy's managers are paused.
 
 import type { Endpoint, Service, ServiceSpec, Task, TaskSpec } from '../../api';
 import { compareTaskStates, isTerminal } from '../../api';
@@ -15,7 +15,6 @@ import type { SeenTask } from './failures';
 import { failuresOf, impliedFailures, slotOf } from './failures';
 import type { TrialCluster } from './trial-cluster';
 
-/** Turns the IDs of the original into those of the copy. */
 export interface Translation {
   network(id: string): string | undefined;
   spec(spec: ServiceSpec): ServiceSpec;
@@ -23,10 +22,13 @@ export interface Translation {
 
 type Draft = NewObject<'task'>;
 
-/** In virtual milliseconds: the longest start of a task, and the time for which it then has to stay up. */
+/** The time allowed for a task to start, and the time it must then stay up, in virtual milliseconds. */
 const start = { longest: 15 * 60_000, watched: 6_000 };
 
-/** Gives the copied services their addresses, updates and tasks, and lets time pass until the tasks run that run in the original. */
+/**
+ * Copies the services' addresses, update states and tasks, then advances the clock until the original's running tasks
+ * run in the copy.
+ */
 export async function copyTasks(trial: TrialCluster, view: ClusterView, translation: Translation): Promise<void> {
   const { store } = trial.swarm;
   const { services = [], tasks = [] } = view;
@@ -36,7 +38,7 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
   const byService = new Map(services.map(({ ID }) => [ID, [] as Task[]]));
   for (const task of tasks) byService.get(task.ServiceID ?? '')?.push(task);
   const drafts: Draft[] = [];
-  /** Tasks that have only just been restarted, so that they may still end as the simulation says. */
+  /** Tasks that were restarted too recently to prove that they stay up. */
   const unproven = new Set<string>();
   store.update((tx) => {
     for (const original of services) {
@@ -63,7 +65,7 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
     store.update((tx) => {
       for (const draft of some) tx.create('task', draft);
     });
-  // The history is older than the tasks that live.
+  // Create the ended tasks first, so that they are older than the live tasks.
   create(drafts.filter(({ Status }) => isTerminal(Status.State)));
   await trial.pass(1);
   create(drafts.filter(({ Status }) => !isTerminal(Status.State)));
@@ -71,7 +73,8 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
   let starting = drafts.filter(({ Status, DesiredState }) => Status.State === 'assigned' && DesiredState === 'running');
   for (const image of new Set(starting.flatMap(({ Spec }) => Spec.ContainerSpec?.Image ?? [])))
     trial.provideImage(image);
-  // A task may need another one that wasn't there yet. If it fails again, the simulation lacks something that the swarm has.
+  // Retry, because a task may depend on another that wasn't up yet. A second failure is a gap in the simulation, which
+  // a precedent overrules.
   for (const Kind of [undefined, 'healthy', 'runs'] as const) {
     starting = await notRunning(trial, starting);
     if (Kind === 'runs') starting = starting.filter(({ ID }) => !unproven.has(ID));
@@ -94,7 +97,7 @@ export async function copyTasks(trial: TrialCluster, view: ClusterView, translat
   await notRunning(trial, starting);
 }
 
-/** Waits for tasks to start, and gives those that don't stay up. */
+/** Waits for tasks to start, and returns the tasks that don't stay up. */
 async function notRunning(trial: TrialCluster, tasks: readonly Draft[]): Promise<Draft[]> {
   if (tasks.length === 0) return [];
   const { store } = trial.swarm;
@@ -116,7 +119,7 @@ function withState(made: StoredService, original: Service, translation: Translat
   });
   return {
     ...made,
-    // The API doesn't show a service's login. Where it is missing, the failed tasks say so.
+    // The API hides a service's registry login. If the login is missing, the failed tasks reveal that.
     Spec: { ...made.Spec, TaskTemplate: withPullOptions(made.Spec.TaskTemplate, false) },
     Endpoint: { Spec: {}, ...Endpoint, ...(VirtualIPs && { VirtualIPs }) },
     ...(PreviousSpec && { PreviousSpec: translation.spec(PreviousSpec), PreviousSpecVersion: { Index: 1 } }),
@@ -135,7 +138,10 @@ function translated(task: Task, original: Service, service: StoredService, trans
   return { ...task, Spec, Endpoint: endpointOf(task, service) };
 }
 
-/** The API doesn't show a task's ports. A task that an update hasn't reached has those of the previous spec. */
+/**
+ * Infers a task's ports, which the API doesn't show. A task that an update hasn't reached has the previous spec's
+ * ports.
+ */
 function endpointOf({ CreatedAt }: Task, { Spec, PreviousSpec, UpdateStatus, Endpoint }: StoredService): Endpoint {
   const { State, StartedAt = '' } = UpdateStatus ?? {};
   const isOlder = (State === 'updating' || State === 'paused') && Date.parse(CreatedAt) < Date.parse(StartedAt);
@@ -152,7 +158,10 @@ function idleNodes(trial: TrialCluster, { Spec }: StoredService, tasks: readonly
     .flatMap(({ ID }) => (busy.has(ID) ? [] : [ID]));
 }
 
-/** Tasks that run start again on their nodes; other living ones wait for the managers. Slots in trouble keep their history. */
+/**
+ * Builds the copy's tasks. Running tasks restart on their nodes, other live tasks wait for the managers, and failing
+ * slots keep their history.
+ */
 function draftsOf(
   trial: TrialCluster,
   service: StoredService,

@@ -1,4 +1,4 @@
-// Reads from the tasks of a real swarm which specs fail there.
+// Infers from a real swarm's tasks which specs fail there.
 
 import type { Endpoint, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
@@ -7,13 +7,13 @@ import { sameSpec } from '../../swarm/orchestrator/spec-equality';
 import type { Outcome, Precedent, Trait } from '../../swarm/precedent';
 import { precedentFor, precedentOf } from '../../swarm/precedent';
 
-/** A task of the original with its real times, and with the IDs of the copy in its spec. */
+/** A task of the original swarm, with its real timestamps but the copy's IDs in its spec. */
 export type SeenTask = Task & { readonly Endpoint: Endpoint };
 
-/** Any of these may be the reason for which a program ends. */
+/** The parts of a spec that may cause a program to exit. */
 const everything: readonly Trait[] = ['ContainerSpec', 'Limits', 'Networks', 'LogDriver'];
 
-/** Errors that name their cause. A change of anything else doesn't cure them. */
+/** Errors that identify their cause, each with the only parts of a spec whose change can fix it. */
 const causes: readonly (readonly [RegExp, readonly Trait[]])[] = [
   [/No such image|pull access denied|failed to resolve reference|manifest/, ['Image']],
   [/invalid mount config|mount(ing| local) volume/, ['Mounts']],
@@ -22,21 +22,27 @@ const causes: readonly (readonly [RegExp, readonly Trait[]])[] = [
   [/Pool overlaps/, ['Networks']],
 ];
 
-/** These errors come from the state of a node, and not from the spec. */
+/** Matches errors caused by a node's state rather than the spec. */
 const circumstances = /no longer meets|missing network attachments|No such container/;
 
-/** In milliseconds: a task that ran this long has started well, and one that ends later than `longest` hasn't failed to start. */
+/**
+ * Task lifetimes in milliseconds: running for `proven` counts as a successful start, and ending after `longest` isn't a
+ * startup failure.
+ */
 const life = { proven: 10_000, longest: 10 * 60_000 };
 
 export const slotOf = ({ Slot, NodeID }: Task): number | string | undefined => Slot || NodeID;
 const changedAt = ({ Status }: Task): number => Date.parse(Status.Timestamp);
 const lifeOf = (task: Task): number => changedAt(task) - Date.parse(task.CreatedAt);
 
-/** Whether a service's tasks may complete without being started again. */
+/** True if a service's tasks may complete without being restarted. */
 const mayComplete = (service: Service): boolean =>
   isJob(service) || (service.Spec.TaskTemplate.RestartPolicy?.Condition ?? 'any') !== 'any';
 
-/** Failures that would repeat. `tasks` has the newest first, and `now` is the engine's time in milliseconds. */
+/**
+ * Returns the failures that would repeat, as precedents. `tasks` is sorted newest first, and `now` is the engine's time
+ * in milliseconds.
+ */
 export function failuresOf(service: Service, tasks: readonly SeenTask[], now: number): Precedent[] {
   const hasFailed = ({ Status: { State } }: Task) =>
     State === 'failed' || State === 'rejected' || (State === 'complete' && !mayComplete(service));
@@ -55,7 +61,7 @@ export function failuresOf(service: Service, tasks: readonly SeenTask[], now: nu
     const alike = tasks.filter((one) => precedentFor(one, [anywhere]));
     const slot = alike.filter((one) => slotOf(one) === slotOf(task));
     const repeats = slot.filter(hasFailed).length > 1;
-    // One end may be an accident, unless it stopped an update or was a job's last attempt.
+    // A single failure may be an accident, unless it stopped an update or was a job's last attempt.
     if (!cause && !repeats && !hasStopped && !(slot[0] === task && isJob(service))) continue;
     const enough = anywhere.Kind === 'exits' ? (repeats ? 2 : 1) * lifeOf(task) : 0;
     const works = (one: Task): boolean => {
@@ -68,7 +74,7 @@ export function failuresOf(service: Service, tasks: readonly SeenTask[], now: nu
       );
     };
     const working = alike.filter(works);
-    // Other constraints may lead to a node that has what the task lacks.
+    // Changed constraints may select a node that has what the task needs.
     if (working.length === 0)
       found.push(here, precedentOf(task, [...(cause ?? everything), 'Constraints'], outcomeOf(task)));
     else if ((cause || !task.Slot) && !working.some(({ NodeID }) => NodeID === task.NodeID)) found.push(here);
@@ -79,15 +85,15 @@ export function failuresOf(service: Service, tasks: readonly SeenTask[], now: nu
 function outcomeOf({ Spec, Status: { State, Err = '', ContainerStatus } }: Task): Outcome {
   if (State === 'rejected') return { Kind: 'rejected', Err };
   const hasExited = State === 'complete' || /^task: non-zero exit \(\d+\)$/.test(Err);
-  // With a health check, a program that ends early never counts as running.
+  // With a health check, a program that exits early never counts as running.
   const isChecked = Spec.ContainerSpec?.Healthcheck?.Test?.[0]?.startsWith('CMD');
   if (hasExited && !isChecked) return { Kind: 'exits', ExitCode: ContainerStatus?.ExitCode ?? 1 };
   return { Kind: 'failed', Err: Err || 'the container ends or is unhealthy, as in the swarm' };
 }
 
 /**
- * The same for snapshots of earlier releases, which have only the tasks that are meant to run. A slot without one is between two
- * attempts. `idle` has the nodes on which a global service lacks its task.
+ * Like `failuresOf`, for snapshots of earlier releases, which lack ended tasks. An empty slot is taken to be between
+ * two attempts. `idle` lists the nodes on which a global service has no task.
  */
 export function impliedFailures(
   service: Service,
@@ -99,7 +105,7 @@ export function impliedFailures(
   const state = UpdateStatus?.State ?? '';
   const isPaused = state.endsWith('paused');
   if (isJob(service) || /updating|started/.test(state)) return [];
-  // A service that does its work once has no task afterwards either.
+  // A run-once service also has empty slots after it succeeds.
   const isServer = Spec.EndpointSpec?.Ports?.length || (isPaused && tasks.length > 0);
   if (mayComplete(service) && !isServer) return [];
   const current = tasks.filter((task) => sameSpec(task.Spec.ContainerSpec, Spec.TaskTemplate.ContainerSpec));
@@ -115,7 +121,7 @@ export function impliedFailures(
   const task = { Spec: Spec.TaskTemplate };
   if (current.some(works))
     return idle.map((NodeID) => precedentOf({ ...task, NodeID }, [...everything, 'NodeID'], outcome));
-  // The registry gave a digest for the image before, and none for this one.
+  // If only the previous image has a digest, blame the image.
   const [was, is] = [PreviousSpec, Spec].map((spec) => spec?.TaskTemplate.ContainerSpec?.Image?.includes('@'));
   return [precedentOf(task, was && !is ? ['Image'] : everything, outcome)];
 }

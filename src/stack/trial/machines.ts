@@ -4,12 +4,12 @@ import type { NodeConfig } from '../../engine/config';
 import type { ClusterView } from '../checks';
 import type { TrialCluster } from './trial-cluster';
 
-/** In the path of a mounted folder: the name of the node. */
+/** Matches the template for the node's hostname in a mount path. */
 export const ownName = /\{\{\s*\.Node\.Hostname\s*\}\}/g;
 
 /**
- * The machines of a cluster that is described, for a trial that is as big: managers first, and those that are down last. Swarms keep
- * nodes whose machine came back as another one: of nodes with one name or address, the first has it.
+ * Returns a trial's machines for a described cluster: managers before workers, and down nodes last in each group. A
+ * swarm keeps the old node of a rejoined machine, so only the first node gets a duplicated name or address.
  */
 export function machinesOf(
   { nodes = [], tasks = [] }: ClusterView,
@@ -41,7 +41,7 @@ export function machinesOf(
         const address = take(addressOf(node));
         const name = take(hostname) ?? `${hostname}-${ID.slice(0, 5)}`;
         const folders = [...mounted.get(ID)!].map((folder) => folder.replace(ownName, name));
-        // Installed plugins have a tag; the engine's own drivers don't.
+        // Installed plugins have a tag; built-in drivers don't.
         const plugins = Description?.Engine?.Plugins?.filter(
           ({ Type, Name }) => Name?.includes(':') || (Type === 'Volume' && Name !== 'local'),
         );
@@ -50,7 +50,7 @@ export function machinesOf(
           ...(folders.length > 0 && { folders }),
           ...(plugins?.length ? { plugins } : {}),
           name,
-          // Who describes a cluster by hand gives names alone.
+          // A hand-written description uses hostnames as node IDs.
           ...(ID === hostname ? {} : { nodeID: ID }),
           ...(address ? { address } : {}),
           ...(architecture ? { architecture } : {}),
@@ -63,22 +63,22 @@ export function machinesOf(
   };
 }
 
-/** Where the others reach a node. Leaders often know of themselves only that they listen everywhere. */
+/** Returns the address at which other nodes reach a node. Leaders often report only 0.0.0.0 for themselves. */
 const addressOf = ({ Status, ManagerStatus }: Node): string | undefined =>
   [Status?.Addr, ManagerStatus?.Addr?.replace(/:\d+$/, '')].find(
     (text) => text !== undefined && /^\d+\.\d+\.\d+\.\d+$/.test(text) && !/^(0|127)\./.test(text),
   );
 
-/** How long managers may take to miss a node, in virtual milliseconds. */
+/** The time that managers may need to mark a node as down, in virtual milliseconds. */
 const untilMissed = 60_000;
 
-/** Gives the machines of a trial the labels, availability and state that their originals have. */
+/** Copies the original nodes' labels, availability and state to a trial's nodes. */
 export async function dressNodes(trial: TrialCluster, { nodes = [] }: ClusterView): Promise<void> {
   const { client } = trial;
   const twins = new Map<string, Node>();
   for (const node of await client.nodes.list()) twins.set(node.ID, node).set(node.Description.Hostname!, node);
   let isDown = false;
-  // The copy keeps its quorum.
+  // Power off only a minority of the managers, so that the copy keeps its quorum.
   let spareManagers = Math.floor((nodes.filter(({ Spec }) => Spec.Role === 'manager').length - 1) / 2);
   for (const { ID, Spec, Status } of nodes) {
     const twin = twins.get(ID);

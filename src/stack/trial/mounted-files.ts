@@ -5,13 +5,13 @@ import type { ComposeConfig } from '../compose/types';
 import { askedFolders } from '../fitting/fitting-cluster';
 import type { TrialCluster } from './trial-cluster';
 
-/** More is data, which no server reads to start. */
+/** A mount above these limits is taken to be data, which no server needs to start. */
 const most = { files: 500, bytes: 4 * 1024 ** 2 };
 
-/** By mounted path. */
+/** File contents by mounted path. */
 export type MountedFiles = ReadonlyMap<string, LabFiles>;
 
-/** Files of this disk that a stack's services mount. Folders without files of a name are still to be filled. */
+/** Reads the local files that a stack's services mount. Skips folders that are empty or hold only hidden files. */
 export function mountedFiles(config: ComposeConfig, disk?: Files): MountedFiles {
   const found = new Map<string, LabFiles>();
   for (const path of disk ? askedFolders(config) : []) {
@@ -42,7 +42,7 @@ function contentsOf(disk: Files, source: string): LabFiles | undefined {
   return files > 0 ? contents : undefined;
 }
 
-/** Copies files to each machine, as whoever deploys such a stack has to. */
+/** Copies the files to every machine, as a user would have to. */
 export async function giveFiles(trial: TrialCluster, files: MountedFiles): Promise<void> {
   if (files.size === 0 || trial.isExact) return;
   const { nodes, lab } = trial.client;

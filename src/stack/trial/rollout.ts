@@ -5,34 +5,36 @@ import type { StoredNode, StoredTask } from '../../swarm/objects';
 import type { Counts } from './settled';
 import type { TrialCluster } from './trial-cluster';
 
-/** One task's way through its states. Times are milliseconds from the beginning of the record. */
+/** One task's state history. Times are milliseconds since the recording began. */
 export interface TaskCourse {
   readonly id: string;
-  /** Slot of a replicated service from 1, host name of the node for a global one. */
+  /** The 1-based slot of a replicated service's task, or the node's hostname for a global service. */
   readonly slot: number | string;
   readonly image: string;
-  /** Version of the service's spec that it was made from: those of a rollback have that of the tasks before the update. */
+  /**
+   * The version of the spec that the task was created from. A rollback's tasks have the version from before the update.
+   */
   readonly version?: number;
   readonly node?: string;
   readonly states: readonly { readonly at: number; readonly state: TaskState; readonly message: string }[];
-  /** When the managers decided that it is to stop, if they did. */
+  /** The time at which the managers decided to stop the task. */
   readonly stopAt?: number;
-  /** Why it waits or failed: the engine's last word. */
+  /** The engine's latest reason why the task waits or failed. */
   readonly error?: string;
 }
 
-/** What happened to one service for a while: its tasks as bars, and how many of them ran at each time. */
+/** A recording of one service: its tasks' histories, and the number of running tasks over time. */
 export interface Rollout {
   readonly service: string;
   readonly tasks: readonly TaskCourse[];
-  /** How many tasks ran, from each time on. */
+  /** The number of running tasks from each point in time on. */
   readonly capacity: readonly { readonly at: number; readonly running: number }[];
   readonly updates: readonly { readonly at: number; readonly state: UpdateState; readonly message: string }[];
 }
 
 type Writable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** A node that refused so many tasks of a slot, one after the other, refuses the next as well. */
+/** After this many rejected tasks in one slot, the next task is expected to be rejected too. */
 const manyRefusals = 6;
 
 interface Record {
@@ -41,11 +43,10 @@ interface Record {
   readonly capacity: Rollout['capacity'][number][];
   readonly updates: Rollout['updates'][number][];
   readonly running: Set<string>;
-  /** How many tasks each slot had. */
+  /** The number of tasks that each slot has had. */
   readonly slots: Map<number | string, number>;
 }
 
-/** Writes down what happens to the services of a trial from now on. */
 export class RolloutRecorder {
   readonly #services = new Map<string, Record>();
   readonly #hostnames = new Map<string, string>();
@@ -67,7 +68,7 @@ export class RolloutRecorder {
     });
   }
 
-  /** Counts the tasks that run. Call it after a machine has lost power, which the store doesn't show. */
+  /** Recounts the running tasks. Call it after a machine loses power, which the store doesn't show. */
   recount(): void {
     const swarm = { now: this.trial.clock, poweredOff: this.trial.poweredOff };
     for (const task of this.trial.all('task')) {
@@ -76,7 +77,7 @@ export class RolloutRecorder {
     }
   }
 
-  /** Forgets what was, but for the tasks that run: they are where the record begins. */
+  /** Restarts the recording, keeping only the running tasks as the baseline. */
   begin(): void {
     this.#begin = this.trial.now;
     for (const record of this.#services.values()) {
@@ -91,14 +92,14 @@ export class RolloutRecorder {
     }
   }
 
-  /** Of the slot that had most tasks: how many. */
+  /** Returns the largest number of tasks that any one slot has had. */
   mostTasks(counts: Counts): number {
     let most = 0;
     for (const { slots } of this.#of(counts)) for (const count of slots.values()) most = Math.max(most, count);
     return most;
   }
 
-  /** Whether nodes refused many tasks of some slots, and each other slot has a task that runs, or one that finds no node. */
+  /** True if some slots had many rejected tasks, and every other slot has a running or pending task. */
   isStuck(counts: Counts): boolean {
     let isRefused = false;
     const isStill = this.#of(counts).every(({ tasks }) => {
@@ -116,7 +117,6 @@ export class RolloutRecorder {
     return isRefused && isStill;
   }
 
-  /** When a task changed its state last. */
   lastMoment(counts: Counts): number {
     let last = 0;
     for (const { tasks } of this.#of(counts))
@@ -128,7 +128,7 @@ export class RolloutRecorder {
     return [...this.#services.values()].filter(({ name }) => counts(name));
   }
 
-  /** All services that had tasks, by name. */
+  /** The rollouts of all recorded services, sorted by name. */
   get rollouts(): Rollout[] {
     return [...this.#services.values()]
       .map(
@@ -195,12 +195,11 @@ export class RolloutRecorder {
     if (runs === record.running.has(task.ID)) return;
     if (runs) record.running.add(task.ID);
     else record.running.delete(task.ID);
-    // The first one says what ran before.
+    // Merge points at the same time, but keep the first point, which is the baseline.
     if (record.capacity.length > 1 && record.capacity.at(-1)!.at === this.#now) record.capacity.pop();
     record.capacity.push({ at: this.#now, running: record.running.size });
   }
 
-  /** The trial's time at which the record begins. */
   get began(): number {
     return this.#begin;
   }
@@ -214,13 +213,16 @@ function bySlot(a: number | string, b: number | string): number {
   return typeof a === 'number' && typeof b === 'number' ? a - b : String(a) < String(b) ? -1 : a === b ? 0 : 1;
 }
 
-/** The fewest tasks that ran at any time from `from` on. */
+/** Returns the minimum number of running tasks since `from`. */
 export function lowest({ capacity }: Rollout, from = 0): number {
   const at = capacity.findLastIndex((point) => point.at <= from);
   return capacity.slice(Math.max(0, at)).reduce((least, { running }) => Math.min(least, running), Infinity);
 }
 
-/** How long no task ran, from when one did. What never came back counts up to the last change. */
+/**
+ * Returns the total time without a running task, after the first task ran. An unfinished outage counts up to the last
+ * change.
+ */
 export function emptyTime({ capacity, tasks }: Rollout): number {
   const last = tasks.reduce((latest, { states }) => Math.max(latest, states.at(-1)?.at ?? 0), 0);
   const first = capacity.findIndex(({ running }) => running > 0);

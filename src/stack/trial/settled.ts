@@ -5,22 +5,22 @@ import { lastingTime } from '../../diagnosis/state';
 import { isAtRest, judgeService, observe } from './sick-services';
 import type { TrialCluster } from './trial-cluster';
 
-/** How long, in milliseconds, the services of a copy may take to run: those that still don't are in trouble in the swarm as well. */
+/**
+ * Milliseconds allowed for a copy's services to start. A service that takes longer is in trouble in the original too.
+ */
 export const patienceWithCopy = 2 * 60_000;
 
-/** Chooses services by their names. */
 export type Counts = (service: string) => boolean;
 
-/** A state may change with time alone. Milliseconds between two looks while the swarm doesn't change. */
+/** Milliseconds between polls while the swarm is unchanged, because time alone can change a service's state. */
 const pulse = 1_000;
 
 const isMoving = (task: Task | undefined): boolean =>
   task !== undefined && isLive(task) && task.Status.State !== 'running';
 
 /**
- * Lets time pass until all services that count are at rest, and their tasks have lasted. Returns the trial's time at which
- * they came to rest; undefined when they haven't within `limit` milliseconds, or when `stop` says so. `pass` lets a caller
- * watch the time go by.
+ * Advances the clock until the selected services settle and their tasks stay up. Returns the trial time at which they
+ * settled, or undefined after `limit` milliseconds or an abort. `pass` lets the caller observe the clock.
  */
 export async function settle(
   trial: TrialCluster,
@@ -30,7 +30,7 @@ export async function settle(
   pass: TrialCluster['pass'] = (...args) => trial.pass(...args),
 ): Promise<number | undefined> {
   const end = trial.now + limit;
-  // A look follows each change of the swarm. So the judge isn't asked again while the last obstacle still stands.
+  // Every change of the swarm triggers a poll, so skip the diagnosis while the last obstacle remains.
   let obstacle: { readonly service: string; readonly task?: string } | undefined;
   const stands = () => {
     const { store } = trial.swarm;
@@ -47,7 +47,7 @@ export async function settle(
       const state = await judgeService(trial, service, swarm);
       isVerifying ||= state.isVerifying === true;
       if (isAtRest(state)) continue;
-      // Periodic work rests while its next task waits.
+      // A periodic service counts as settled while its next task waits.
       const tasks = state.completed > 0 ? [] : [...trial.swarm.store.tasksOfService(service.ID).values()];
       obstacle = { service: service.ID, task: tasks.findLast(isMoving)?.ID };
       return 'restless';

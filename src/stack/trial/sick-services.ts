@@ -1,4 +1,3 @@
-// Asks the judge about the services of a trial.
 import type { Service } from '../../api';
 import type { Observation, ServiceState } from '../../diagnosis';
 import { stateOf } from '../../diagnosis';
@@ -12,7 +11,10 @@ export interface JudgedService {
   readonly state: ServiceState;
 }
 
-/** The trial as the judge sees it now. It knows which machines have no power, before the managers do. */
+/**
+ * Returns the trial's current state for diagnosis, including powered-off machines that the managers haven't noticed
+ * yet.
+ */
 export async function observe(trial: TrialCluster): Promise<Observation> {
   const { client } = trial;
   let tasks: Observation['tasks'];
@@ -32,7 +34,7 @@ export async function observe(trial: TrialCluster): Promise<Observation> {
 export const judgeService = async (trial: TrialCluster, service: Service, swarm: Observation): Promise<ServiceState> =>
   stateOf(service, await trial.client.tasks.list({ service: [service.ID] }), swarm);
 
-/** The services that count with their states, in the order of their names. */
+/** Returns the selected services with their states, sorted by name. */
 export async function statesOf(trial: TrialCluster, counts: Counts = () => true): Promise<JudgedService[]> {
   const swarm = await observe(trial);
   const judged: JudgedService[] = [];
@@ -41,14 +43,14 @@ export async function statesOf(trial: TrialCluster, counts: Counts = () => true)
   return judged.sort((a, b) => compareNatural(a.service.Spec.Name, b.service.Spec.Name));
 }
 
-/** Whether all tasks are in place, although they may be young. A paused update rests while each slot has a task. */
+/** True if all tasks are in place, however new. A paused update counts if every slot has a task. */
 export const isAtRest = ({ kind, isVerifying, findings, running, wanted }: ServiceState): boolean =>
   kind === 'well' ||
   kind === 'unknown' ||
   isVerifying === true ||
   (findings[0]?.code === 'update-paused' && running >= wanted);
 
-/** The services that aren't at rest, by name, each with the reason in a few words. */
+/** Maps the name of each sick or unsettled service to a short reason. */
 export async function sickServices(trial: TrialCluster): Promise<Map<string, string>> {
   const restless = (await statesOf(trial)).filter(({ state }) => state.kind === 'sick' || !isAtRest(state));
   return new Map(restless.map(({ service, state }) => [service.Spec.Name, english(state.reason!)]));

@@ -17,35 +17,35 @@ export interface TrialOptions {
   readonly host: HostTimers;
   readonly seed?: number;
   readonly profile?: ProfileName;
-  /** How many machines, or each of them; three when absent. Managers come first. */
+  /** The number of machines (default 3), or their configurations. Managers come first. */
   readonly nodes?: number | readonly NodeConfig[];
   readonly managers?: number;
-  /** Additions to the image catalogue, as text. */
+  /** Extra entries for the image catalogue, as YAML. */
   readonly images?: string | undefined;
   /**
-   * What `client.lab.state()` of a simulated cluster gave: the trial goes on from there, with the same machines, engine, IDs,
-   * containers and files. Options that say how a new cluster is made count for nothing then, but for the seed.
+   * A state from `client.lab.state()` to resume, with the same machines, engine, IDs, containers and files. The options
+   * for a new cluster are then ignored, except the seed.
    */
   readonly state?: readonly string[] | undefined;
 }
 
-/** Wall time after which the host gets its turn, in microseconds. */
+/** Real microseconds after which the trial yields to the event loop. */
 const sliceTarget = 8_000;
 
-/** Once nothing has changed for this long, in virtual microseconds, names and connections are as they will be. */
+/** After this many virtual microseconds without a change, DNS and connections count as stable. */
 const calm = 5 * 60_000_000;
 
 /**
- * A cluster to try things on: it is made, asked and thrown away within one call, and nobody else sees it. Its time passes only
- * when it is told to, from event to event, so hours take a moment.
+ * A private, disposable cluster for trying changes. Its clock advances only on request and jumps from event to event,
+ * so hours pass in a moment.
  */
 export class TrialCluster {
-  /** The engine of the first manager. */
+  /** A client for the first manager's engine. */
   readonly client: EngineClient;
   readonly #simulation: OpenSimulation;
   readonly #host: HostTimers;
   readonly #begin: number;
-  /** It goes on from the state of a simulated cluster. */
+  /** True if the trial resumed a simulated cluster's saved state. */
   readonly isExact: boolean;
   #changed = true;
   #rested: number;
@@ -72,13 +72,13 @@ export class TrialCluster {
     return new TrialCluster(simulation, host, state !== undefined);
   }
 
-  /** The first manager that works; of a swarm without one, the first machine. */
+  /** The first powered-on manager, or else the first machine. */
   get #manager(): NodeEngine {
     const { engines } = this.#simulation.cluster;
     return engines.find(({ isManager, power }) => isManager && power === 'on') ?? engines[0]!;
   }
 
-  /** Virtual milliseconds since the beginning. */
+  /** Virtual milliseconds since the trial began. */
   get now(): number {
     return (this.#simulation.cluster.sim.now - this.#begin) / 1_000;
   }
@@ -103,7 +103,10 @@ export class TrialCluster {
     });
   }
 
-  /** A manager holds requests back during an election (CTRL-5), which never ends while the trial's clock stands still. */
+  /**
+   * Advances the clock through an election, during which a manager holds requests back (CTRL-5). With a stopped clock,
+   * the election would never end.
+   */
   async #awaitElection(engine: NodeEngine): Promise<void> {
     const { live, cluster } = this.#simulation;
     const until = cluster.sim.now + calm;
@@ -114,17 +117,15 @@ export class TrialCluster {
     }
   }
 
-  /** Calls `react` with every change of the swarm's objects, as it is made; `now` tells when. */
+  /** Calls `react` on every change to objects of these kinds. `now` holds the time of the change. */
   observe(kinds: readonly ObjectKind[], react: (changes: readonly Change[]) => void): void {
     this.#store.observe(kinds, react);
   }
 
-  /** All objects of a kind as they are now. */
   all<K extends ObjectKind>(kind: K): readonly StoredObjects[K][] {
     return [...this.#store.all(kind)];
   }
 
-  /** The IDs of the nodes whose machines have no power. */
   get poweredOff(): ReadonlySet<string> {
     const { engines } = this.#simulation.cluster;
     return new Set(
@@ -132,12 +133,12 @@ export class TrialCluster {
     );
   }
 
-  /** The same clock as the API prints it. */
+  /** The cluster's clock as an API timestamp. */
   get timestamp(): string {
     return this.#simulation.cluster.sim.timestamp;
   }
 
-  /** Makes the registry have an image that is known to exist, whatever the simulation thinks of its name. */
+  /** Adds an image that is known to exist to the simulated registry, if the registry lacks it. */
   provideImage(image: string): void {
     const { registry } = this.#simulation.cluster;
     const reference = isImageReference(image) && parseReference(image);
@@ -162,8 +163,8 @@ export class TrialCluster {
   }
 
   /**
-   * Lets time pass: at most `milliseconds`, and not further once `enough` says so, which is asked whenever something in the
-   * swarm has changed, and every `pulse` milliseconds for what changes without the managers. True if it did.
+   * Advances the clock by up to `milliseconds`, and returns true as soon as `enough` does. `enough` is called after
+   * each change in the swarm, and every `pulse` milliseconds for changes that bypass the managers.
    */
   async pass(
     milliseconds: number,
@@ -171,7 +172,7 @@ export class TrialCluster {
     pulse = Number.POSITIVE_INFINITY,
   ): Promise<boolean> {
     const { live, cluster } = this.#simulation;
-    // A rest below a microsecond has to pass too, or a loop that waits for a deadline never ends.
+    // Round a remainder below a microsecond up, or a loop that waits for a deadline would never end.
     const until = cluster.sim.now + Math.max(Math.round(milliseconds * 1_000), Math.sign(milliseconds));
     this.#changed = true;
     let look = cluster.sim.now;
@@ -189,7 +190,7 @@ export class TrialCluster {
     }
   }
 
-  /** Gives the host its turn when it has waited long enough: an editor goes on meanwhile. */
+  /** Yields to the event loop once per time slice, to keep the editor responsive. */
   async #rest(): Promise<void> {
     if (this.#host.now() - this.#rested < sliceTarget) return;
     await new Promise<void>((resolve) => {
@@ -203,7 +204,7 @@ export class TrialCluster {
   }
 }
 
-/** A line of a state, with another seed in the head and in the first record. */
+/** Replaces the seed in a saved state's header or first record. Other lines are returned unchanged. */
 function withSeed(line: string, seed: number): string {
   if (!/^\{"(?:swarmscope"|kind":"head")/.test(line)) return line;
   const record = JSON.parse(line) as { readonly config: object };

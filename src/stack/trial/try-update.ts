@@ -9,15 +9,12 @@ import { settle } from './settled';
 import { TrialCluster } from './trial-cluster';
 
 export interface UpdateTrialOptions {
-  /** The cluster as it is, with the service in it. */
   readonly cluster: ClusterView;
-  /** The same cluster as `client.lab.state()` gives it, where it is simulated: then the copy is exact. */
+  /** A simulated cluster's state from `client.lab.state()`, which makes the copy exact. */
   readonly state?: readonly string[] | undefined;
-  /** Name of the service. */
   readonly service: string;
-  /** What it is to become. */
   readonly spec: ServiceSpec;
-  /** The containers of new tasks end with an error, a second after they started. */
+  /** True to make new tasks exit with an error one second after they start. */
   readonly newTasksFail?: boolean;
   readonly host: HostTimers;
   readonly profile?: ProfileName;
@@ -25,22 +22,24 @@ export interface UpdateTrialOptions {
   readonly signal?: AbortSignal;
 }
 
-/** How an update went that was tried. Times are milliseconds from the request on. */
+/** The result of a trial update. Times are milliseconds since the request. */
 export interface UpdateTrial {
-  /** The engine's words, when it refuses the change. */
+  /** The engine's error if it rejects the update. */
   readonly refusal?: string;
   readonly rollout?: Rollout;
-  /** When the last thing happened that belongs to the update. */
+  /** The time of the update's last event. */
   readonly end: number;
-  /** Whether the update came to an end, good or bad. */
+  /** True if the update ended, successfully or not. */
   readonly ended: boolean;
-  /** What of the cluster could not be made alike. */
+  /** Errors for the parts of the cluster that couldn't be copied. */
   readonly doubts: readonly string[];
 }
 
-/** How long the copy may take to come to rest before the update, and a step of the update before it counts as stuck. */
+/**
+ * The time allowed for the copy to settle before the update, and for the update to progress before it counts as stuck.
+ */
 const patience = 10 * 60_000;
-/** What follows the end of an update is of interest as well: old tasks that still stop. */
+/** Milliseconds to keep recording after an update ends, while old tasks stop. */
 const aftermath = 2_000;
 
 /** Tries an update of one service on a copy of the cluster; nothing in the cluster itself changes. */
@@ -71,14 +70,13 @@ export async function tryUpdate(options: UpdateTrialOptions): Promise<UpdateTria
     });
     await trial.pass(aftermath);
     const found = rollout();
-    if (found && found.updates.length === 0) ended = true; // nothing had to be replaced
+    if (found && found.updates.length === 0) ended = true; // no task needed replacing
     return { ...(found && { rollout: found }), end: lastMoment(found), ended, doubts };
   } finally {
     await trial.close();
   }
 }
 
-/** The same change with the IDs that networks, secrets and configs have in the trial. */
 function inTrial(spec: ServiceSpec, there: ServiceSpec): ServiceSpec {
   const { Secrets, Configs } = there.TaskTemplate.ContainerSpec ?? {};
   return {

@@ -25,18 +25,18 @@ type NamedSlot = readonly [name: number | string, slot: Slot];
 
 type Explained = Awaited<ReturnType<TrialCluster['client']['lab']['explain']>> | undefined;
 
-/** The slots of the services that count which have no task running, each with its reason. */
+/** Returns the selected services' slots that have no running task, each with the reason. */
 export async function waitingTasks(trial: TrialCluster, counts: Counts = () => true): Promise<WaitingTask[]> {
   const { client } = trial;
   const swarm = await observe(trial);
   const { nodes = [] } = swarm;
-  // Most services have only tasks that run.
+  // Skip the services whose tasks all run, which is most of them.
   const troubled = new Set(
     trial.all('task').flatMap((task) => (task.Status.State === 'running' ? [] : task.ServiceID)),
   );
   const restless = (swarm.services ?? []).filter(({ ID, Spec }) => troubled.has(ID) && counts(Spec.Name));
   const pending: WaitingTask[] = [];
-  // Tasks of a service that wait with the same words wait for the same: one explanation is enough.
+  // Pending tasks of a service with the same error share one cached explanation.
   const known = new Map<string, Explained>();
   const explain = async ({ ID, ServiceID, Status: { State, Err } }: Task): Promise<Explained> => {
     const key = `${ServiceID} ${Err}`;
@@ -51,14 +51,14 @@ export async function waitingTasks(trial: TrialCluster, counts: Counts = () => t
     for (const [slot, found] of namedSlots(service, own, swarm)) {
       const { current: newest, tasks, failures } = found;
       if (failures.length === 0 && tasks.some((task) => runsNow(task, swarm))) continue;
-      // On a node that is drained, say, a task ends because it was told to.
+      // A task that was shut down on purpose, as on a drained node, isn't waiting.
       if (newest.Status.State === 'shutdown') continue;
-      // The copy knows whether a health check has stopped a task that seems to have done its work.
+      // A task that seems complete may have been stopped by its health check, which the copy can verify.
       const ended = isDone(found, service) && tasks.find(({ Status }) => isTerminal(Status.State));
       if (ended && !(await endOf(trial, ended, nodes))?.isUnhealthy) continue;
       const explained = await explain(newest);
       const isPending = explained?.outcome === 'pending';
-      // One that failed is followed by another, which has nothing to say yet.
+      // Report the failed task, because its replacement has no error yet.
       const failed = isPending ? undefined : tasks.find(({ Status }) => Status.Err || isTerminal(Status.State));
       const { Status } = failed ?? newest;
       const end = failed && (await endOf(trial, failed, nodes));
@@ -82,7 +82,7 @@ function namedSlots(service: Service, all: readonly Task[], swarm: Observation):
     .sort(([a], [b]) => Number(a) - Number(b));
 }
 
-/** Two constraints of a service that exclude each other. */
+/** Names two constraints of a service that contradict each other, if there are any. */
 function contradictionOf({ Spec }: Service): string | undefined {
   const texts = Spec.TaskTemplate.Placement?.Constraints ?? [];
   const all = parseConstraints(texts).map(({ key, operator, value }, index) => ({
@@ -101,7 +101,7 @@ function contradictionOf({ Spec }: Service): string | undefined {
   return undefined;
 }
 
-/** The constraints that no node of the cluster meets, as the beginning of a sentence. */
+/** Returns a message prefix that names the constraints that no node meets. */
 function unmetConstraints({ Spec }: Service, nodes: readonly Node[]): string {
   const constraints = Spec.TaskTemplate.Placement?.Constraints ?? [];
   const isMet = (texts: readonly string[]) =>
@@ -112,7 +112,6 @@ function unmetConstraints({ Spec }: Service, nodes: readonly Node[]): string {
   return `no node meets ${unmet.join(' and ')}: `;
 }
 
-/** The message of a container's runtime, without the programs that passed it on. */
 export const brief = (text: string): string =>
   text.replace(
     /(?:(?:OCI runtime|failed to create task).*)?unable to start container process: (?:error during container init: )?/,
@@ -120,13 +119,12 @@ export const brief = (text: string): string =>
   );
 
 interface End {
-  /** Its exit code with the last line of its log, or what its health check said. */
+  /** The exit code with a line of the log, or the health check's output. */
   readonly message: string;
-  /** The engine stopped it, so its exit code may well be 0. */
+  /** True if the engine stopped the container as unhealthy, in which case its exit code may be 0. */
   readonly isUnhealthy?: boolean;
 }
 
-/** How the container of a task ended. */
 export async function endOf(
   trial: TrialCluster,
   { Status, NodeID }: Task,
@@ -161,7 +159,7 @@ export async function endOf(
   return { message: `${end}. ${advice}` };
 }
 
-/** The last line of a log that says something: a line that stands out, if there is one. */
+/** Returns the first log line that looks like an error, or else the last non-empty line. */
 async function lastLine(log: AsyncIterable<Uint8Array>): Promise<string | undefined> {
   let text = '';
   for await (const part of log) text += new TextDecoder().decode(part);
