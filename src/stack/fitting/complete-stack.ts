@@ -25,7 +25,7 @@ export const isMissing = ({ variables, files }: MissingInputs): boolean => varia
 export function missingText({ variables, files }: MissingInputs): string {
   const lines = [
     ...(variables.length > 0 ? ['These variables need a value:', ...variables.map((name) => `  ${name}`)] : []),
-    ...(files.length > 0 ? ['These files are not there:', ...files.map((file) => `  ${file}`)] : []),
+    ...(files.length > 0 ? ['These files are missing:', ...files.map((file) => `  ${file}`)] : []),
   ];
   return lines.join('\n');
 }

@@ -44,7 +44,10 @@ export function planText(plan: Plan): string {
       'Goes down:',
       outagesOf(plan).map((one) => `${one.service} ${outageText(one)}`),
     ),
-    ...section('Not checked:', [...doubts, ...section('Assumed, as after these commands:', assumed).slice(0, -1)]),
+    ...section('Not checked:', [
+      ...doubts,
+      ...section('Assumed to be set up by these commands:', assumed).slice(0, -1),
+    ]),
     ...section('Wrong in the files:', flawLines('error')),
     ...section('Warnings:', [...warnings.others, ...flawLines('warning')]),
     ...(plan.withExamples ? exampleLines(plan.withExamples) : ['Changes:', ...changeLines(plan)]),
@@ -122,11 +125,10 @@ export function assumptionLines({
   meantImages = {},
 }: Pick<Plan, 'assumed' | 'assumedImages' | 'meantImages'>): string[] {
   const lines: string[] = [];
-  if (assumed.length > 0) lines.push('Assumed, as after these commands:', ...assumed.map((line) => `  ${line}`), '');
+  if (assumed.length > 0)
+    lines.push('Assumed to be set up by these commands:', ...assumed.map((line) => `  ${line}`), '');
   if (assumedImages.length > 0) {
-    lines.push(
-      'Assumed to work, because no one described these images ("x-swarmscope" in a service, or --images, does):',
-    );
+    lines.push('Assumed to work, as these images have no description (add one with "x-swarmscope" or --images):');
     const question = (image: string) =>
       Object.hasOwn(meantImages, image) ? `  (did you mean ${meantImages[image]}?)` : '';
     lines.push(...assumedImages.map((image) => `  ${image}${question(image)}`), '');
@@ -192,12 +194,12 @@ function rolloutLines({ service, tasks, before, lowest, updates }: PlannedRollou
   const shown = slots.slice(0, mostSlots).map((slot) => {
     const courses = tasks.filter((task) => task.slot === slot).flatMap((task) => courseText(task) ?? []);
     const waiting = pending.some((task) => task.service === service && task.slot === slot);
-    const never = courses.length > 0 ? 'starts again and again' : 'never runs';
+    const never = courses.length > 0 ? 'keeps restarting' : 'never runs';
     const isLong = courses.length > mostCourses;
     const course = isLong ? `${courses.at(-1)}, after ${courses.length - 1} tasks that ended` : courses.join(', then ');
     return `    ${String(slot).padEnd(4)} ${isLong && waiting ? never : course || never}`;
   });
-  const counts = before > 0 ? `  (${before} before, never fewer than ${lowest})` : '';
+  const counts = before > 0 ? `  (${before} running before, minimum ${lowest})` : '';
   const last = updates.at(-1);
   return [
     `  ${service}${counts}`,

@@ -139,7 +139,7 @@ export async function endOf(
   const { ExitCode, Health, OOMKilled } = found.State;
   const checked = Health?.Status === 'unhealthy' ? Health.Log?.at(-1) : undefined;
   if (checked) {
-    const said = brief(checked.Output).trim().split('\n').at(-1) || 'it says nothing';
+    const said = brief(checked.Output).trim().split('\n').at(-1) || 'no output';
     return { message: `its health check ends with ${checked.ExitCode}: ${said}`, isUnhealthy: true };
   }
   const isComplete = Status.State === 'complete';
@@ -155,7 +155,7 @@ export async function endOf(
   const usual = isSameScript ? image.Cmd : undefined;
   const advice = usual?.length
     ? `With "entrypoint", a service loses the command of its image: ${usual.join(' ')}`
-    : 'Its command has an end; restart_policy condition: on-failure lets it end once';
+    : 'Its command finishes; set restart_policy condition: on-failure to run it only once';
   return { message: `${end}. ${advice}` };
 }
 
