@@ -17,7 +17,7 @@ Options:
       --for DURATION        Duration in cluster time (default 30m)
       --allow-below TIME    Longest time that a service may have too few tasks (default 5m)
       --allow-down TIME     Longest time that a service may have no task (default 0s)
-      --allow-failed SHARE  Share of names and requests that may fail, from 0 to 1 (default 0.05)
+      --allow-failed SHARE  Share of DNS lookups and requests that may fail, from 0 to 1 (default 0.05)
 ${trialUsage}
       --profile NAME        Engine of the cluster: ${either(profileNames)} (default: that of the running
                             swarm, else ${defaultProfile})

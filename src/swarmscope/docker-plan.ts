@@ -22,7 +22,7 @@ interface Flag {
 const flags: readonly Flag[] = [
   { name: 'compose-file', short: 'c', value: 'strings', text: 'Stack file; "-" is the input' },
   { name: 'detach', short: 'd', text: 'Accepted as by docker stack deploy; no effect', isIgnored: true },
-  { name: 'detailed-exitcode', text: 'End with 2 if the deployment would change something' },
+  { name: 'detailed-exitcode', text: 'Exit with 2 if the deployment would change something' },
   { name: 'env-file', value: 'string', text: 'Former name of --variables' },
   { name: 'format', value: 'string', text: 'Format of the output ("text"|"json"|"markdown") (default "text")' },
   { name: 'prune', text: "Plan to delete the stack's services that the files lack" },
@@ -30,11 +30,11 @@ const flags: readonly Flag[] = [
   {
     name: 'resolve-image',
     value: 'string',
-    text: 'When the deployment asks for digests ("always"|"changed"|"never") (default "always")',
+    text: 'When to resolve image digests ("always"|"changed"|"never") (default "always")',
   },
   { name: 'show-values', text: 'Show values that may be credentials' },
   { name: 'variables', value: 'string', text: 'File with variables for the Compose files' },
-  { name: 'strict', text: 'End with 1 for a specific doubt, or if data stays behind' },
+  { name: 'strict', text: 'Exit with 1 for a specific doubt, or if data stays behind' },
   { name: 'with-registry-auth', text: 'Plan a deployment that sends your registry login to the nodes' },
 ];
 

@@ -16,11 +16,11 @@ Options:
       --context NAME   Docker context of a manager (default: the one that docker uses)
       --host ADDRESS   Address of a manager: unix://, tcp://, https:// or ssh://
       --cluster FILE   Snapshot or description of the swarm, instead of the running one
-  -o, --output FILE    Name for the stack file (default: the standard output)
+  -o, --output FILE    File to write (default: the standard output)
 
-Without STACK, the file has the only stack of the swarm, or the services of a swarm without stacks. Deploying it changes nothing.
-The command lists settings that a stack file can't have. The swarm is only read.
-The file has the services' credentials, so only its owner can read it.
+Without STACK, the command exports the swarm's only stack, or all services if the swarm has no stacks.
+Deploying the file changes nothing. Settings that a stack file can't express are listed. The swarm is only read.
+The file contains the services' credentials, so only its owner can read it.
 `;
 
 const options = {
@@ -44,7 +44,7 @@ export async function exportCommand(args: readonly string[]): Promise<number> {
     const text = stackText(config);
     if (output === undefined || output === '-') process.stdout.write(text);
     else await writeWhole(output, text, 0o600);
-    for (const { service, member } of lost) complain(withoutCommands(`${service}: no stack file can say ${member}`));
+    for (const { service, member } of lost) complain(withoutCommands(`${service}: a stack file can't express ${member}`));
     for (const { service, digest } of unpinned)
       complain(
         withoutCommands(
@@ -54,7 +54,7 @@ export async function exportCommand(args: readonly string[]): Promise<number> {
     if (withCredentials.length > 0)
       complain(
         withoutCommands(
-          `the file has credentials, or values that may be some: see ${withCredentials.join(', ')}. Keep it private`,
+          `the file may contain credentials: see ${withCredentials.join(', ')}. Keep it private`,
         ),
       );
     return 0;

@@ -19,20 +19,20 @@ Commands:
   cut NODE                             Disconnect a node from the network
   block NODE 4789|7946|2377|esp        Close a port of the swarm on a node, as a firewall does
   mtu NODE [BYTES]                     Drop overlay packets above BYTES (1400) on the path to a node
-  offload NODE                         Let a node's network card write wrong checksums
-  no-ipvs NODE                         Take IPVS from a node's kernel, as in an LXC container
-  stale TASK [NODE]                    End a task, while one node or all keep its address
+  offload NODE                         Make a node's network card write wrong checksums
+  no-ipvs NODE                         Remove IPVS from a node's kernel, as in an LXC container
+  stale TASK [NODE]                    End a task, but leave its address on one node or on all
   partition A,B C                      Separate groups of nodes from each other
   heal                                 Remove all faults
-  clock                                Show the time and the time of the next event
-  clock pause|resume                   Pause or resume the time
+  clock                                Show the current time and the time of the next event
+  clock pause|resume                   Pause or resume the clock
   clock step [MILLISECONDS]            Step by this time, or to the next event within an hour
   clock speed N|max                    Set the speed in cluster seconds per second
-  dns FROM NAME [TYPE]                 Ask a container's resolver, with causes and fixes
+  dns FROM NAME [TYPE]                 Query a container's resolver, and show causes and fixes
   trace FROM URL [IDLE_SECONDS]        Follow a request, with causes and fixes. FROM is a service, a
                                        container, a node or "outside"; tcp://HOST:PORT only connects
   dns-upstream on|off                  Turn the upstream DNS servers on or off
-  explain TASK                         Explain the node of a task, by its ID or a name such as web.1
+  explain TASK                         Explain a task's placement; TASK is an ID or a name such as web.1
   journal                              Print the journal
 `;
 

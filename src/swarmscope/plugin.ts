@@ -8,7 +8,7 @@ import { complain, fileTrouble, UsageError } from './usage';
 
 const usage = `Usage: swarmscope plugin install|remove
 
-Add 'docker plan' to your docker command, or take it away
+Add 'docker plan' to your docker command, or remove it
 
 The command shows the effects of 'docker stack deploy' on the swarm of the current context:
 
@@ -30,7 +30,7 @@ export async function plugin(args: readonly string[]): Promise<number> {
     throw new UsageError("say what to do: 'swarmscope plugin install' or 'swarmscope plugin remove'");
   }
   if (process.platform === 'win32') {
-    complain("docker on Windows takes programs alone as plugins. Use 'swarmscope plan --context NAME'.");
+    complain("docker on Windows accepts only executables as plugins. Use 'swarmscope plan --context NAME'.");
     return 1;
   }
   const folder = path.join(process.env.DOCKER_CONFIG || path.join(os.homedir(), '.docker'), 'cli-plugins');

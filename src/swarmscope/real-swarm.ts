@@ -53,7 +53,7 @@ async function endpointOf({ context, host }: SwarmPlace): Promise<EngineEndpoint
   const found = contexts.find(({ name, current }) => (context === undefined ? current : name === context));
   if (found) return found.endpoint;
   const wanted = context ?? process.env.DOCKER_CONTEXT ?? 'of the docker command';
-  throw new Error(`context ${wanted} not found. These are there: ${contexts.map(({ name }) => name).join(', ')}`);
+  throw new Error(`context ${wanted} not found. Available contexts: ${contexts.map(({ name }) => name).join(', ')}`);
 }
 
 /**

@@ -25,21 +25,21 @@ Options:
       --speed N|max       Cluster seconds per second (default 1)
                           (docker calculates ages with the clock of this machine, so they are wrong at other speeds)
       --profile P         Version of the simulated engine: ${either(profileNames)} (default ${defaultProfile})
-      --era ERA           Way that containers find each other: 1.9 (hosts files), 1.10 (embedded DNS and an
+      --era ERA           How containers find each other: 1.9 (hosts files), 1.10 (embedded DNS and an
                           external key-value store) or 1.12 (swarm mode, the default)
       --images FILE       Additions to the image catalogue (YAML)
       --registry MODE     any, strict or offline (default any)
       --dns-port 127.0.0.1:PORT
-                          Address where programs on this machine can ask the resolver of a container, by UDP and TCP
+                          Address where programs on this machine can query a container's resolver, by UDP and TCP
       --dns-from CONTAINER
                           The container, task or service (its first task) for --dns-port; it may start later
-      --files DIR         Folder of yours that swarm-1 has, for bind mounts (default: the current folder)
+      --files DIR         Folder to share with swarm-1, for bind mounts (default: the current folder)
       --write-files       Let containers create, change and delete your real files below bind mounts of that folder.
                           Without it, their changes stay in the simulation
       --journal FILE      Save the cluster in this file, and restore it from there
       --undo              Open the saved cluster as it was before its last change, or without the
-                          request at which its last opening stopped
-      --sync              Write each journal line to the disk before the answer to its request
+                          request at which it last failed to open
+      --sync              Write each journal line to disk before answering its request
       --log-level LEVEL   error, info or debug, which shows each request (default info)
 `;
 
@@ -107,7 +107,7 @@ export function readServeOptions(args: readonly string[]): ServeOptions | undefi
   const nodes = values.nodes === undefined ? 3 : wholeNumber(values.nodes, '--nodes', 1, 2_000);
   const managers = values.managers === undefined ? 1 : wholeNumber(values.managers, '--managers', 1, nodes);
   const hosts = (values.host ?? []).map(readHost);
-  if (hosts.length > nodes) throw new UsageError(`${hosts.length} hosts are more than ${nodes} nodes`);
+  if (hosts.length > nodes) throw new UsageError(`there are more --host addresses (${hosts.length}) than nodes (${nodes})`);
   if (values.undo && values.journal === undefined) throw new UsageError('--undo needs --journal FILE');
   const files = values.files ?? process.cwd();
   if (values['write-files']) checkWritable(files);

@@ -39,7 +39,7 @@ it('translations have the commands and expectations of their lessons', () => {
 it('a step that is done before, and one that its commands do not do, are told', async () => {
   const lesson = (expectation: string) =>
     `# A lesson\n## One\n<!-- expect\nnode: {swarm-2: ${expectation}}\n-->\n\`\`\`sh\ndocker node ps nosuch\n\`\`\`\n`;
-  expect(await failures(lesson('ready'))).toEqual(['2: the step is done before anybody does it']);
+  expect(await failures(lesson('ready'))).toEqual(['2: the step is already done before its commands run']);
   expect(await failures(lesson('drain'))).toEqual([
     '2: swarm-2 is ready, active, worker. The commands ended with: Error response from daemon: node nosuch not found',
   ]);

@@ -34,7 +34,7 @@ export async function tryLesson({ cluster, steps }: Lesson, images?: string): Pr
   const { clock } = simulation;
   const machine = (name: string) => new EngineClient(simulation.transportFor(name));
   const client = machine('swarm-1');
-  const way = (): string => 'Lessons use their own swarm alone.';
+  const way = (): string => 'Lessons can use only their own swarm.';
   const real = () => Promise.reject(new Error(way()));
   const files = new FileSystem();
   files.makeFolder('/root');
@@ -78,7 +78,7 @@ async function tryStep(
   client: EngineClient,
   machine: ShellMachine,
 ): Promise<string | undefined> {
-  if ((await firstMissing(client, expectations)) === undefined) return 'the step is done before anybody does it';
+  if ((await firstMissing(client, expectations)) === undefined) return 'the step is already done before its commands run';
   const { clock } = machine;
   const end = clock.now() + timeout;
   let said = '';

@@ -11,7 +11,7 @@ export function checkWritable(folder: string): void {
   if (!disk.isFolder(shown(folder))) throw new UsageError(`--write-files: ${folder} isn't a folder`);
   if (isSharedFolder(shown(folder)))
     throw new UsageError(
-      `--write-files: ${folder} has your home folder or all temporary files; use the folder of one project`,
+      `--write-files: ${folder} contains your home folder or all temporary files; use the folder of one project`,
     );
 }
 

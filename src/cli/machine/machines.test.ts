@@ -243,7 +243,7 @@ it('machines have the names of --nodes, and scripts make others by DOCKER_HOST a
     'node1\nThis node joined a swarm as a worker.\nThis node joined a swarm as a worker.\n10.1.2.3 172.17.0.1 \nnode1\nnode2\nnode3\nclosed\n',
   );
   expect(err.match(/^# \w+/gm)).toEqual(['# node3', '# far']);
-  await expect(run('true', '--nodes', 'a,a')).rejects.toThrow("a can't be the name of a machine, or is there twice");
+  await expect(run('true', '--nodes', 'a,a')).rejects.toThrow("a isn't a valid machine name, or appears twice");
 });
 
 it('root has the engine of its machine after a login, and machines that a shell made and removed are gone', async () => {

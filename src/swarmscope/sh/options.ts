@@ -13,14 +13,14 @@ Options:
   -c COMMANDS       Run these commands instead of a file
       --strict      Rehearse a script: make no guesses, keep writes in memory, and list what wasn't checked
       --cluster FILE
-                    With --strict: run on a copy of the swarm in a description or snapshot, on a manager
+                    With --strict: run on a manager of a simulated copy of this description or snapshot
       --host ADDRESS
                     Use the engine at this address, simulated or real
       --nodes N     Number of nodes of the simulated swarm (default 3), or their names: node1,node2.
                     The shell is on the first one
       --managers N  Number of managers among them (default 1)
-      --no-init     Start the nodes without a swarm, for docker swarm init and join. A script file that types
-                    docker swarm init begins so by itself, unless --strict is given
+      --no-init     Start the nodes without a swarm, for docker swarm init and join. This is the default for a
+                    script file that runs docker swarm init, unless --strict is given
       --profile NAME
                     Version of the simulated engine: ${either(profileNames)} (default ${defaultProfile})
       --limit TIME  End a script that has run for this long in the swarm's time (default 12h)
@@ -87,7 +87,7 @@ export function readShellOptions(args: readonly string[]): Wanted | undefined {
   if (speed !== undefined && !(speed > 0)) throw new UsageError('--speed must be a positive number');
   const names = /[a-z]/i.test(values.nodes ?? '') ? values.nodes!.split(',') : undefined;
   const wrong = names?.find((name, at) => !/^[a-z0-9][a-z0-9.-]*$/i.test(name) || names.indexOf(name) < at);
-  if (wrong !== undefined) throw new UsageError(`--nodes: ${wrong} can't be the name of a machine, or is there twice`);
+  if (wrong !== undefined) throw new UsageError(`--nodes: ${wrong} isn't a valid machine name, or appears twice`);
   const nodes = names?.length ?? wholeNumber(values.nodes ?? '3', '--nodes', 1, 2_000);
   const limit = duration(values.limit ?? '12h');
   if (limit === undefined || limit <= 0) throw new UsageError('--limit must be a time such as 30m or 48h');
