@@ -1,7 +1,7 @@
 import type { Micros } from '../../sim';
 import { millisecond, second } from '../../sim';
 
-/** How long a connection to a vanished address hung on a real kernel (DISC-112). */
+/** The recorded durations for which a real kernel lets a connection to a vanished address hang (DISC-112). */
 const hangs = { virtualIP: 10_300 * millisecond, container: 34 * second };
 
 /** The ARP cache size above which the kernel drops unused entries (`gc_thresh1`). */
