@@ -53,7 +53,7 @@ const options = {
   'detailed-exitcode': { type: 'boolean' },
 } as const;
 
-/** `swarmscope plan`: gives the exit status. */
+/** Runs `swarmscope plan` and returns the exit status. */
 export async function plan(args: readonly string[]): Promise<number> {
   const { values, positionals } = readArguments(args, options);
   if (values.help) {
@@ -109,7 +109,9 @@ export async function plan(args: readonly string[]): Promise<number> {
   );
 }
 
-/** By image. Docker's official images are public, so they are left out. */
+/**
+ * Maps each image to its registry, if the user is logged in there. Docker's official images are public and are skipped.
+ */
 async function registriesWithLogin(images: readonly string[], logins: Logins): Promise<Map<string, string>> {
   const found = new Map<string, string>();
   for (const image of images.filter((one) => one.includes('/'))) {

@@ -32,10 +32,10 @@ import { readServeOptions, serveUsage } from './serve-options';
 import { fileTrouble } from './usage';
 import { writeBackTo } from './write-files';
 
-/** How often the passing of virtual time is written down, in milliseconds. */
+/** The interval at which the virtual time is saved to the journal, in milliseconds. */
 const checkpointEvery = 10_000;
 
-/** `swarmscope serve`: runs until SIGINT or SIGTERM. Prints one line of JSON when it is ready. */
+/** Runs `swarmscope serve` until SIGINT or SIGTERM. Prints one line of JSON when it is ready. */
 export async function serve(args: readonly string[]): Promise<number> {
   const options = readServeOptions(args);
   if (!options) {
@@ -44,7 +44,7 @@ export async function serve(args: readonly string[]): Promise<number> {
   }
   useShellLibrary();
   if (options.journal === undefined) return run(options, undefined);
-  // The lock and the large contents lie beside the file itself.
+  // Follow symlinks, because the lock and the large contents are stored beside the real file.
   const journal = linkTarget(options.journal);
   const release = await claim(journal);
   try {
@@ -54,7 +54,7 @@ export async function serve(args: readonly string[]): Promise<number> {
   }
 }
 
-/** Two that wrote the same journal would ruin it. Gives back what lets it go. */
+/** Locks the journal, which two writers would corrupt. Returns the function that releases the lock. */
 async function claim(journal: string): Promise<Held> {
   const release = await lock(`${journal}.lock`).catch((error: unknown) => {
     throw new Error(fileTrouble(journal, error));
@@ -67,7 +67,7 @@ async function run(options: ServeOptions, fence: Fence | undefined): Promise<num
   const { nodes } = options.config;
   if (typeof nodes === 'number' && options.hosts.length < nodes) Sockets.check();
   const simulation = await open(options, fence);
-  // Until now a signal ends the program at once: a long journal need not be waited for, and nothing was changed.
+  // Before this point a signal exits at once: nothing has changed yet, and a long journal may take a while to load.
   const stopped = untilStopped();
   const places = new Sockets();
   const listeners: HttpListener[] = [];
@@ -85,7 +85,7 @@ async function run(options: ServeOptions, fence: Fence | undefined): Promise<num
   const writeBack = options.writesFiles
     ? writeBackTo(options.files, { ask: askFirst(simulation), machine: 'swarm-1', say })
     : undefined;
-  // A client that lists the machines can reach those that were made since the start, too.
+  // Listing the machines opens sockets for any that were created since startup.
   const door = doors(simulation, options, writeBack, () => (opened = opened.then(openSockets)));
   try {
     await openSockets();
@@ -111,7 +111,7 @@ const askFirst =
     return { status, body: json };
   };
 
-/** An answer comes after the changes of containers are on the disk, and so does the news that a container has ended. */
+/** Delays a response, and each chunk of a `/wait` stream, until the containers' file changes are on disk. */
 async function afterWriting(answer: EngineResponse, path: string, writeBack: WriteBack): Promise<EngineResponse> {
   const flush = () => writeBack.flush().catch(() => {});
   await flush();
@@ -132,7 +132,7 @@ async function afterWriting(answer: EngineResponse, path: string, writeBack: Wri
   };
 }
 
-/** The ways to the nodes' engines; swarm-1 has the user's files. */
+/** Creates the request handler of each node's engine. swarm-1 also gets the user's files. */
 function doors(
   simulation: OpenSimulation,
   { log, files: folder }: ServeOptions,
@@ -205,7 +205,10 @@ async function open(options: ServeOptions, fence: Fence | undefined): Promise<Op
   return simulation;
 }
 
-/** Takes out the entry that kept the swarm from opening, or else its last change. Returns what it did. */
+/**
+ * Removes the journal entry that kept the swarm from opening, or else the last change. Returns a description for the
+ * user.
+ */
 async function undo(journal: string): Promise<string> {
   const skipped = await skipUnfinished(journal);
   if (skipped !== undefined) return `opens without ${skipped}`;
@@ -219,7 +222,10 @@ async function wayOut(journal: string): Promise<string> {
   return `the program ended while it opened this cluster. To open it ${how}, add --undo`;
 }
 
-/** Says every few seconds how far an opening is: a swarm of the first release that has lived long takes minutes, once. */
+/**
+ * Prints the loading progress every few seconds. A long journal from the first release takes minutes to open the first
+ * time.
+ */
 function sayProgress(journal: string): (share: number) => void {
   let said = Date.now();
   return (share) => {
@@ -229,18 +235,18 @@ function sayProgress(journal: string): (share: number) => void {
   };
 }
 
-/** Options for a new cluster that differ from the one that is there. */
+/** Returns the options for a new cluster that differ from the restored cluster's settings. */
 function withoutEffect({ asked, config }: ServeOptions, there: ClusterConfig): string[] {
   return [...asked].filter(([field]) => config[field] !== there[field]).map(([, option]) => option);
 }
 
 const isSystemError = (error: unknown): boolean => (error as NodeJS.ErrnoException).errno !== undefined;
 
-/** Sockets for nodes that were given no host, in a folder of their own; pipes on Windows. */
+/** Provides socket paths in a temporary folder for nodes without a `--host`. Windows gets named pipes. */
 class Sockets {
   #folder: string | undefined;
 
-  /** Throws where the folder for temporary files is too deep for a socket. */
+  /** Throws if the temporary folder's path is too long for a socket. */
   static check(): void {
     if (process.platform !== 'win32') checkSocketPath(path.join(os.tmpdir(), 'swarmscope-123456', 'swarm-1000.sock'));
   }
@@ -265,7 +271,7 @@ function announce(simulation: OpenSimulation, listeners: readonly HttpListener[]
   process.stdout.write(`${JSON.stringify({ ready: true, hosts, contexts, ...(dns.length > 0 && { dns }) })}\n`);
 }
 
-/** Resolves at the first SIGINT or SIGTERM; a second one ends the program at once. */
+/** Resolves on the first SIGINT or SIGTERM. A second signal ends the program at once. */
 function untilStopped(): Promise<void> {
   return new Promise((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());

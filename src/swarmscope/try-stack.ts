@@ -31,7 +31,7 @@ export const trialOptions = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** Their lines in a usage text. */
+/** The help lines for `trialOptions`. */
 export const trialUsage = `\
       --cluster FILE        Description of the cluster, as for 'swarmscope check' (default: a
                             cluster on which the stack can work)
@@ -47,20 +47,20 @@ type TrialValues = { readonly [Name in Exclude<keyof typeof trialOptions, 'help'
   readonly assume?: boolean;
 };
 
-/** A stack and what it is tried on. */
+/** A stack, and the cluster and settings to try it with. */
 interface StackTrial {
   readonly name: string;
   readonly loaded: LoadedStack;
   readonly env: CompleteStack['env'];
   readonly read: (path: string) => Promise<Uint8Array>;
-  /** One on which the stack can work when there is none. */
+  /** The cluster to copy. If absent, the trial builds a cluster on which the stack can work. */
   readonly cluster?: ClusterView;
   readonly images?: string;
   readonly assumed: readonly string[];
   readonly missing: MissingInputs;
-  /** The stack as it is written, with variables that nothing sets left open. */
+  /** Loads the stack as written, with unset variables left unexpanded. */
   readonly written: () => Promise<LoadedStack>;
-  /** The same with examples for all that is missing. */
+  /** Loads the stack with example values for all missing inputs. */
   readonly withExamples: () => Promise<CompleteStack>;
   readonly profile: ProfileName;
   readonly host: typeof nodeTimers;
@@ -69,7 +69,7 @@ interface StackTrial {
 
 type Format = 'text' | 'json' | 'markdown';
 
-/** What came of it: as data, as text, and the exit status. */
+/** A trial's result: as data, as text and as an exit status. */
 interface Outcome {
   readonly report: unknown;
   readonly text: string;
@@ -77,10 +77,10 @@ interface Outcome {
   readonly status: number;
 }
 
-/** How to go on where something is missing that only the user knows. */
+/** The hint printed when a required variable or file is missing. */
 const missingHelp = `Give variables with --variables FILE. To go on with examples, add --assume.`;
 
-/** The name that the files expect, or one from the path. */
+/** Returns the stack name that the files mention, or else guesses it from the path. */
 async function nameOf(file: string, { loaded, read }: CompleteStack): Promise<string> {
   const configs = Object.values(loaded.config.configs).flatMap(({ file }) => file ?? []);
   const contents = await Promise.all(configs.map((file) => read(file).catch(() => new Uint8Array())));
@@ -94,7 +94,10 @@ async function nameOf(file: string, { loaded, read }: CompleteStack): Promise<st
   return statedStackName(texts, loaded.config) ?? guessStackName(file, Object.keys(loaded.config.services));
 }
 
-/** Reads what a command names, tries it and prints the outcome: gives the exit status. Throws UsageError. */
+/**
+ * Loads a command's stack and cluster, runs `attempt`, prints the outcome and returns the exit status. Throws
+ * UsageError.
+ */
 export async function tryStack(
   command: string,
   values: TrialValues,
@@ -123,7 +126,7 @@ export async function tryStack(
       ...complete,
       written: () => readStack(files, { ...from, documents }, { keepUnset: true }),
       withExamples: () => read(true),
-      // A running swarm is imitated by its own version.
+      // By default, simulate the engine version that the cluster runs.
       profile: given ?? (cluster?.engine === undefined ? defaultProfile : profileFor(cluster.engine)),
       host: nodeTimers,
       disk,

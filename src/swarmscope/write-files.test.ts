@@ -1,4 +1,4 @@
-// Containers change real files here. `project` is the folder that they may change; `beside` is not.
+// In these tests containers change real files. They may write to `project`, but not to `beside`.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -33,7 +33,7 @@ function give(files: Readonly<Record<string, string>>): void {
   }
 }
 
-/** The plain files below a folder. */
+/** Returns the regular files below a folder. */
 function real(folder = project): Record<string, string> {
   const found = fs.readdirSync(folder, { recursive: true, withFileTypes: true }).filter((one) => one.isFile());
   const places = found.map(({ parentPath, name }) => path.join(parentPath, name));

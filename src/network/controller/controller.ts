@@ -34,14 +34,14 @@ import type { FabricNode, Surroundings } from './surroundings';
 
 const idLength = 64;
 
-/** The libnetwork of a node as it is stored, without the sandboxes of its containers. */
+/** The stored state of a node's libnetwork, without its containers' sandboxes. */
 export interface StoredController extends StoredOverlays {
   readonly networks: readonly StoredLocalNetwork[];
-  /** The subnet that is kept for docker_gwbridge. */
+  /** The subnet reserved for docker_gwbridge. */
   readonly promised?: string;
   /** The ID of docker_gwbridge. */
   readonly gateway?: string;
-  /** Number of the last interface. */
+  /** The index of the last interface created. */
   readonly interfaces: number;
 }
 
@@ -89,12 +89,12 @@ export class Controller implements NetworkController, SandboxHost {
     };
   }
 
-  /** Takes over what was stored, once the gossip has its tables; the sandboxes come afterwards. */
+  /** Restores the stored state. Call it after the gossip tables are restored, and before the sandboxes. */
   restore(stored: StoredController): void {
     this.#local.restore(stored.networks, stored.promised);
     this.gateway.restore(stored.gateway);
     for (const { network } of stored.networks) {
-      // What an engine of an era before swarm mode left behind keeps its address.
+      // Stale endpoints of engines before swarm mode keep their addresses.
       for (const { node, address } of this.surroundings.old?.staleOn(network.id) ?? [])
         if (node === this.#node.number) this.#local.takeAddress(network.id, address);
     }
@@ -109,7 +109,7 @@ export class Controller implements NetworkController, SandboxHost {
     return sandbox;
   }
 
-  /** The last step: all sandboxes are there. */
+  /** Completes the restore, after all sandboxes are restored. */
   finishRestoring({ interfaces }: StoredController): void {
     this.nodeEndpoints.interfaces = interfaces;
     this.nodeEndpoints.arrange();
@@ -265,7 +265,7 @@ export class Controller implements NetworkController, SandboxHost {
     return network?.scope === 'swarm' && !isOfOneNode(network) && this.#overlays.router.isVirtualIP(network, address);
   }
 
-  /** The endpoint of a container on this node that has an address on a network. */
+  /** Finds the endpoint of a local container by its network and address. */
   endpointAt(networkID: string, address: string): SandboxEndpoint | undefined {
     for (const resource of this.nodeEndpoints.on(networkID).keys()) {
       const endpoint = this.#sandboxes.get(resource)?.endpointOn(networkID);
@@ -274,7 +274,7 @@ export class Controller implements NetworkController, SandboxHost {
     return undefined;
   }
 
-  /** The machine loses power: sandboxes and overlays are gone, local networks stay on its disk. */
+  /** Drops the sandboxes and overlays on power loss. Local networks survive on disk. */
   powerOff(): void {
     for (const sandbox of this.#sandboxes.values()) sandbox.vanish();
     this.#sandboxes.clear();
@@ -297,7 +297,7 @@ export class Controller implements NetworkController, SandboxHost {
     try {
       this.#local.add({ ...old, options }, wanted);
     } catch (error) {
-      // A real engine doesn't start with a subnet that another network has.
+      // Keep the old subnet if another network has the new one. A real engine would refuse to start.
       if (!(error instanceof NetworkError)) throw error;
       this.#local.add({ ...old, options }, old.subnets);
     }
@@ -306,8 +306,6 @@ export class Controller implements NetworkController, SandboxHost {
   cleanStale(networkID: string, container: string): boolean {
     return this.#overlays.cutIngress(networkID, container) || this.nodeEndpoints.cleanStale(networkID, container);
   }
-
-  // What sandboxes ask of their controller.
 
   records(network: LocalNetwork): ServiceRecords | undefined {
     if (network.ingress) return undefined;
@@ -343,7 +341,7 @@ export class Controller implements NetworkController, SandboxHost {
     return { containerAddress: address, reached, hops: [`${from} on ${this.nodeName}`, `bridge ${network.name}`, end] };
   }
 
-  /** This node's copy of a swarm network that is no overlay (ALLOC-12, recorded). */
+  /** Creates this node's copy of a swarm-scoped network that isn't an overlay (ALLOC-12, recorded). */
   #bringOwn(network: LocalNetwork): void {
     if (this.#local.get(network.id)) return;
     if (network.driver === 'host' || network.driver === 'null') {
@@ -366,7 +364,6 @@ export class Controller implements NetworkController, SandboxHost {
     return [...this.#local.all(), ...this.#overlays.all(), ...(this.surroundings.old?.store.networks() ?? [])];
   }
 
-  /** What each network that is made here begins with. */
   #fresh(): Pick<LocalNetwork, 'id' | 'created'> {
     return { id: this.#random.newHexId('network', idLength), created: this.surroundings.sim.timestamp };
   }

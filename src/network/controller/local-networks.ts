@@ -13,17 +13,17 @@ import { EndpointTable } from '../records/endpoint-table';
 
 interface Local {
   network: LocalNetwork;
-  /** One for each subnet. */
+  /** The IPAM pool ID of each subnet. */
   readonly pools: readonly string[];
-  /** The subnets that it claims. Each overlay that comes to the node is compared with them. */
+  /** The subnets in use. Each overlay that comes to the node is checked against them for overlap. */
   readonly claimed: readonly Prefix[];
   readonly table: EndpointTable;
 }
 
-/** A network of one node as it is stored, with its names. */
+/** The stored form of a node-local network, with its endpoint table. */
 export interface StoredLocalNetwork {
   readonly network: LocalNetwork;
-  /** Absent while nobody had a name there. */
+  /** Omitted if the endpoint table was never written to. */
   readonly table?: StoredTable;
 }
 
@@ -31,21 +31,21 @@ const prefixesOf = once((subnets: readonly WantedSubnet[]): Prefix[] =>
   subnets.map(({ subnet = '' }) => parsePrefix(subnet)).filter((prefix) => prefix !== undefined),
 );
 
-/** The networks of one node alone, with their addresses and their names. */
+/** Manages the node-local networks, with their address pools and endpoint tables. */
 export class LocalNetworks {
   readonly #ipam: Ipam;
-  /** A subnet that is kept for a network to come. */
+  /** The subnet reserved for a network that is about to be created. */
   #promised: AssignedPool | undefined;
   readonly #networks = new Map<string, Local>();
   readonly #profile: Profile;
 
-  /** `ownPrefix`: 48 bits of IPv6 that are this engine's, as CIDR; its networks have 64 each. `address` is its machine's. */
+  /** `ownPrefix` is this engine's IPv6 /48, from which each network gets a /64. `address` is the machine's address. */
   constructor(profile: Profile, ownPrefix: string, address: string) {
     this.#profile = profile;
     this.#ipam = new Ipam({
       defaults: localDefaultPools,
       defaults6: [{ base: ownPrefix, size: 64 }],
-      // An engine leaves out the subnet of its own interface, as one in a container does.
+      // An engine avoids the subnet of its own interface, as Docker-in-Docker does.
       reserved: address.startsWith('172.') ? [`${address}/32`] : [],
       profile,
     });
@@ -58,18 +58,17 @@ export class LocalNetworks {
     });
   }
 
-  /** The subnet that is kept for a network to come. */
   get promised(): string | undefined {
     return this.#promised?.subnet;
   }
 
-  /** Takes over networks that were stored, in place of those that a new engine has. */
+  /** Replaces a new engine's networks with the stored networks. */
   restore(networks: readonly StoredLocalNetwork[], promised: string | undefined): void {
     for (const id of [...this.#networks.keys()]) this.remove(id);
     for (const { network, table } of networks) {
       this.add(network, network.subnets);
       const local = this.#networks.get(network.id)!;
-      // As it was made: what its creator left open is among it.
+      // Keep the stored object, which records the settings that its creator left open.
       local.network = network;
       if (table) local.table.restore(table);
     }
@@ -88,15 +87,18 @@ export class LocalNetworks {
     this.#ipam.useDefaults(pools);
   }
 
-  /** Takes the next of the engine's own subnets for a network to come, which is added as `promised`. */
+  /** Reserves the next default subnet for a network that will be added with `promised` set. */
   promise(): void {
     this.#promised ??= this.#ipam.requestPool();
   }
 
-  /** Adds a network, its subnets and gateways chosen where they are not given. Throws NetworkError; nothing is kept then. */
+  /**
+   * Adds a network, and chooses subnets and gateways that aren't specified. Throws NetworkError and keeps nothing on
+   * failure.
+   */
   add(network: LocalNetwork, subnets: readonly WantedSubnet[], promised = false): LocalNetwork {
     if (network.configOnly) {
-      // What is only kept for others claims nothing.
+      // A config-only network claims no subnets.
       const kept = subnets.flatMap((wanted) =>
         wanted.subnet ? [{ ...wanted, subnet: wanted.subnet, gateway: wanted.gateway ?? '' }] : [],
       );
@@ -153,19 +155,19 @@ export class LocalNetworks {
     }
   }
 
-  /** A driver refused a network after it had got one of the engine's own subnets: older engines go on behind it. */
+  /** Skips a default subnet, as older engines do when a driver rejects a network after its subnet was allocated. */
   skipSubnet(): void {
     this.#ipam.releasePool(this.#ipam.requestPool().id);
   }
 
-  /** Who asks for a subnet by name gets it as long as nobody has it. */
+  /** Cancels the reservation if an explicitly requested subnet overlaps it. */
   #breakPromise(subnet: string): void {
     if (!this.#promised || !overlaps(subnet, this.#promised.subnet)) return;
     this.#ipam.releasePool(this.#promised.id);
     this.#promised = undefined;
   }
 
-  /** Keeps addresses from being given. */
+  /** Reserves auxiliary addresses, so that no endpoint gets them. */
   #reserve(pool: string, subnet: string, addresses: Readonly<Record<string, string>>): void {
     for (const [name, address] of Object.entries(addresses)) {
       try {
@@ -181,7 +183,7 @@ export class LocalNetworks {
     }
   }
 
-  /** Throws where one of the subnets is taken: no overlay comes then (recorded). */
+  /** Throws if a subnet is already in use, which also keeps an overlay off the node (recorded). */
   refuseOverlap(wanted: readonly WantedSubnet[]): void {
     const given = prefixesOf(wanted);
     for (const [index, one] of given.entries()) {
@@ -191,7 +193,6 @@ export class LocalNetworks {
     }
   }
 
-  /** What is in use of a network's subnets. */
   usage(id: string): Readonly<Record<string, SubnetStatus>> {
     return Object.assign({}, ...(this.#networks.get(id)?.pools ?? []).map((pool) => this.#ipam.usage(pool)));
   }
@@ -201,7 +202,7 @@ export class LocalNetworks {
     this.#networks.delete(id);
   }
 
-  /** An address of the network as CIDR: the wanted one, or the lowest free. Empty where the network has no subnets. */
+  /** Allocates the wanted address or the lowest free one, as CIDR. Returns '' if the network has no subnets. */
   takeAddress(id: string, wanted: string | undefined): string {
     const { pools, network } = this.#networks.get(id)!;
     if (pools.length === 0) return '';
@@ -215,7 +216,7 @@ export class LocalNetworks {
     }
   }
 
-  /** The address of IPv6 that an endpoint has beside its other one; empty where the network has none for it. */
+  /** Allocates an endpoint's additional IPv6 address. Returns '' unless the network is dual-stack. */
   takeSecondAddress(id: string, wanted?: string): string {
     const { pools, network } = this.#networks.get(id)!;
     const place = network.subnets.findIndex(({ subnet }) => subnet.includes(':'));
@@ -227,7 +228,7 @@ export class LocalNetworks {
     for (const pool of this.#networks.get(id)?.pools ?? []) this.#ipam.releaseAddress(pool, address);
   }
 
-  /** Writes or (without a record) deletes an entry; known on this node at once. */
+  /** Writes an entry, or deletes it if `record` is undefined. The node sees the change at once. */
   write(id: string, key: string, owner: number, record: EndpointRecord | undefined, now: Micros): void {
     const table = this.#networks.get(id)?.table;
     if (!table || (!record && !table.entries.has(key))) return;
@@ -242,7 +243,7 @@ export class LocalNetworks {
     return this.#networks.get(id)?.table;
   }
 
-  /** The pool that the address belongs to decides. */
+  /** Allocates a specific address from the pool that contains it. */
   #takeWanted(pools: readonly string[], wanted: string): string {
     for (const pool of pools) {
       try {
@@ -256,7 +257,7 @@ export class LocalNetworks {
   }
 }
 
-/** On a node's own networks everything is known as soon as it is written. */
+/** The table view for node-local networks, where every write is visible at once. */
 export const localSight: Sight = {
   joinedAt: Number.NEGATIVE_INFINITY,
   see: (entry) => {

@@ -3,8 +3,8 @@ import type { Seen, Sight } from '../records/endpoint-record';
 import type { EndpointTable } from '../records/endpoint-table';
 
 /**
- * `Services` of a verbose network inspection: the endpoint table as one node has it, by service name. Endpoints of no
- * service stand under the empty name (API-36).
+ * Builds `Services` for a verbose network inspection: one node's view of the endpoint table, grouped by service name.
+ * Endpoints without a service go under the empty name (API-36).
  */
 export function servicesOf(
   table: EndpointTable,

@@ -13,9 +13,12 @@ interface Member {
   readonly node: number;
   readonly joinedAt: Micros;
   readonly era: number;
-  /** When it had what was there before the cluster fell into parts; infinite while it cannot reach anybody who has it. */
+  /**
+   * The time from which the member has the entries written before a partition. Infinity while it can't reach a node
+   * that has them.
+   */
   fullAt: Micros;
-  /** Entries that it owns and has not deleted. */
+  /** The number of undeleted entries that the member owns. */
   live: number;
 }
 
@@ -30,22 +33,22 @@ interface Part {
   merged: boolean;
 }
 
-/** One network's table, its members, and the writes that not all of them may have yet. */
+/** One network's table, its members, and the writes that may not have reached them all yet. */
 interface NetworkState {
   readonly id: string;
   readonly salt: number;
   readonly table: EndpointTable;
   readonly members: Map<number, Member>;
-  /** In the order of writing; `settled` have been worked off. */
+  /** The writes in order. The first `settled` of them have reached all members. */
   recent: Pending[];
   settled: number;
   readonly tombstones: Pending[];
   reaped: number;
-  /** Lamport time that every member has seen by now. */
+  /** The Lamport time that every member has seen by now. */
   witnessed: number;
 }
 
-/** One entry of the table as a node has it, for `/lab/nodes/{id}/networkdb`. */
+/** A table entry as one node sees it, for `/lab/nodes/{id}/networkdb`. */
 export interface NetworkDbEntry {
   readonly network: string;
   readonly key: string;
@@ -53,26 +56,28 @@ export interface NetworkDbEntry {
   readonly lamport: number;
   readonly since: Micros;
   readonly record: EndpointRecord | undefined;
-  /** For a tombstone: when it is reaped (DISC-86). */
+  /** The time at which a tombstone is reaped (DISC-86). */
   readonly reapAt?: Micros;
 }
 
-/** A network of the gossip as it is stored: nodes by their numbers. */
+/** A network's stored gossip state. Nodes are identified by number. */
 export interface StoredNetworkNames extends StoredTable {
   readonly id: string;
-  /** `fullAt` is null while the node can't reach anybody who has all. */
+  /** `fullAt` is null while the node can't reach a member with the full table. */
   readonly members: readonly (readonly [node: number, joinedAt: Micros, era: number, fullAt: Micros | null])[];
   readonly witnessed: number;
 }
 
-/** The same for those who store it. */
+/** A snapshot of a network's gossip state, with entries that are serialized lazily. */
 export type NotedNetworkNames = Omit<StoredNetworkNames, 'entries'> & NotedTable;
 
 /**
- * NetworkDB: a table per network, written by the owners of its entries and spread among the nodes that joined the
- * network (DISC-80 … DISC-91). One log per network stands for all nodes; when a write reaches a node is a function of
- * the seed, the writing round and the node, worked out when somebody asks. So nothing is scheduled, an idle cluster
- * costs nothing, and a write costs the same on three nodes as on a thousand.
+ * A model of NetworkDB: each network has a table that the entries' owners write and gossip to its members (DISC-80 …
+ * DISC-91).
+ *
+ * All nodes share one log per network. A write's arrival at a node is computed on demand from the seed, the round and
+ * the node. So nothing is scheduled, an idle cluster costs nothing, and a write's cost is independent of the number of
+ * nodes.
  */
 export class NetworkDb {
   readonly #seed: number;
@@ -80,10 +85,10 @@ export class NetworkDb {
   readonly #now: () => Micros;
   readonly #networks = new Map<string, NetworkState>();
   readonly #lamport: number[] = [];
-  /** Networks that were stored and not looked at yet. */
+  /** Loaders of the stored networks that haven't been accessed yet. */
   readonly #stored = new Map<string, () => StoredNetworkNames>();
 
-  /** `catchUp` works out changes of the connected parts that were not looked at yet; called before every use. */
+  /** `catchUp` applies pending connectivity changes, and is called before every use. */
   constructor(seed: number, membership: Membership, now: () => Micros, catchUp: () => void) {
     this.#seed = seed;
     this.#membership = membership;
@@ -98,7 +103,6 @@ export class NetworkDb {
     return Array.from(this.#lamport, (time) => time ?? 0);
   }
 
-  /** The networks as they are at this moment. */
   get state(): NotedNetworkNames[] {
     return [...this.#all()].map(({ id, table, members, witnessed }) => ({
       id,
@@ -110,7 +114,6 @@ export class NetworkDb {
     }));
   }
 
-  /** Takes over a network that was stored. */
   restore(stored: StoredNetworkNames): void {
     const network = this.#network(stored.id);
     const { table, members } = network;
@@ -131,9 +134,9 @@ export class NetworkDb {
     network.tombstones.sort(inOrder);
   }
 
-  /** Takes over a network when it is first looked at. */
+  /** Registers a stored network, to be restored on first access. */
   restoreLater(id: string, make: () => StoredNetworkNames): void {
-    // It has its place among the others.
+    // Create the empty network now, to preserve the order of networks.
     this.#network(id);
     this.#stored.set(id, make);
   }
@@ -142,7 +145,7 @@ export class NetworkDb {
     for (const [node, time] of times.entries()) this.#lamport[node] = time;
   }
 
-  /** The table of a network, made when first asked for. */
+  /** Returns a network's table, creating it on first use. */
   table(networkID: string): EndpointTable {
     return this.#network(networkID).table;
   }
@@ -151,7 +154,7 @@ export class NetworkDb {
     return [...this.#networks.keys()];
   }
 
-  /** Who owns the entries with an address on a network. */
+  /** Yields the nodes that own entries with an address on a network. */
   *ownersOf(networkID: string, address: string): Generator<number> {
     for (const { owner } of this.#known(networkID)?.table.index.addresses(address) ?? []) yield owner;
   }
@@ -165,8 +168,8 @@ export class NetworkDb {
   }
 
   /**
-   * A node joins a network and syncs with all members that it can reach (DISC-84). Its engine waits for that before the
-   * first container is connected, so nobody there ever sees the table half full (recorded).
+   * Joins a node to a network and syncs it with all reachable members (DISC-84). The engine waits for the sync before
+   * it connects a container, so containers never see a partial table (recorded).
    */
   join(networkID: string, node: number): void {
     const network = this.#network(networkID);
@@ -177,7 +180,7 @@ export class NetworkDb {
     network.members.set(node, { node, joinedAt: now, era: this.#membership.era, fullAt, live: 0 });
   }
 
-  /** A node leaves a network: its entries go with it, and it drops what it knew (DISC-80). */
+  /** Removes a node from a network, and deletes its entries and its view of the table (DISC-80). */
   leave(networkID: string, node: number): void {
     const network = this.#known(networkID);
     const member = network?.members.get(node);
@@ -191,7 +194,10 @@ export class NetworkDb {
     if (network.members.size === 0) this.#networks.delete(networkID);
   }
 
-  /** Writes an entry as its owner; `record` undefined deletes it. Deleting what is not there is ignored (DISC-85). */
+  /**
+   * Writes an entry as its owner, or deletes it if `record` is undefined. Deleting a missing entry does nothing
+   * (DISC-85).
+   */
   write(networkID: string, key: string, owner: number, record: EndpointRecord | undefined): void {
     const network = this.#network(networkID);
     if (!record && !network.table.entries.get(key)?.head.record) return;
@@ -209,7 +215,10 @@ export class NetworkDb {
     network.recent.push({ entry, version: entry.head });
   }
 
-  /** Gives a node, or all nodes, copies of a container's entries that no deletion reaches (DISC-79). False where none has one. */
+  /**
+   * Gives one node, or all nodes, copies of a container's entries that survive deletion (DISC-79). Returns false if no
+   * node has such an entry.
+   */
   keepStale(containerID: string, only: number | undefined): boolean {
     const now = this.#now();
     let isKept = false;
@@ -239,7 +248,7 @@ export class NetworkDb {
     );
   }
 
-  /** How a node sees a network's table at present; entries of networks that it did not join stay unseen. */
+  /** Returns a node's current view of a network's table. The view is empty if the node isn't a member. */
   sight(networkID: string, node: number): Sight {
     const network = this.#network(networkID);
     const member = network.members.get(node);
@@ -248,7 +257,7 @@ export class NetworkDb {
     return { joinedAt: member.joinedAt, see: (entry) => this.#see(network, member, entry, now) };
   }
 
-  /** Until when a node's sight of a network stays as it is, if nothing is written and nothing breaks. */
+  /** Returns the time until which a node's view of a network stays unchanged, barring writes and faults. */
   steadyUntil(networkID: string, node: number): Micros {
     const now = this.#now();
     const network = this.#known(networkID);
@@ -261,7 +270,7 @@ export class NetworkDb {
     return until;
   }
 
-  /** The members of a network that a node knows and does not take for dead, by the time of joining (API-36). */
+  /** Returns the members of a network that a node knows and considers alive, in join order (API-36). */
   peers(networkID: string, node: number): number[] {
     const network = this.#network(networkID);
     const own = network.members.get(node);
@@ -278,7 +287,7 @@ export class NetworkDb {
       .map((member) => member.node);
   }
 
-  /** Everything that a node has now, tombstones included (TALK-12). */
+  /** Returns all entries that a node has now, including tombstones (TALK-12). */
   dump(node: number): NetworkDbEntry[] {
     const now = this.#now();
     const result: NetworkDbEntry[] = [];
@@ -287,7 +296,7 @@ export class NetworkDb {
       if (!member) continue;
       this.#settle(network, now);
       for (const entry of network.table.entries.values()) {
-        // A node's stale copy stands in the place of its entry.
+        // A node's stale copy hides the original entry.
         if (network.table.entries.get(`${entry.key}@${node}`)?.head.record) continue;
         const seen = this.#see(network, member, entry, now);
         const key = entry.key.replace(/@.*/, '');
@@ -307,12 +316,12 @@ export class NetworkDb {
     return result;
   }
 
-  /** To be called before the connected parts of the cluster change: what everybody has by now is worked off. */
+  /** Settles the writes that all members have. Call it before the connected components change. */
   partsWillChange(now: Micros): void {
     for (const network of this.#all()) this.#settle(network, now);
   }
 
-  /** The parts of the cluster changed: what was on its way reaches those who can hear of it from somebody. */
+  /** Continues to spread the unsettled writes within the new connected components. */
   partsChanged(now: Micros): void {
     for (const network of this.#all()) {
       this.#syncLateJoiners(network, now);
@@ -323,7 +332,7 @@ export class NetworkDb {
     }
   }
 
-  /** Removes what a node left behind when it came back as a new one (DISC-88), or left the cluster. */
+  /** Removes a node's entries and memberships after it restarted (DISC-88) or left the cluster. */
   evict(node: number): void {
     for (const network of this.#all()) {
       for (const entry of network.table.entries.values()) {
@@ -339,7 +348,7 @@ export class NetworkDb {
     }
   }
 
-  /** A network by ID, with what was stored of it. */
+  /** Returns a network by ID, restoring it first if necessary. */
   #known(id: string): NetworkState | undefined {
     const make = this.#stored.get(id);
     if (make) {
@@ -389,14 +398,14 @@ export class NetworkDb {
           bulk = true;
         }
       }
-      // A disabled entry that comes by bulk sync is taken for a new one, and enabled (DISC-64).
+      // A disabled entry that arrives by bulk sync is treated as new, and so is enabled (DISC-64).
       if (bulk && record.serviceDisabled) record = { ...record, serviceDisabled: false };
       return { entry, record, lamport: version.lamport, since };
     }
     return undefined;
   }
 
-  /** When a version reaches a member; infinite while it cannot. */
+  /** Returns when a version reaches a member, or infinity while it can't. */
   #arrival(network: NetworkState, member: Member, entry: TableEntry, version: Version): Micros {
     const { node } = member;
     if (node === entry.owner) return version.at;
@@ -407,12 +416,14 @@ export class NetworkDb {
     return Math.min(this.#firstHand(network, member, entry, version, bySync), this.#relayed(network, member, version));
   }
 
-  /** From the part of the cluster in which it was written, while that part lasted. */
+  /**
+   * Returns when a version arrives within the connected component that it was written in, while that component lasted.
+   */
   #firstHand(network: NetworkState, member: Member, entry: TableEntry, version: Version, bySync: boolean): Micros {
     const { node } = member;
     const membership = this.#membership;
     if (bySync && version.era !== member.era) {
-      // Older than the parts of its joining: everybody had it, or `#relayed` tells who had.
+      // The version predates the member's era: either all nodes had it, or `#relayedArrival` handles it.
       return version.settled || version.spreads === undefined ? member.fullAt : Number.POSITIVE_INFINITY;
     }
     if (!membership.connected(node, entry.owner, version.era)) return Number.POSITIVE_INFINITY;
@@ -420,7 +431,7 @@ export class NetworkDb {
     return at < membership.endOf(version.era) || version.spreads === undefined ? at : Number.POSITIVE_INFINITY;
   }
 
-  /** From nodes that had it when the parts of the cluster changed. */
+  /** Returns when a version arrives from the nodes that had it when the connected components changed. */
   #relayed(network: NetworkState, member: Member, version: Version): Micros {
     let first = Number.POSITIVE_INFINITY;
     for (const spread of version.spreads ?? []) {
@@ -435,14 +446,17 @@ export class NetworkDb {
     return first;
   }
 
-  /** `relayed`: it spreads from all who had it in a part of the cluster, and `origin` only tells parts apart. */
+  /**
+   * Returns a gossip arrival time. If `relayed`, the version spreads from a whole component, which `origin` merely
+   * identifies.
+   */
   #gossiped(network: NetworkState, origin: number, node: number, members: number, at: Micros, relayed = false): Micros {
     const { loss } = this.#membership;
     const lost = loss.never ? 0 : loss.between(relayed ? node : origin, node, at);
     return spreadArrival(this.#seed, network.salt, origin, node, members, at, lost);
   }
 
-  /** The living members of a network by connected part, and whether a part grew together from several. */
+  /** Groups a network's live members by connected component, and marks the components that have just merged. */
   #partsOf(network: NetworkState): Map<number, Part> {
     const membership = this.#membership;
     const parts = new Map<number, Part>();
@@ -460,7 +474,7 @@ export class NetworkDb {
     return parts;
   }
 
-  /** In every part in which somebody has a version it goes on spreading; where parts met, after they found each other. */
+  /** Keeps a version spreading in each component where a member has it. Merged components first wait to reconnect. */
   #carryOn(network: NetworkState, { entry, version }: Pending, parts: Map<number, Part>, now: Micros): void {
     const { era } = this.#membership;
     version.spreads ??= [];
@@ -472,7 +486,10 @@ export class NetworkDb {
     }
   }
 
-  /** Members that joined where nobody could tell them everything sync as soon as they find somebody who can. */
+  /**
+   * Schedules a sync for members that joined without access to the full table, once they can reach a member that has
+   * it.
+   */
   #syncLateJoiners(network: NetworkState, now: Micros): void {
     for (const member of network.members.values()) {
       if (member.fullAt !== Number.POSITIVE_INFINITY) continue;
@@ -482,7 +499,10 @@ export class NetworkDb {
     }
   }
 
-  /** A member that `node` can reach and that has everything; or why there is none: all are in other parts, or all are gone. */
+  /**
+   * Finds a reachable member with the full table. Returns 'elsewhere' if all such members are unreachable, and
+   * 'nowhere' if none is left.
+   */
   #fullSource(network: NetworkState, node: number, now: Micros): Member | 'elsewhere' | 'nowhere' {
     let any = false;
     for (const member of network.members.values()) {
@@ -493,7 +513,10 @@ export class NetworkDb {
     return any ? 'elsewhere' : 'nowhere';
   }
 
-  /** Works off writes that everybody has: older versions go, tombstones leave the names and later the table. */
+  /**
+   * Settles the writes that all members have: drops older versions, and removes tombstones from the index and later
+   * from the table.
+   */
   #settle(network: NetworkState, now: Micros): void {
     if (this.#membership.whole) {
       const eraStart = this.#membership.startOf(this.#membership.era);

@@ -3,7 +3,10 @@ import { openEarlier } from '../libnetwork';
 import type { Seen, Sight } from '../records/endpoint-record';
 import type { EndpointTable } from '../records/endpoint-table';
 
-/** Backends of a service, the one that this node met last in front (DISC-72). Those that stop take no new connections. */
+/**
+ * Returns a service's backends, most recently seen first (DISC-72). Stopping backends are included but take no new
+ * connections.
+ */
 export function destinations(table: EndpointTable, sight: Sight, serviceID: string): Seen[] {
   const result: Seen[] = [];
   for (const entry of table.index.service(serviceID)?.entries ?? []) {
@@ -27,8 +30,8 @@ export class RoundRobin {
   }
 
   /**
-   * The backend of an open connection, even one that stops (DISC-110). A new connection gets the destination after the last
-   * one, or the first when that one is gone or there was none.
+   * Picks a backend. An open connection keeps its backend, even while that stops (DISC-110). A new connection gets the
+   * backend after the last one picked, or the first if that is gone.
    */
   next(networkID: string, serviceID: string, list: readonly Seen[], stays: Stay = false): Seen | undefined {
     const kept = stays && list.find(({ record }) => record.endpointIP === stays);
@@ -51,7 +54,10 @@ export class RoundRobin {
   }
 }
 
-/** The service whose VIP an address is on a network, as a node knows it. A VIP is served until the last backend is gone (DISC-53). */
+/**
+ * Finds the service with a virtual IP in a node's view. A virtual IP is served until its last backend is gone
+ * (DISC-53).
+ */
 export function serviceOfVip(table: EndpointTable, sight: Sight, address: string): Seen | undefined {
   let former: Seen | undefined;
   for (const backends of table.index.allServices()) {
@@ -60,14 +66,14 @@ export function serviceOfVip(table: EndpointTable, sight: Sight, address: string
       if (!seen) continue;
       if (seen.record.virtualIP === address) return seen;
       if (table.faceOf(backends.serviceID, sight.joinedAt)?.record.virtualIP === address) former ??= seen;
-      // All backends of a service have one VIP; only dnsrr ones, with none, say nothing about it.
+      // A service's backends share one virtual IP, so the first that isn't dnsrr decides.
       if (seen.record.virtualIP !== '') break;
     }
   }
   return former;
 }
 
-/** The service that publishes a port on the ingress network, as a node knows it (DISC-71, ALLOC-58). */
+/** Finds the service that publishes an ingress port, in a node's view (DISC-71, ALLOC-58). */
 export function serviceOfPort(
   table: EndpointTable,
   sight: Sight,

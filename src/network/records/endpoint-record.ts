@@ -3,26 +3,29 @@ import type { Micros } from '../../sim';
 
 /** A value of NetworkDB's `endpoint_table`, keyed by endpoint ID (DISC-60). */
 export interface EndpointRecord {
-  /** Container name; its own in reverse records (DISC-56). */
+  /** The container's name, which reverse lookups return (DISC-56). */
   readonly name: string;
   readonly containerID: string;
-  /** Empty for containers that are no service's. */
+  /** Empty for a container that doesn't belong to a service. */
   readonly serviceName: string;
   readonly serviceID: string;
-  /** Empty in dnsrr mode. */
+  /** The service's virtual IP. Empty in dnsrr mode. */
   readonly virtualIP: string;
   readonly endpointIP: string;
-  /** Its second address, of IPv6. */
+  /** The additional IPv6 address. */
   readonly endpointIP6?: string;
-  /** Service aliases (DISC-52). */
+  /** The service's aliases (DISC-52). */
   readonly aliases: readonly string[];
   /** The container's other names: network aliases, short ID, hostname (DISC-50). */
   readonly taskAliases: readonly string[];
-  /** Only on the ingress network. */
+  /** The service's published ports. Set only on the ingress network. */
   readonly ingressPorts: readonly PortConfig[];
-  /** Shutting down: no names, weight 0 (DISC-61). */
+  /** True while the task shuts down: it has no DNS names, and weight 0 in the balancer (DISC-61). */
   readonly serviceDisabled: boolean;
-  /** The task ran on the node of this number, and has gone. The entry's owner missed that, and no other node has the entry (DISC-79). */
+  /**
+   * For a stale record, the node on which the ended task ran. Only the entry's owner has the record, having missed the
+   * deletion (DISC-79).
+   */
   readonly staleFrom?: number;
 }
 
@@ -31,20 +34,20 @@ export interface Version {
   readonly record: EndpointRecord | undefined;
   readonly at: Micros;
   readonly lamport: number;
-  /** Position in the table's log of writes. */
+  /** The position in the table's log of writes. */
   readonly sequence: number;
-  /** The earlier version, as long as some node may still have that one. */
+  /** The previous version, kept while some node may still have it. */
   previous: Version | undefined;
-  /** Members of the network when it was written; era of the cluster (src/network/gossip). */
+  /** The network's member count and the gossip era (src/network/gossip) at the time of the write. */
   readonly members: number;
   readonly era: number;
-  /** Every member has it: nodes that join later get it with their bulk sync. */
+  /** True once every member has this version. Nodes that join later get it by bulk sync. */
   settled: boolean;
-  /** Where else it began to spread after the connected parts changed. */
+  /** The components in which this version resumed spreading after connectivity changed. */
   spreads: { readonly era: number; readonly component: number; readonly at: Micros }[] | undefined;
 }
 
-/** A write of an entry as it is stored, without its record. `first`: the sequence of the entry's first write. */
+/** The stored form of a version, without its record. `first` is the sequence number of the entry's first write. */
 export type StoredVersion = readonly [
   first: number,
   sequence: number,
@@ -73,18 +76,18 @@ export function restoredVersion(
   return { record, at, lamport, sequence, previous, members, era, settled, spreads: spread };
 }
 
-/** An entry with its owner: only the owner writes it (DISC-85). */
+/** An entry of the endpoint table. Only its owner node writes it (DISC-85). */
 export interface TableEntry {
   readonly key: string;
   readonly owner: number;
-  /** The sequence of its first write. */
+  /** The sequence number of the entry's first write. */
   readonly first: number;
   head: Version;
-  /** The records under whose names it stands in the index; undefined before it was looked at. */
+  /** The records under whose names the entry is indexed. Undefined until it is indexed. */
   indexed: EndpointRecord[] | undefined;
 }
 
-/** What one node has of an entry. */
+/** The version of an entry that one node sees. */
 export interface Seen {
   readonly entry: TableEntry;
   readonly record: EndpointRecord;
@@ -92,26 +95,26 @@ export interface Seen {
   readonly since: Micros;
 }
 
-/** How one node sees a table now. */
+/** One node's current view of an endpoint table. */
 export interface Sight {
-  /** Undefined for entries that the node does not have. */
+  /** Returns the node's version of an entry, or undefined if it has none. */
   see(entry: TableEntry): Seen | undefined;
-  /** When the node came to the network. */
+  /** The time at which the node joined the network. */
   readonly joinedAt: Micros;
 }
 
-/** VIP and aliases that backends of a service have in common. */
+/** The virtual IP and aliases that a group of a service's backends share. */
 export interface Face {
   readonly record: EndpointRecord;
-  /** Who wrote the first of them, and when. */
+  /** The node that wrote the first such backend, and the time of that write. */
   readonly owner: number;
   readonly since: Micros;
   backends: number;
-  /** When the last of them was gone; infinite before. */
+  /** The time at which the last such backend was removed, or infinity. */
   until: Micros;
 }
 
-/** A face as it is stored; without `until` it has backends. */
+/** A stored service identity. `until` is omitted while it has backends. */
 export type StoredFace = Omit<Face, 'until'> & { readonly until?: Micros };
 
 export function storedFace({ until, ...face }: Face): StoredFace {
@@ -123,20 +126,23 @@ export function restoredFace({ until = Number.POSITIVE_INFINITY, ...face }: Stor
 }
 
 /**
- * The time from a service's first backend on a network to its last one gone, over all nodes. The face of the backend that
- * a node meets first is the service's there all that time, whatever later backends say (DISC-53, DISC-54).
+ * A service's lifetime on a network, from its first backend on any node to its last. Throughout it, a node keeps the
+ * identity of the first backend that it saw, even if later backends differ (DISC-53, DISC-54).
  */
 export interface Binding {
   readonly serviceID: string;
   readonly openedAt: Micros;
-  /** In the order of writing. Forgotten once it is closed: services that fail for ever leave many behind. */
+  /**
+   * The service's identities in write order. Cleared on closing, because a crash-looping service leaves many closed
+   * bindings.
+   */
   faces: Face[];
   backends: number;
-  /** Infinite while it is open. */
+  /** Infinity while the binding is open. */
   closedAt: Micros;
 }
 
-/** What a node that came to the network at some time takes a service for: the oldest face that was left then. */
+/** Returns the identity that a node adopts: the oldest that still had backends when the node joined. */
 export function faceMetBy(faces: readonly Face[], joinedAt: Micros): Face | undefined {
   return faces.find((face) => face.until > joinedAt);
 }

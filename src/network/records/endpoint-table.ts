@@ -6,26 +6,25 @@ import { Leftovers } from './leftovers';
 import type { Backends } from './name-index';
 import { MultiMap, NameIndex } from './name-index';
 
-/** Who keeps numbers of a table's bindings. */
+/** A consumer of a table's bindings, which assigns firewall marks to them. */
 export interface BindingReader {
-  /** Takes all bindings that are unread, here and elsewhere: closed ones are about to be forgotten. */
+  /** Consumes the unread bindings of all its tables. Called before closed bindings are discarded. */
   read(): void;
 }
 
 const none: readonly Binding[] = [];
 
-/** An entry as it is stored: its versions from the newest on. A version without a record is a tombstone. */
+/** A stored entry with its versions, newest first. A version without a record is a tombstone. */
 export interface StoredEntry {
   readonly key: string;
   readonly owner: number;
   readonly versions: readonly { readonly record?: EndpointRecord; readonly written: StoredVersion }[];
 }
 
-/** A table as it is stored. */
 export interface StoredTable {
   readonly sequence: number;
   readonly entries: readonly StoredEntry[];
-  /** The log of bindings; closed ones have no faces. */
+  /** The log of bindings. Closed bindings have no identities. */
   readonly bindings: readonly (Omit<Binding, 'faces' | 'closedAt'> & {
     readonly faces: readonly StoredFace[];
     readonly closedAt?: Micros;
@@ -33,13 +32,16 @@ export interface StoredTable {
   readonly leftovers: readonly StoredLeftover[];
 }
 
-/** A table at one moment, for those who store it. */
+/** A snapshot of a table, with entries that are serialized lazily. */
 export type NotedTable = Omit<StoredTable, 'entries'> & { readonly entries: Iterable<StoredEntry> };
 
-/** Whether nothing of a version changes any more. */
+/** True if a version will never be modified again. */
 const isLasting = ({ settled, previous }: Version): boolean => settled && previous === undefined;
 
-/** A version as it is now: later ones may drop those before it. Made for each entry at once, so it takes no more than it must. */
+/**
+ * Copies a version chain, which later writes may truncate. It runs for all entries at once, so it copies as little as
+ * possible.
+ */
 function noted(version: Version): Version {
   const { record, at, lamport, sequence, previous, members, era, settled, spreads } = version;
   return {
@@ -55,7 +57,7 @@ function noted(version: Version): Version {
   };
 }
 
-/** The versions of an entry from `head` on. */
+/** Serializes an entry's versions, starting at `head`. */
 function versionsOf(entry: TableEntry, head: Version): StoredEntry['versions'] {
   const versions: { record?: EndpointRecord; written: StoredVersion }[] = [];
   for (let version: Version | undefined = head; version; version = version.previous)
@@ -69,24 +71,27 @@ function* entriesOf(entries: readonly TableEntry[], heads: readonly Version[]): 
 }
 
 /**
- * The `endpoint_table` of one network, kept once for all nodes: what each node has of it is decided when it is asked
- * (`Sight`). Versions that no node can have any more are dropped, and so are tombstones when their life is over.
+ * One network's `endpoint_table`, shared by all nodes. Each node's view is computed on demand (`NodeTableView`).
+ * Expired tombstones and versions that no node can still have are dropped.
  */
 export class EndpointTable {
   readonly entries = new Map<string, TableEntry>();
   readonly #index = new NameIndex();
   readonly #bindings = new Map<string, Binding>();
-  /** Open bindings by the aliases that backends had, lower case: these outlive the backends. */
+  /** Open bindings by lower-case alias. An alias outlives the backends that had it. */
   readonly #aliased = new MultiMap<Binding>();
   readonly #leftovers = new Leftovers();
-  /** The bindings in order: virtual servers are numbered by it (API-36, `LocalLBIndex`). Closed ones go by and by. */
+  /**
+   * The bindings in order, which determines the virtual servers' numbers (API-36, `LocalLBIndex`). Closed bindings are
+   * pruned in batches.
+   */
   #log: Binding[] = [];
-  /** Who numbers them, and up to where in the log. */
+  /** Each reader's position in the log of bindings. */
   readonly #readers = new Map<BindingReader, number>();
-  /** Entries that the index does not have yet: it is only needed when somebody asks. */
+  /** The entries that aren't indexed yet. The index is built lazily. */
   #unindexed: TableEntry[] = [];
   #sequence = 0;
-  /** Entries that were dropped while they waited to be indexed, at most. */
+  /** An upper bound on the dropped entries that are still in `#unindexed`. */
   #dropped = 0;
 
   get state(): StoredTable {
@@ -94,7 +99,7 @@ export class EndpointTable {
     return { ...noted, entries: [...noted.entries] };
   }
 
-  /** The table as it is at this moment. Most entries are made as somebody goes through them: there may be very many. */
+  /** Takes a snapshot of the table. Entries are serialized during iteration, as there may be very many. */
   note(): NotedTable {
     const entries = [...this.entries.values()];
     const heads = entries.map(({ head }) => (isLasting(head) ? head : noted(head)));
@@ -111,7 +116,7 @@ export class EndpointTable {
     };
   }
 
-  /** Fills an empty table with what was stored. */
+  /** Restores the stored state into an empty table. */
   restore({ sequence, entries, bindings, leftovers }: StoredTable): void {
     for (const { key, owner, versions } of entries) {
       let head: Version | undefined;
@@ -132,7 +137,7 @@ export class EndpointTable {
     this.#leftovers.restore(leftovers);
   }
 
-  /** Writes a version of an entry; `record` undefined deletes it. */
+  /** Writes a new version of an entry, or a tombstone if `record` is undefined. */
   write(
     key: string,
     owner: number,
@@ -164,54 +169,52 @@ export class EndpointTable {
     return entry;
   }
 
-  /** Takes an entry out of the names: no node can have it any more. Its tombstone may stay in the table. */
+  /** Removes an entry from the name index once no node can have it. Its tombstone may stay in the table. */
   unindex(entry: TableEntry): void {
     for (const record of entry.indexed ?? []) this.#index.remove(entry, record);
     entry.indexed = [];
   }
 
-  /** Removes an entry for good. */
   drop(entry: TableEntry): void {
     if (this.entries.get(entry.key) === entry) this.entries.delete(entry.key);
-    // Nobody may ever ask: those that came and went must not be kept for it.
+    // The index may never be built, so prune dropped entries from its queue to avoid a leak.
     this.#dropped++;
     if (this.#dropped < 64 || this.#dropped * 2 < this.#unindexed.length) return;
     this.#unindexed = this.#unindexed.filter((one) => !one.indexed);
     this.#dropped = 0;
   }
 
-  /** How many entries wait until somebody asks for names. */
+  /** The number of entries that wait to be indexed. */
   get waiting(): number {
     return this.#unindexed.length;
   }
 
-  /** Takes a backend out of its service's binding, where its entry was dropped without a tombstone. */
+  /** Removes a backend from its service's binding, for an entry that was dropped without a tombstone. */
   forget(record: EndpointRecord): void {
     this.#count(record, undefined, 0, 0);
   }
 
-  /** Bindings are told to `reader` from now on, those that were there already too, but for the first `read` ones. */
+  /** Registers a reader of bindings, starting at position `read` of the log. */
   attach(reader: BindingReader, read = 0): void {
     this.#readers.set(reader, read);
   }
 
-  /** How many bindings of the log a reader has been told. */
+  /** Returns a reader's position in the log of bindings. */
   readBy(reader: BindingReader): number {
     return this.#readers.get(reader) ?? 0;
   }
 
-  /** The present bindings. */
   get open(): Iterable<Binding> {
     return this.#bindings.values();
   }
 
-  /** The bindings are not told any more. Returns those that may have been. */
+  /** Unregisters a reader, and returns the bindings that it may have read. */
   detach(reader: BindingReader): readonly Binding[] {
     this.#readers.delete(reader);
     return this.#log;
   }
 
-  /** The bindings that the reader has not been told yet. */
+  /** Returns a reader's unread bindings, and advances its position. */
   unread(reader: BindingReader): readonly Binding[] {
     const from = this.#readers.get(reader) ?? 0;
     if (from === this.#log.length) return none;
@@ -219,7 +222,7 @@ export class EndpointTable {
     return this.#log.slice(from);
   }
 
-  /** Forgets closed bindings once there are many: those who number them do it now. */
+  /** Prunes closed bindings once there are many, after letting all readers catch up. */
   #forgetClosed(): void {
     if (this.#log.length < 256 + 2 * this.#bindings.size) return;
     for (const reader of this.#readers.keys()) reader.read();
@@ -227,22 +230,22 @@ export class EndpointTable {
     for (const reader of this.#readers.keys()) this.#readers.set(reader, this.#log.length);
   }
 
-  /** The present binding of a service. */
+  /** Returns a service's open binding. */
   binding(serviceID: string): Binding | undefined {
     return this.#bindings.get(serviceID);
   }
 
-  /** What a node that came to the network at some time takes a service for; undefined when no backend is left. */
+  /** Returns a service's identity for a node that joined at `joinedAt`, or undefined if no backend is left. */
   faceOf(serviceID: string, joinedAt: Micros): Face | undefined {
     return faceMetBy(this.#bindings.get(serviceID)?.faces ?? [], joinedAt);
   }
 
-  /** VIPs that a name leads to although their services have no backend left, on a node that came at some time. */
+  /** Returns the virtual IPs without backends that a name still resolves to, on a node that joined at `joinedAt`. */
   leftovers(name: string, joinedAt: Micros): Iterable<Leftover> {
     return this.#leftovers.of(name, joinedAt);
   }
 
-  /** Services that bear a name or an alias, or of which an earlier backend did (DISC-54). */
+  /** Yields the services that have a name or alias, or had it through an earlier backend (DISC-54). */
   *servicesNamed(name: string): Generator<Backends> {
     const { index } = this;
     yield* index.services(name);
@@ -252,7 +255,7 @@ export class EndpointTable {
     }
   }
 
-  /** The names and services of all entries that some node may have. */
+  /** The index of all entries that any node may have. Reading it indexes the pending entries. */
   get index(): NameIndex {
     if (this.#unindexed.length > 0) {
       for (const entry of this.#unindexed) {
@@ -267,14 +270,14 @@ export class EndpointTable {
     return this.#index;
   }
 
-  /** A record whose names are those of an earlier version of its entry is in the index already. */
+  /** Indexes a record, unless an earlier version of its entry has the same names. */
   #enter(entry: TableEntry, record: EndpointRecord | undefined): void {
     if (!record || entry.indexed!.some((other) => sameNames(other, record))) return;
     entry.indexed!.push(record);
     this.#index.add(entry, record);
   }
 
-  /** Opens the binding with the service's first backend and closes it with its last. */
+  /** Opens a service's binding with its first backend, and closes it with its last. */
   #count(before: EndpointRecord | undefined, after: EndpointRecord | undefined, at: Micros, owner: number): void {
     if (before && after && before.serviceID === after.serviceID) return;
     if (before && before.serviceID !== '') this.#leave(before, at);
@@ -316,7 +319,7 @@ export class EndpointTable {
   }
 }
 
-/** The living face with a record's VIP and aliases. */
+/** Finds the identity that has backends and matches a record's virtual IP and aliases. */
 function faceLike(faces: readonly Face[], { virtualIP, aliases }: EndpointRecord): Face | undefined {
   return faces.find(
     (face) => face.backends > 0 && face.record.virtualIP === virtualIP && sameTexts(face.record.aliases, aliases),

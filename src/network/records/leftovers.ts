@@ -3,7 +3,7 @@ import type { EndpointRecord, Face, StoredFace } from './endpoint-record';
 import { faceMetBy, restoredFace, storedFace } from './endpoint-record';
 import { MultiMap, serviceNames } from './name-index';
 
-/** A VIP that a name still leads to although its service has no backend left. */
+/** A virtual IP that a name still resolves to, although its service has no backends left. */
 export interface Leftover {
   readonly serviceID: string;
   readonly face: Face;
@@ -13,11 +13,11 @@ interface Closed {
   readonly serviceID: string;
   readonly faces: readonly Face[];
   readonly closedAt: Micros;
-  /** Names with the addresses that were deleted under them. */
+  /** The deleted records, each as "name address". */
   readonly deleted: Set<string>;
 }
 
-/** A service whose names may outlive it, as it is stored. */
+/** The stored form of an ended service whose names may outlive it. */
 export interface StoredLeftover {
   readonly serviceID: string;
   readonly faces: readonly StoredFace[];
@@ -26,14 +26,14 @@ export interface StoredLeftover {
 }
 
 /**
- * Names that outlive their services (recorded). The VIP's names come with a service's first backend, and with the last one
- * its own names and VIP are deleted. Where these differ, after a change to dnsrr or of aliases, the first ones stay on every
- * node that had them, until the network leaves it.
+ * Tracks DNS names that outlive their services (recorded). The first backend adds the virtual IP's names, but the last
+ * backend deletes only its own names and virtual IP. If they differ, after a switch to dnsrr or a change of aliases,
+ * the old names stay on each node until it leaves the network.
  */
 export class Leftovers {
   readonly #closed = new MultiMap<Closed>();
 
-  /** A service's last backend is gone. */
+  /** Records that a service's last backend was removed. */
   close(serviceID: string, faces: readonly Face[], last: EndpointRecord, closedAt: Micros): void {
     const lastNames = serviceNames(last);
     for (const name of lastNames) {
@@ -69,7 +69,7 @@ export class Leftovers {
       this.#keep({ ...rest, faces: faces.map(restoredFace), deleted: new Set(deleted) });
   }
 
-  /** What a node that came to the network at some time still has under a name. */
+  /** Yields a name's leftovers on a node that joined the network at `joinedAt`. */
   *of(name: string, joinedAt: Micros): Generator<Leftover> {
     for (const { serviceID, faces, closedAt, deleted } of this.#closed.get(name)) {
       const face = closedAt > joinedAt ? faceMetBy(faces, joinedAt) : undefined;

@@ -6,16 +6,16 @@ import type { EndpointTable } from './endpoint-table';
 import type { Backends } from './name-index';
 import { addressesOf, containerNames } from './name-index';
 
-/** Kinds of names as a trace tells them (TALK-8). */
+/** The kinds of DNS names, as a trace reports them (TALK-8). */
 type RecordKind = 'service VIP' | 'service tasks' | 'container' | 'alias';
 
-/** One address under a name on one network, as one node has it. */
+/** One address of a name, as one node sees it on one network. */
 export interface AddressRecord {
   readonly address: string;
-  /** Service ID for a service's VIP (DISC-59), else endpoint ID. */
+  /** The service ID for a virtual IP (DISC-59), otherwise the endpoint ID. */
   readonly owner: string;
   readonly kind: RecordKind;
-  /** Number of the node that wrote it. */
+  /** The number of the node that wrote the record. */
   readonly learnedFrom: number;
   readonly since: Micros;
 }
@@ -29,7 +29,7 @@ export interface PointerRecord {
 
 const tasksPrefix = 'tasks.';
 
-/** The service records of one network as one node has them (DISC-50 … DISC-59). */
+/** One node's view of a network's service records (DISC-50 … DISC-59). */
 export class ServiceRecords {
   readonly #table: EndpointTable;
   readonly #sight: Sight;
@@ -42,7 +42,7 @@ export class ServiceRecords {
     this.#keepsFirstAliases = keepsFirstAliases;
   }
 
-  /** All addresses of a name, each once, of both families. The name is folded to lower case (DISC-35). */
+  /** Returns a name's IPv4 and IPv6 addresses, without duplicates. The lookup ignores case (DISC-35). */
   lookup(name: string): AddressRecord[] {
     const wanted = name.toLowerCase();
     const found = new Map<string, AddressRecord>();
@@ -66,7 +66,7 @@ export class ServiceRecords {
     return [...found.values()];
   }
 
-  /** The container name of an address (DISC-56): that of the first owner; none for VIPs. */
+  /** Returns the name of the first container with an address (DISC-56). Virtual IPs have no reverse record. */
   reverse(address: string): PointerRecord | undefined {
     let first: Seen | undefined;
     for (const entry of this.#table.index.addresses(address)) {
@@ -77,7 +77,10 @@ export class ServiceRecords {
     return { name: first.record.name, owner: first.entry.key, learnedFrom: first.entry.owner, since: first.since };
   }
 
-  /** VIP (one record) and the addresses of dnsrr backends (DISC-53). The VIP stays while a backend is left, even a disabled one (DISC-61). */
+  /**
+   * Adds a service's virtual IP, and the addresses of its dnsrr backends (DISC-53). The virtual IP stays while any
+   * backend is left, even if disabled (DISC-61).
+   */
   #service(backends: Backends, wanted: string, put: (record: AddressRecord) => void): void {
     let first: Seen | undefined;
     let isNamed = false;
@@ -91,17 +94,17 @@ export class ServiceRecords {
         if (!record.serviceDisabled && namesService(record, wanted)) {
           put(addressOf(seen, record.endpointIP, 'service tasks', entry.key));
         }
-        // The backends are in the order of writing; a few suffice to tell since when the VIP is known.
+        // Backends are in write order, so the first few show since when the virtual IP is known.
       } else if (backends.entries.size > 64 && (isNamed || this.#keepsFirstAliases)) break;
     }
     if (!first) return;
     const face = this.#table.faceOf(backends.serviceID, this.#sight.joinedAt)?.record ?? first.record;
-    // Where a service began without a VIP it has no name for a later one while old backends are left (recorded).
+    // A service that started without a virtual IP doesn't resolve to a later one while old backends remain (recorded).
     if (face.virtualIP === '' || !(this.#keepsFirstAliases ? namesService(face, wanted) : isNamed)) return;
     put(addressOf(first, face.virtualIP, vipKind(face, wanted), backends.serviceID));
   }
 
-  /** `tasks.<service>` and `tasks.<alias>`: the addresses of all enabled tasks (DISC-51). */
+  /** Adds the addresses of all enabled tasks, for `tasks.<service>` and `tasks.<alias>` (DISC-51). */
   #tasks(service: string, put: (record: AddressRecord) => void): void {
     for (const backends of this.#table.index.services(service)) {
       for (const entry of backends.entries) {
@@ -118,7 +121,6 @@ export class ServiceRecords {
   }
 }
 
-/** Addresses of one family. */
 export function ofFamily<T extends { readonly address: string }>(records: readonly T[], type: 'A' | 'AAAA'): T[] {
   return records.filter((record) => familyOf(record.address) === type);
 }

@@ -20,15 +20,15 @@ import type { Wanted } from './options';
 const section = (title: string, lines: readonly string[]): string =>
   `${title}:${lines.length === 0 ? ' nothing' : ''}\n${lines.map((line) => `  ${oneLine(line)}\n`).join('')}`;
 
-/** A run of `swarmscope sh --strict`: its writes stay in memory, and it lists what it has only assumed. */
+/** A run of `swarmscope sh --strict`, which keeps its writes in memory and lists its unchecked assumptions. */
 export class Rehearsal {
   readonly #overlay = new MemoryOverlay(disk, { uid: process.getuid?.() ?? 0, gid: process.getgid?.() ?? 0 });
   readonly files = this.#overlay.files;
-  /** The objects that have notes of this run: this one, and the clocks of its swarm and its shell. */
+  /** The objects on which unchecked items are recorded: this rehearsal, and the clocks of its swarm and shell. */
   readonly #sources = new Set<object>([this]);
   #cluster: Cluster | undefined;
 
-  /** The stored form of a copy of the swarm that `--cluster` describes. */
+  /** Returns the journal of a copy of the swarm that `--cluster` describes. */
   async journalFor({
     cluster: file,
     swarm: { seed, images, profile },
@@ -46,7 +46,7 @@ export class Rehearsal {
     return lines;
   }
 
-  /** Lets the swarm's registry assume only the images that a real one may have. */
+  /** Restricts the simulated registry to images that a real registry could have. */
   onCluster(cluster: Cluster): void {
     const { registry, sim, swarms } = cluster;
     this.#cluster = cluster;
@@ -57,11 +57,11 @@ export class Rehearsal {
         some.flatMap(({ Spec }) => Spec.ContainerSpec?.Image || []).map((image) => familiarName(parseReference(image))),
       );
     const running = imagesOf(tasks().filter(({ Status }) => Status.State === 'running'));
-    // A service may describe its image itself.
+    // A service may describe its own image in a label.
     const described = () => imagesOf(tasks().filter(({ Spec }) => Spec.ContainerSpec?.Labels?.[descriptionLabel]));
     registry.assumes = (reference) => {
       const [{ repository, tag }, name] = [reference, familiarName(reference)];
-      // A registry on a machine would have answered itself.
+      // A localhost image isn't assumed: a registry running on a machine would have served it.
       const isPublic = repository.includes('/')
         ? !/^(?:localhost|127\.[\d.]+)[:/]/.test(repository)
         : officialImages.has(repository);
@@ -86,7 +86,7 @@ export class Rehearsal {
     };
   }
 
-  /** The last lines of the run. */
+  /** Returns the final report: the files that would have changed, and the unchecked items. */
   report(cwd: string): string {
     for (const engine of this.#cluster?.engines ?? [])
       if (engine.swarmAddress !== engine.address && !engine.hasMore(engine.swarmAddress))

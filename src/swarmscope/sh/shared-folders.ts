@@ -6,8 +6,8 @@ import { bringsService, routeOf } from '../../client/user-files';
 import type { Files } from '../../unix/files';
 
 /**
- * VirtualBox shares the user's home folder with its machines. A container that one of them makes gets what it mounts from `folders`,
- * and a service gets it on all of them.
+ * Imitates VirtualBox's shared home folder. Before a container is created, copies its mounts from `folders` to its
+ * machine; for a service, to all such machines.
  */
 export function sharedFolders(
   folders: readonly string[],

@@ -27,39 +27,38 @@ import type { Wanted } from './options';
 import type { Rehearsal } from './rehearsal';
 import { sharedFolders } from './shared-folders';
 
-/** The engines around the shell, and their time. */
+/** The engines that the shell talks to, and their clock. */
 export interface World {
   readonly engines: Engines;
   readonly simulated: boolean;
-  /** Name of the machine that the shell is on: the node's own in a simulation. */
+  /** Returns the name of the shell's machine, which in a simulation is a node's name. */
   hostname(): Promise<string>;
   readonly clock: ShellMachine['clock'];
   readonly timers: ShellMachine['timers'];
   readonly startTime?: number;
   readonly meet?: SwarmGuesses['meet'] | undefined;
-  /** Resolves when a script has waited for longer than it may. */
+  /** Resolves when a script has exceeded its time limit. */
   readonly late?: Promise<void>;
   readonly writeBack?: WriteBack | undefined;
   readonly userFiles?: UserFiles;
   close(): Promise<void>;
 }
 
-/** The surroundings of a simulated swarm. */
 interface Around {
   readonly cwd: string;
-  /** The user's files. */
+  /** The user's files, behind a backup or a rehearsal's overlay. */
   readonly guarded: Files;
   readonly rehearsal?: Rehearsal | undefined;
   readonly script?: FittedScript | undefined;
   say(text: string): void;
 }
 
-/** Milliseconds that a docker command of a script waits for a task that finds no node. */
+/** The milliseconds that a script's docker command waits for a task that can't be scheduled. */
 const longestWait = 2 * 60_000;
 
 const way = (address: string): string => `To use that engine on purpose, name it: swarmscope sh --host ${address}`;
 
-/** Clients of the nodes; the shell's own has the user's files. */
+/** Creates clients for the nodes. The shell's own node gets the user's files. */
 function withFiles(
   transportFor: (name: string) => Transport,
   wanted: Wanted,
@@ -100,7 +99,7 @@ function withFiles(
   return { machine, writeBack, files };
 }
 
-/** A simulated swarm of the shell's own. */
+/** Opens a simulated swarm for this shell alone. */
 export async function simulated(wanted: Wanted, around: Around): Promise<World> {
   const { swarm, speed, limit } = wanted;
   const journal = await around.rehearsal?.journalFor(wanted);
@@ -115,10 +114,10 @@ export async function simulated(wanted: Wanted, around: Around): Promise<World> 
   const own = journal
     ? (engines.find(({ isManager, power }) => isManager && power === 'on') ?? engines[0]!).name
     : wanted.machine;
-  // Engines make docker_gwbridge a moment after they join.
+  // Engines create docker_gwbridge shortly after they join, so wait for it.
   if (speed === undefined && swarm.init)
     await simulation.live.pacer.advanceTo(simulation.live.cluster.sim.now + second);
-  // Where time is not the wall's, neither is what gives others their turn: each run goes alike.
+  // Without real time, a counter also decides when to yield to the event loop, so that runs are reproducible.
   let turns = 0;
   const time = speed === undefined ? new FastForward(simulation, limit, () => turns) : undefined;
   const passing = time?.run();
@@ -138,10 +137,11 @@ export async function simulated(wanted: Wanted, around: Around): Promise<World> 
     timers,
     writeBack,
     userFiles: files,
-    // The docker command and the engine's answer to it take about as long: what a script made before has got on by then.
+    // `startTime` approximates how long a real docker command and its response take, so that earlier work has
+    // progressed by then.
     ...(time && { late: time.late, startTime: 50, meet: guesses?.meet }),
     async close() {
-      // What the swarm is still doing is not waited for: nobody will ever see it.
+      // Don't wait for the swarm's remaining work, as its results are never shown.
       time?.stop();
       void passing?.then(() => simulation.close());
       if (!passing) await simulation.close();
@@ -149,14 +149,14 @@ export async function simulated(wanted: Wanted, around: Around): Promise<World> 
   };
 }
 
-/** The same for a person at a prompt: it lives in a thread of its own, so that keys are felt at once whatever the swarm does. */
+/** Opens a simulated swarm for an interactive shell. It runs in its own thread, so that typing stays responsive. */
 export async function simulatedAside(wanted: Wanted, around: Around): Promise<World> {
   const { swarm, machine: own, speed = 1 } = wanted;
   const simulation = await openInBackground({ config: swarm, speed });
   const { machine, writeBack, files } = withFiles(
     (name) => new InProcessTransport(`${name} (simulated)`, (request) => simulation.request(name, request)),
     { ...wanted, speed },
-    // The terminal is raw, and a line may be half typed.
+    // Clear the line first: the terminal is in raw mode, and a command may be half typed.
     { ...around, say: (text) => around.say(`\r\x1b[K${text.replace(/\n$/, '\r\n')}`) },
   );
   return {
@@ -171,10 +171,10 @@ export async function simulatedAside(wanted: Wanted, around: Around): Promise<Wo
   };
 }
 
-/** An engine that is there already. */
+/** Connects to a running engine. */
 export async function connected(host: string): Promise<World> {
   const here = new EngineClient(await realTransport(host));
-  // An engine that doesn't answer is what the commands will tell of.
+  // If the engine doesn't answer, the commands report that later.
   const simulated = await isSimulated(here).catch(() => false);
   const socket = async (name: string) => {
     const node = (await here.lab.nodes()).find(({ Hostname }) => Hostname === name);
