@@ -19,5 +19,7 @@ it('export keeps its file private, and names credentials and a digest that it le
   expect(await exportCommand(['--cluster', cluster, '-o', file])).toBe(0);
   expect(fs.statSync(file).mode & 0o777).toBe(0o600);
   expect(fs.readFileSync(file, 'utf8')).toMatch(/\$\{HIDDEN_1:\?\}.*A: Zx81kQp0/s);
-  expect(said.mock.calls.join()).toMatch(new RegExp(`cache: .*pinned digest ${digest}.*contain credentials.*cache`, 's'));
+  expect(said.mock.calls.join()).toMatch(
+    new RegExp(`cache: .*pinned digest ${digest}.*contain credentials.*cache`, 's'),
+  );
 });

@@ -44,7 +44,8 @@ export async function exportCommand(args: readonly string[]): Promise<number> {
     const text = stackText(config);
     if (output === undefined || output === '-') process.stdout.write(text);
     else await writeWhole(output, text, 0o600);
-    for (const { service, member } of lost) complain(withoutCommands(`${service}: a stack file can't express ${member}`));
+    for (const { service, member } of lost)
+      complain(withoutCommands(`${service}: a stack file can't express ${member}`));
     for (const { service, digest } of unpinned)
       complain(
         withoutCommands(
@@ -52,11 +53,7 @@ export async function exportCommand(args: readonly string[]): Promise<number> {
         ),
       );
     if (withCredentials.length > 0)
-      complain(
-        withoutCommands(
-          `the file may contain credentials: see ${withCredentials.join(', ')}. Keep it private`,
-        ),
-      );
+      complain(withoutCommands(`the file may contain credentials: see ${withCredentials.join(', ')}. Keep it private`));
     return 0;
   } catch (error) {
     if (isUsageError(error)) throw error;

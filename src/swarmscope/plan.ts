@@ -33,9 +33,9 @@ ${trialUsage}
       --profile NAME        Engine of the cluster: ${either(profileNames)} (default: that of the running
                             swarm, else ${defaultProfile})
       --format FORMAT       text, json or markdown (default text)
-      --detailed-exitcode   End with 2 if the deployment would work and change something, and with 1
+      --detailed-exitcode   Exit with 2 if the deployment would work and change something, and with 1
                             if a file can't be read
-      --strict              End with 1 for a specific doubt, or if data stays behind
+      --strict              Exit with 1 for a specific doubt, or if data stays behind
 
 The plan begins with its verdict, data that stays behind, outages, and the things that it couldn't check. With --context or
 --host, the swarm's engine asks the registries about each image, with your login. Several files make one stack, and later

@@ -107,7 +107,8 @@ export function readServeOptions(args: readonly string[]): ServeOptions | undefi
   const nodes = values.nodes === undefined ? 3 : wholeNumber(values.nodes, '--nodes', 1, 2_000);
   const managers = values.managers === undefined ? 1 : wholeNumber(values.managers, '--managers', 1, nodes);
   const hosts = (values.host ?? []).map(readHost);
-  if (hosts.length > nodes) throw new UsageError(`there are more --host addresses (${hosts.length}) than nodes (${nodes})`);
+  if (hosts.length > nodes)
+    throw new UsageError(`there are more --host addresses (${hosts.length}) than nodes (${nodes})`);
   if (values.undo && values.journal === undefined) throw new UsageError('--undo needs --journal FILE');
   const files = values.files ?? process.cwd();
   if (values['write-files']) checkWritable(files);

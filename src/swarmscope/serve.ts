@@ -174,7 +174,7 @@ async function open(options: ServeOptions, fence: Fence | undefined): Promise<Op
       const aside = setAside(journal);
       if (options.log === 'error') return;
       say(`${damage}; kept as ${aside}`);
-      say(whole ? 'nothing of it is usable, so this is a new swarm' : 'opens with the part that is whole');
+      say(whole ? 'nothing of it is usable, so this is a new swarm' : 'opens with the undamaged part');
     },
     unrepeated: (requests: readonly string[]) => {
       for (const request of requests) say(`a request from before the last stop has no effect: ${request}`);
@@ -183,7 +183,7 @@ async function open(options: ServeOptions, fence: Fence | undefined): Promise<Op
     sink: new FileSink(journal, { sync: options.sync, fence, closed: () => opening.remove() }),
     branches: new BranchFiles(journal),
     troubled: (trouble: Error | undefined) => {
-      const text = trouble ? `cannot be written, so changes are refused: ${trouble.message}` : 'is written again';
+      const text = trouble ? `cannot be written, so changes are refused: ${trouble.message}` : 'is writable again';
       process.stderr.write(`swarmscope: ${journal} ${text}\n`);
     },
   };
@@ -200,7 +200,7 @@ async function open(options: ServeOptions, fence: Fence | undefined): Promise<Op
   const vain = withoutEffect(options, simulation.cluster.config);
   if (vain.length > 0 && options.log !== 'error')
     process.stderr.write(
-      `swarmscope: ${journal}: the cluster there was made otherwise, so ${vain.join(', ')} changes nothing; name another file for a new one\n`,
+      `swarmscope: ${journal}: the saved cluster has other settings; ignoring ${vain.join(', ')}. Name another file for a new cluster\n`,
     );
   return simulation;
 }
@@ -218,7 +218,7 @@ async function undo(journal: string): Promise<string> {
 
 async function wayOut(journal: string): Promise<string> {
   const stopped = await stoppedAt(journal);
-  const how = stopped ? `without ${stopped.name}, which it played last` : 'as it was before its last change';
+  const how = stopped ? `without ${stopped.name}, which it replayed last` : 'as it was before its last change';
   return `the program ended while it opened this cluster. To open it ${how}, add --undo`;
 }
 

@@ -21,7 +21,7 @@ import { complain, fileTrouble, isUsageError, UsageError } from './usage';
 const usage = `Usage: swarmscope test [OPTIONS] FILE...
 
 Run scenarios (*.swarmtest.yml) that deploy, scale, update and break your stacks on simulated swarms,
-and follow lessons (*.md) by their own commands
+and test lessons (*.md) by running their commands
 
 Options:
       --reporter NAME   text, junit or json (default text)

@@ -78,7 +78,8 @@ async function tryStep(
   client: EngineClient,
   machine: ShellMachine,
 ): Promise<string | undefined> {
-  if ((await firstMissing(client, expectations)) === undefined) return 'the step is already done before its commands run';
+  if ((await firstMissing(client, expectations)) === undefined)
+    return 'the step is already done before its commands run';
   const { clock } = machine;
   const end = clock.now() + timeout;
   let said = '';

@@ -39,7 +39,7 @@ export const trialUsage = `\
       --host ADDRESS        Address of that swarm, instead of a context
       --variables FILE      Variables for the stack files (formerly --env-file)
       --images FILE         Descriptions of images, as for 'swarmscope serve'
-      --assume              Go on with examples where a required variable or a file is missing
+      --assume              Use example values for missing required variables and files
       --stack NAME          Name of the stack (default: the one that the files mention, or the
                             name of the file)`;
 
