@@ -224,9 +224,7 @@ describe('swarmscope serve', () => {
     };
     expect(await again('--nodes', '1')).toBe('');
     expect(await again('--nodes', '1', '--seed', '1')).toBe('');
-    expect(await again('--nodes', '5', '--no-init', '--profile', '28')).toContain(
-      'so --nodes, --no-init changes nothing',
-    );
+    expect(await again('--nodes', '5', '--no-init', '--profile', '28')).toContain('ignoring --nodes, --no-init.');
   });
 
   it('names what it does not know', async () => {
