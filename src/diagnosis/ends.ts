@@ -63,7 +63,9 @@ export function repeatsOnPurpose(service: Service, task: Task, current: Task): b
   if (outlivedHealthCheck(task, delay))
     return !publishesPorts(service) && (current.Status.State === 'running' || ran > healthCheckTimes(task)!.latest);
   if (publishesPorts(service)) return delay >= minute / 2 || ran > 5 * minute;
-  return delay > defaultRestartDelay || ran >= 10_000;
+  // A service's first task may have spent its life on the pull.
+  const isFirst = Date.parse(task.CreatedAt) - Date.parse(service.CreatedAt) < 500;
+  return delay > defaultRestartDelay || ran >= (isFirst && !/\bsleep\b/.test(command) ? minute : 10_000);
 }
 
 /** True if the task has an error that the engine reports for containers lost in a reboot. */

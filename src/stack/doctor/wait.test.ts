@@ -101,6 +101,13 @@ describe('waiting for a stack', () => {
     expect(requests).toBeLessThanOrEqual(4 * 32);
   });
 
+  it("doesn't take a slow pull for periodic work", async () => {
+    const swarm = await testSwarm({ nodes: 1 });
+    await swarm.client.lab.addFault({ kind: 'slow pulls', factor: 3 });
+    await swarm.create('app', { Labels, container: { Image: 'nextcloud', Command: ['true'] } });
+    expect(await wait(swarm)).toMatchObject({ fails: true, text: expect.stringContaining('exit-loop') });
+  });
+
   it('survives a change of leader', async () => {
     const swarm = await testSwarm({ managers: 3 });
     const leaderOf = async (client: EngineClient) =>
