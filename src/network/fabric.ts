@@ -180,7 +180,6 @@ export class NetworkFabric {
     return this.#known(name).controller;
   }
 
-  /** Changes a machine's address. */
   moveNode(name: string, address: string): void {
     this.#known(name).node.address = address;
   }
@@ -340,7 +339,6 @@ export class NetworkFabric {
     });
   }
 
-  /** /etc/resolv.conf of all nodes. */
   get hostResolvConf(): HostResolvConf {
     return this.#surroundings.hostResolvConf;
   }
@@ -408,7 +406,6 @@ export interface FabricOptions {
   readonly hostResolvConf?: HostResolvConf;
   /** Defaults to swarm mode (1.12). */
   readonly era?: Era;
-  /** The stored state, if the fabric is being restored. */
   readonly stored?: StoredFabric;
 }
 

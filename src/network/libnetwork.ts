@@ -188,7 +188,6 @@ export type Stay = boolean | string;
 /** The affinity of an open connection whose backend isn't known. */
 export const openEarlier = 'open';
 
-/** A connection's destination, and the hops that lead there. */
 export interface Route {
   /** The chosen container's address, without prefix length. */
   readonly containerAddress: string;
@@ -225,7 +224,6 @@ export interface Sandbox {
   readonly gatewayEndpoint: SandboxEndpoint | undefined;
   /** True if the resolver uses name compression for answers that would otherwise be too long (DISC-18). */
   readonly compresses?: boolean;
-  /** The endpoint through which the default route goes. */
   readonly defaultRoute: SandboxEndpoint | undefined;
   /**
    * Marks the container's process as started, which fixes the interface names. Earlier endpoints are named in order of
@@ -355,7 +353,6 @@ export interface NetworkController {
   sandbox(containerID: string): Sandbox | undefined;
 }
 
-/** The settings of an engine for its bridges. */
 export interface BridgeSettings {
   /** The address of docker0, as CIDR. */
   readonly bip?: string | undefined;

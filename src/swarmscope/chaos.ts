@@ -37,7 +37,6 @@ const options = {
   'allow-failed': { type: 'string' },
 } as const;
 
-/** Runs `swarmscope chaos` and returns the exit status. */
 export async function chaos(args: readonly string[]): Promise<number> {
   const { values, positionals } = readArguments(args, options);
   if (values.help) {

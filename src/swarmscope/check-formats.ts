@@ -7,7 +7,6 @@ import type { SourceDocument } from '../stack/yaml/source';
 type Documents = ReadonlyMap<string, SourceDocument>;
 type Format = (found: readonly Diagnostic[], files: Documents) => string;
 
-/** The output formatters, by format name. */
 export const formats: ReadonlyMap<string, Format> = new Map([
   ['text', text],
   ['json', json],

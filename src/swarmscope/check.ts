@@ -49,7 +49,6 @@ const options = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** Runs `swarmscope check` and returns the exit status. */
 export async function check(args: readonly string[]): Promise<number> {
   const { values, positionals } = readArguments(args, options);
   if (values.help) {

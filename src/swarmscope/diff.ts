@@ -37,7 +37,6 @@ const options = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** Runs `swarmscope diff` and returns the exit status. */
 export async function diff(args: readonly string[]): Promise<number> {
   const { values, positionals } = readArguments(args, options);
   if (values.help) {

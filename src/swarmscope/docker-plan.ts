@@ -61,7 +61,6 @@ function usage(): string {
   return `Usage:  docker plan [OPTIONS] STACK\n\n${description}\n\nOptions:\n${lines.join('\n')}\n`;
 }
 
-/** Runs the `docker-plan` CLI plugin and returns the exit status. */
 export async function dockerPlan(args: readonly string[]): Promise<number> {
   if (args[0] === 'docker-cli-plugin-metadata') {
     const about = { SchemaVersion: '0.1.0', Vendor: 'Swarmscope', Version: version, ShortDescription: description };

@@ -66,7 +66,6 @@ const printers = {
   json: (report: Report) => `${JSON.stringify(reportData(report), null, 2)}\n`,
 };
 
-/** Runs `swarmscope doctor` and returns the exit status. */
 export async function doctor(args: readonly string[]): Promise<number> {
   const { values, positionals } = readArguments(args, options);
   if (values.help) {

@@ -29,7 +29,6 @@ const options = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** Runs `swarmscope export` and returns the exit status. */
 export async function exportCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = readArguments(args, options);
   if (values.help) {

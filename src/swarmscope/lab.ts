@@ -43,7 +43,6 @@ const planes = new Map<string, LabPlane>([
   ['esp', 'esp'],
 ]);
 
-/** Runs one `swarmscope lab` command. */
 export async function lab(args: readonly string[]): Promise<number> {
   const words = [...args];
   if (words.includes('--help') || words.includes('-h')) {

@@ -18,7 +18,6 @@ const opening = Buffer.from('(function (exports, require, module, __filename, __
 const closing = Buffer.from('\n})');
 const outside = createRequire(path.join(folder, 'part.js'));
 
-/** The loaded bundle parts, by name. */
 const modules = new Map<string, { readonly exports: unknown }>();
 /** V8's code cache from the previous run of the same command. */
 let kept: ReadonlyMap<string, Code> | undefined;

@@ -24,7 +24,6 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** Runs the program with these arguments and returns its exit status. */
 async function swarmscope(...words: string[]) {
   process.exitCode = undefined;
   process.argv = ['node', 'swarmscope', ...words];

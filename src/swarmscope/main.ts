@@ -45,7 +45,6 @@ const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
   ['chaos', async () => (await import('./simulations')).chaos],
 ]);
 
-/** Runs the `swarmscope` program and returns the exit status. */
 async function main([name, ...rest]: readonly string[]): Promise<number> {
   switch (name) {
     case undefined:

@@ -53,7 +53,6 @@ const options = {
   'detailed-exitcode': { type: 'boolean' },
 } as const;
 
-/** Runs `swarmscope plan` and returns the exit status. */
 export async function plan(args: readonly string[]): Promise<number> {
   const { values, positionals } = readArguments(args, options);
   if (values.help) {

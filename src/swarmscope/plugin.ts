@@ -18,7 +18,6 @@ The command shows the effects of 'docker stack deploy' on the swarm of the curre
 /** Marks the plugin file as ours, so that another program's file is never removed. */
 const mark = '# Written by "swarmscope plugin install"';
 
-/** Runs `swarmscope plugin` and returns the exit status. */
 export async function plugin(args: readonly string[]): Promise<number> {
   const { values, positionals } = readArguments(args, { help: { type: 'boolean', short: 'h' } });
   if (values.help) {

@@ -8,13 +8,11 @@ import { readCluster } from '../stack/snapshot/read-swarm';
 import { readClusterFile } from './stack-files';
 import { UsageError } from './usage';
 
-/** The options that select a running swarm. */
 export const swarmOptions = {
   context: { type: 'string' },
   host: { type: 'string' },
 } as const;
 
-/** The options that select a cluster: a description file or a running swarm. */
 export const clusterOptions = { cluster: { type: 'string' }, ...swarmOptions } as const;
 
 export interface SwarmPlace {

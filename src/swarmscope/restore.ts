@@ -34,7 +34,6 @@ function tableOf(runs: readonly Run[]): string[] {
 const print = (lines: readonly string[], stream: NodeJS.WriteStream = process.stdout): void =>
   void stream.write(lines.map((line) => `${oneLine(line)}\n`).join(''));
 
-/** Runs `swarmscope restore` and returns the exit status. */
 export async function restore(args: readonly string[]): Promise<number> {
   const options = { list: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } as const;
   const { values, positionals } = readArguments(args, options, true);

@@ -133,7 +133,6 @@ describe('swarmscope serve', () => {
   it('offers a cluster that it could not open as it was before its last change', async () => {
     const journal = path.join(folder, 'cluster.jsonl');
     const host = `unix://${path.join(folder, 'swarm-1.sock')}`;
-    /** Runs `act` while `serve` is running. */
     const during = async (act: () => Promise<unknown>, ...more: string[]) => {
       [out, err] = ['', ''];
       const ended = serve(['--nodes', '1', '--host', host, '--journal', journal, ...more]);

@@ -27,7 +27,6 @@ const options = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** Runs `swarmscope snapshot` and returns the exit status. */
 export async function snapshot(args: readonly string[]): Promise<number> {
   const { values } = readArguments(args, options, false);
   if (values.help) {

@@ -37,7 +37,6 @@ export function variablesOf(
   return file === undefined ? environment() : { ...readEnvFile(file), ...environment() };
 }
 
-/** Reads stack files from the local disk. */
 export const stackFiles = {
   from: (env: StackFiles['env']): StackFiles => ({
     folder: process.cwd(),

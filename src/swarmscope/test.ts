@@ -54,7 +54,6 @@ const reporters: Readonly<Record<string, (results: readonly ScenarioResult[]) =>
   json: (results) => `${JSON.stringify(results, null, 2)}\n`,
 };
 
-/** Runs `swarmscope test` and returns the exit status. */
 export async function test(args: readonly string[]): Promise<number> {
   const { values, positionals } = readArguments(args, options);
   if (values.help) {

@@ -8,7 +8,6 @@ import { tryLesson } from './try-lesson';
 
 const folder = path.resolve(import.meta.dirname, '../../examples/lessons');
 
-/** Returns a lesson's failing steps, with their reasons. */
 async function failures(text: string): Promise<readonly string[]> {
   const { lesson, problems } = readLesson(text);
   expect(problems).toEqual([]);

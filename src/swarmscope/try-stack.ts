@@ -31,7 +31,6 @@ export const trialOptions = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** The help lines for `trialOptions`. */
 export const trialUsage = `\
       --cluster FILE        Description of the cluster, as for 'swarmscope check' (default: a
                             cluster on which the stack can work)
@@ -47,7 +46,6 @@ type TrialValues = { readonly [Name in Exclude<keyof typeof trialOptions, 'help'
   readonly assume?: boolean;
 };
 
-/** A stack, and the cluster and settings to try it with. */
 interface StackTrial {
   readonly name: string;
   readonly loaded: LoadedStack;
@@ -69,7 +67,6 @@ interface StackTrial {
 
 type Format = 'text' | 'json' | 'markdown';
 
-/** A trial's result: as data, as text and as an exit status. */
 interface Outcome {
   readonly report: unknown;
   readonly text: string;

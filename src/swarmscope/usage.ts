@@ -12,7 +12,6 @@ export class UsageError extends Error {
 /** Recognises a UsageError by name, because each bundle has its own copy of the class. */
 export const isUsageError = (error: unknown): boolean => error instanceof Error && error.name === 'UsageError';
 
-/** Prints an error message to stderr. */
 export function complain(message: string): void {
   process.stderr.write(withoutCommands(`swarmscope: ${eachLine(message)}\n`));
 }

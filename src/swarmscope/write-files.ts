@@ -15,6 +15,5 @@ export function checkWritable(folder: string): void {
     );
 }
 
-/** Applies `--write-files` to a folder. */
 export const writeBackTo = (folder: string, options: Omit<WriteBackOptions, 'folders'>): WriteBack =>
   new WriteBack({ ...options, folders: () => [shown(folder)] });

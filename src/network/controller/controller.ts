@@ -39,13 +39,11 @@ export interface StoredController extends StoredOverlays {
   readonly networks: readonly StoredLocalNetwork[];
   /** The subnet reserved for docker_gwbridge. */
   readonly promised?: string;
-  /** The ID of docker_gwbridge. */
   readonly gateway?: string;
   /** The index of the last interface created. */
   readonly interfaces: number;
 }
 
-/** The libnetwork of one node. */
 export class Controller implements NetworkController, SandboxHost {
   readonly surroundings: Surroundings;
   readonly #node: FabricNode;

@@ -19,7 +19,6 @@ export const gatewayBridgeOptions: Readonly<Record<string, string>> = {
   'com.docker.network.bridge.name': gatewayBridgeName,
 };
 
-/** Builds a node-local network with default settings. */
 export function localNetwork(
   network: Pick<LocalNetwork, 'id' | 'name' | 'driver' | 'created'> & Partial<LocalNetwork>,
 ): LocalNetwork {

@@ -34,7 +34,6 @@ import { hostsFile, machineHostsFile, ownLines, withoutNames } from './hosts-fil
 import { NeighbourCache } from './neighbour-cache';
 import type { Surroundings } from './surroundings';
 
-/** The part of the controller that a sandbox uses. */
 export interface SandboxHost {
   readonly nodeName: string;
   readonly nodeNumber: number;

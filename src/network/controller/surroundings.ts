@@ -14,7 +14,6 @@ export interface FabricNode {
   address: string;
   /** The node's gossip name: twelve hex digits, as shown in the list of peers (API-36). */
   readonly gossipName: string;
-  /** The machine's network interfaces. */
   readonly interfaces: readonly string[];
 }
 

@@ -61,7 +61,6 @@ export class KeyValueStore {
   readonly #networks = new Map<string, GlobalNetwork>();
   #running = true;
   #cut: ReadonlySet<number> = new Set();
-  /** The time at which the store was last started or stopped. */
   #since: Micros;
 
   constructor(sim: Simulation, profile: Profile, address: string) {
@@ -114,7 +113,6 @@ export class KeyValueStore {
     return this.#since;
   }
 
-  /** True if a node's engine can reach the store. */
   connected(node: number): boolean {
     return this.#running && !this.#cut.has(node);
   }

@@ -94,7 +94,6 @@ export class Membership {
     this.loss.restore(loss);
   }
 
-  /** The index of the current era. */
   get era(): number {
     return this.#eras.length - 1;
   }

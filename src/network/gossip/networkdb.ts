@@ -98,7 +98,6 @@ export class NetworkDb {
     };
   }
 
-  /** The Lamport time of each node. */
   get lamport(): readonly number[] {
     return Array.from(this.#lamport, (time) => time ?? 0);
   }

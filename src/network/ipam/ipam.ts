@@ -29,9 +29,7 @@ export interface IpamOptions {
   readonly rangesOverlap?: boolean;
 }
 
-/** A subnet assigned to a network. */
 export interface AssignedPool {
-  /** The pool's ID for later calls. */
   readonly id: string;
   /** The subnet in CIDR notation, with the host bits cleared. */
   readonly subnet: string;
@@ -63,7 +61,6 @@ export class Ipam {
     this.#reserved = (options.reserved ?? []).flatMap((text) => parsePrefix(text) ?? []);
   }
 
-  /** Replaces the default pools for future requests. */
   useDefaults(defaults: readonly DefaultPool[]): void {
     if (defaults === this.#options.defaults) return;
     this.#options = { ...this.#options, defaults };
@@ -180,7 +177,6 @@ export class Ipam {
   }
 }
 
-/** True if two CIDRs have addresses in common. */
 export function overlaps(one: string, other: string): boolean {
   const [a, b] = [parsePrefix(one), parsePrefix(other)];
   return a !== undefined && b !== undefined && a.family === b.family && a.first <= b.last && b.first <= a.last;

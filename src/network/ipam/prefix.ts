@@ -18,7 +18,6 @@ export interface Prefix {
 
 const quad = /^(?:(?:0|[1-9]\d{0,2})\.){3}(?:0|[1-9]\d{0,2})$/;
 
-/** Returns the number of bits in an address. */
 export function width(family: Family): number {
   return family === 4 ? 32 : 128;
 }

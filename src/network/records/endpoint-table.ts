@@ -116,7 +116,6 @@ export class EndpointTable {
     };
   }
 
-  /** Restores the stored state into an empty table. */
   restore({ sequence, entries, bindings, leftovers }: StoredTable): void {
     for (const { key, owner, versions } of entries) {
       let head: Version | undefined;
@@ -184,7 +183,6 @@ export class EndpointTable {
     this.#dropped = 0;
   }
 
-  /** The number of entries that wait to be indexed. */
   get waiting(): number {
     return this.#unindexed.length;
   }
@@ -199,7 +197,6 @@ export class EndpointTable {
     this.#readers.set(reader, read);
   }
 
-  /** Returns a reader's position in the log of bindings. */
   readBy(reader: BindingReader): number {
     return this.#readers.get(reader) ?? 0;
   }
@@ -230,7 +227,6 @@ export class EndpointTable {
     for (const reader of this.#readers.keys()) this.#readers.set(reader, this.#log.length);
   }
 
-  /** Returns a service's open binding. */
   binding(serviceID: string): Binding | undefined {
     return this.#bindings.get(serviceID);
   }

@@ -90,7 +90,6 @@ export class NameIndex {
     return this.#addresses.get(address);
   }
 
-  /** Returns the services with a name or alias. */
   services(name: string): Iterable<Backends> {
     return this.#serviceNames.get(name);
   }
@@ -104,7 +103,6 @@ export class NameIndex {
   }
 }
 
-/** Returns a record's IPv4 and IPv6 addresses. */
 export function addressesOf({ endpointIP, endpointIP6 }: EndpointRecord): readonly string[] {
   return endpointIP6 === undefined ? [endpointIP] : [endpointIP, endpointIP6];
 }

@@ -10,7 +10,6 @@ interface Candidate {
   readonly network: string | undefined;
 }
 
-/** The result of the search for one candidate. */
 type Found = { readonly addresses: readonly AddressRecord[] } | 'other family' | 'nothing';
 
 /** Splits `a.b.c` into candidates: itself on any network, `a.b` on network `c`, and `a` on network `b.c` (DISC-35). */

@@ -25,7 +25,6 @@ export class Outstanding {
     return waiting < maxOutstanding ? now : this.#ends[this.#first + waiting - maxOutstanding]!;
   }
 
-  /** Adds a query that ends at `end`. */
   add(end: Micros): void {
     let at = this.#ends.length;
     while (at > this.#first && this.#ends[at - 1]! > end) at--;

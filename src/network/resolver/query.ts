@@ -18,7 +18,6 @@ export interface ResolverNetwork {
   readonly records: ServiceRecords | undefined;
 }
 
-/** The configuration and environment of a sandbox's resolver. */
 export interface ResolverContext {
   readonly profile: Profile;
   readonly container: string;

@@ -1,6 +1,5 @@
 import type { Profile } from '../../api';
 
-/** A node's /etc/resolv.conf. */
 export interface HostResolvConf {
   readonly nameservers: readonly string[];
   readonly search: readonly string[];
@@ -33,7 +32,6 @@ export interface ResolvConfRequest {
   readonly dns: readonly string[];
   readonly dnsSearch: readonly string[];
   readonly dnsOptions: readonly string[];
-  /** True if the sandbox has an IPv6 address. */
   readonly ipv6: boolean;
 }
 

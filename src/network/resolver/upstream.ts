@@ -19,7 +19,6 @@ export interface UpstreamAnswer {
   readonly authoritative: boolean;
 }
 
-/** The result of a query to one server. */
 export interface Exchange {
   /** Undefined if no answer arrives. */
   readonly answer: UpstreamAnswer | undefined;

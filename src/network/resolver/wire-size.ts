@@ -13,7 +13,6 @@ function nameSize(name: string): number {
   return plain === '' ? 1 : plain.length + 2;
 }
 
-/** Returns the size of a message that has only a question. */
 export function questionSize(name: string): number {
   return header + nameSize(name) + 4;
 }

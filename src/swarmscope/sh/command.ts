@@ -46,7 +46,6 @@ function waitedTooLong(limit: number): string {
 
 const withoutSwarm = 'The simulated swarm is there already. To begin without one: swarmscope sh --no-init';
 
-/** The shell's working directory and output streams. */
 export interface ShellPlace {
   readonly cwd: string;
   stdout(bytes: Uint8Array): void;

@@ -26,7 +26,6 @@ export class FastForward {
     private readonly work: () => number,
   ) {}
 
-  /** Advances the clock until `stop` is called. */
   async run(): Promise<void> {
     const { live } = this.simulation;
     const end = live.cluster.sim.now + this.limit;

@@ -33,7 +33,6 @@ Options:
                     scripts end as early as possible
 `;
 
-/** The parsed command line of `swarmscope sh`. */
 export interface Wanted extends Given {
   /** The script's time limit, in microseconds of virtual time. */
   readonly limit: number;
@@ -41,7 +40,6 @@ export interface Wanted extends Given {
   readonly isStrict: boolean;
   /** A file that describes the swarm, used instead of the options for nodes. */
   readonly cluster?: string | undefined;
-  /** True if the user passed `--profile`. */
   readonly hasProfile: boolean;
   readonly tty: boolean;
   /** True if containers' writes below the current folder change the real files. */

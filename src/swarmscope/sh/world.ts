@@ -171,7 +171,6 @@ export async function simulatedAside(wanted: Wanted, around: Around): Promise<Wo
   };
 }
 
-/** Connects to a running engine. */
 export async function connected(host: string): Promise<World> {
   const here = new EngineClient(await realTransport(host));
   // If the engine doesn't answer, the commands report that later.

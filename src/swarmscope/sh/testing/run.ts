@@ -11,7 +11,6 @@ export interface Ran {
   readonly err: string;
 }
 
-/** Runs a script in a folder, with options of `swarmscope sh`. */
 export const runScript = (cwd: string, script: string, ...options: string[]): Promise<Ran> =>
   runShell(cwd, [...options, '-c', script]);
 
