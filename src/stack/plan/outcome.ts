@@ -85,7 +85,7 @@ export interface Failure extends Pick<ServiceFinding, 'code' | 'message' | 'evid
 
 /**
  * Returns the failed services and the warnings about the others. A deployment succeeds only if every service is
- * diagnosed as well.
+ * in the state "well".
  */
 export async function outcomeOf(
   trial: TrialCluster,
