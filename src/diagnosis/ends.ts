@@ -68,6 +68,21 @@ export function repeatsOnPurpose(service: Service, task: Task, current: Task): b
   return delay > defaultRestartDelay || ran >= (isFirst && !/\bsleep\b/.test(command) ? minute : 10_000);
 }
 
+/**
+ * True if a task looks like periodic work only by its duration, which may have been the pull of its image. Such a task
+ * proves nothing: it is the first on its node since a recent deployment. `tasks` are those of its slot.
+ */
+export function mayHavePulled(service: Service, task: Task, tasks: readonly Task[]): boolean {
+  const command = commandOf(task);
+  if (/\bsleep\b/.test(command) || timeoutCommand.test(command) || limitOption.test(command)) return false;
+  return (
+    restartDelayOf(task) <= defaultRestartDelay &&
+    lifeOf(task) < minute &&
+    Date.parse(task.CreatedAt) - Date.parse(service.UpdatedAt) < 5 * minute &&
+    !tasks.some(({ NodeID, CreatedAt }) => NodeID === task.NodeID && Date.parse(CreatedAt) < Date.parse(task.CreatedAt))
+  );
+}
+
 /** True if the task has an error that the engine reports for containers lost in a reboot. */
 export const isLost = ({ Status: { State, Err = '' } }: Task): boolean =>
   State === 'failed' && /exit \(255\)|No such container/.test(Err);

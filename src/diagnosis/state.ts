@@ -3,7 +3,7 @@ import type { Service, Task } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { causeOf } from './causes';
-import { isStoppedServer, lifeOf, minute, repeatsOnPurpose, restartDelayOf, restarts } from './ends';
+import { isStoppedServer, lifeOf, mayHavePulled, minute, repeatsOnPurpose, restartDelayOf, restarts } from './ends';
 import type { ServiceFinding } from './finding';
 import { verbatim } from './finding';
 import type { Observation } from './observation';
@@ -103,7 +103,8 @@ export function isDone({ current, tasks }: Slot, service: Service): boolean {
     return !isStoppedServer(service, current);
   if (isJob(service) || current.Status.State === 'running') return false;
   const last = tasks[isLive(current) ? tasks.indexOf(current) + 1 : 0];
-  return last !== undefined && hasSpec(last, current.Spec) && repeatsOnPurpose(service, last, current);
+  if (!last || !hasSpec(last, current.Spec)) return false;
+  return repeatsOnPurpose(service, last, current) && !mayHavePulled(service, last, tasks);
 }
 
 /** True if a slot's task has run long enough. After a quick crash, it has to outlive the crashed task. */
@@ -114,7 +115,7 @@ function hasLasted({ current, tasks }: Slot, { service, swarm }: ServiceView): b
   if (!before && !service.PreviousSpec)
     return age >= Math.min(minute, (service.Spec.UpdateConfig?.Monitor || 0) / 1e6 || lastingTime);
   if (!before || age > 2 * minute || !hasSpec(before, current.Spec)) return age >= lastingTime;
-  if (repeatsOnPurpose(service, before, current)) return true;
+  if (repeatsOnPurpose(service, before, current) && !mayHavePulled(service, before, tasks)) return true;
   const hasCrashed =
     ['failed', 'complete'].includes(before.Status.State) && lifeOf(before) < minute / 2 + restartDelayOf(before);
   return age >= Math.max(lastingTime, hasCrashed ? 1.5 * Math.min(minute, lifeOf(before)) : 0);

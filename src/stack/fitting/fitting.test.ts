@@ -312,7 +312,8 @@ describe('a described image', () => {
   it('has scripts that nobody listed where it is an application, and none in an image of a language', async () => {
     const settled = async (text: string) => (await plan(`services: {web: {${text}}}\n`)).settledAt !== undefined;
     expect(await settled('image: nextcloud, entrypoint: /cron.sh')).toBe(true);
-    expect(await settled('image: nextcloud, entrypoint: /entrypiont.sh')).toBe(false);
+    const misspelt = await plan('services: {web: {image: nextcloud, entrypoint: /entrypiont.sh}}\n');
+    expect(misspelt.doubts).toEqual([expect.stringContaining('whether shop_web keeps running')]);
     expect(await settled('image: "python:3.13", command: /start.sh')).toBe(false);
     const fetched = 'apk add git && git clone https://example.com/a /a && chmod +x /a/run.sh && exec /a/run.sh';
     expect(await settled(`image: alpine, command: sh -c "${fetched}"`)).toBe(true);
