@@ -53,9 +53,7 @@ export interface App {
    * Runs `act` on a separate connection to the real cluster that survives a switch, so that running work can clean up.
    */
   withOwnConnection<T>(act: (client: EngineClient) => Promise<T>): Promise<T>;
-  /** Returns to the simulation. */
   disconnect(): Promise<void>;
-  /** Subscribes to the active cluster again. */
   reconnect(): Promise<void>;
 }
 

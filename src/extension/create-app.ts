@@ -16,7 +16,6 @@ import { notify } from './ui/notify';
 /** The delay between a change and saving the elapsed time, in wall-clock milliseconds. */
 const CHECKPOINT_DELAY = 5_000;
 
-/** Builds and wires the state that all features share. */
 export function createApp(context: vscode.ExtensionContext): App {
   const log = vscode.window.createOutputChannel('Swarmscope', { log: true });
   const session: Session = new Session(
@@ -84,7 +83,7 @@ export function createApp(context: vscode.ExtensionContext): App {
     start: (again) => shown.start(again),
     async startOver() {
       await shown.startOver();
-      labChanged.fire('/lab/reset'); // The same event as a program's reset.
+      labChanged.fire('/lab/reset'); // Fire the same event as when a program resets the swarm.
     },
     openAgain: (undo) => shown.openAgain(undo),
     get real() {
@@ -124,7 +123,6 @@ async function tellLost(label: string, why: string): Promise<void> {
 /** The context keys already sent to the editor. Each message takes time from its rendering. */
 const told = new Map<string, unknown>();
 
-/** Sets the context keys that menus and welcome texts depend on. */
 function tellMenus(model: ClusterModel, { real, file, readOnly }: OnShow, guest: boolean): void {
   const { clock, state } = model;
   const keys = {

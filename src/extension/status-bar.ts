@@ -15,7 +15,6 @@ export interface StatusPart {
 const parts = new Map<string, StatusPart>();
 let redraw = (): void => {};
 
-/** Adds, replaces or removes a part of the status bar item. */
 export function setStatusPart(key: string, part: StatusPart | undefined): void {
   if (JSON.stringify(part) === JSON.stringify(parts.get(key))) return;
   if (part) parts.set(key, part);

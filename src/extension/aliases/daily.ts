@@ -2,7 +2,6 @@
 import type { Shell } from '../../cli/aliases/shells';
 import { t } from '../../views/model/l10n';
 
-/** A built-in alias for everyday work on a swarm. */
 export interface DailyAlias {
   readonly name: string;
   readonly operands: string;

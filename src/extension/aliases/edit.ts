@@ -46,7 +46,6 @@ async function checked(text: string): Promise<string | undefined> {
   return chosen === right ? mistake.right : chosen === keep ? text : undefined;
 }
 
-/** Prompts for an alias's name and command, and saves the alias. */
 async function edit(name: string | undefined): Promise<void> {
   const own = userAliases();
   const title = name === undefined ? t('New alias') : t('Alias {0}', name);

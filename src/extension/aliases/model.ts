@@ -12,7 +12,6 @@ export interface TalkAlias {
   readonly name: string;
   /** The definition as the talk showed it, for a POSIX shell. */
   readonly talk: string;
-  /** The corrected command. */
   readonly text: string;
 }
 
@@ -34,7 +33,6 @@ export const talkAliases: readonly TalkAlias[] = [
   },
 ];
 
-/** Returns the built-in aliases of the Swarm terminal. */
 export const suggestedAliases = (): Readonly<Record<string, string>> =>
   Object.fromEntries([...dailyAliases(), ...talkAliases].map(({ name, text }) => [name, text]));
 
@@ -63,7 +61,6 @@ export function aliasText(names: readonly string[], shell: Shell, own: Readonly<
   ].join('');
 }
 
-/** Each shell's startup file. */
 export const startFiles: Readonly<Record<Shell, string>> = {
   bash: '~/.bashrc',
   zsh: '~/.zshrc',
@@ -71,7 +68,6 @@ export const startFiles: Readonly<Record<Shell, string>> = {
   powershell: '$PROFILE',
 };
 
-/** Guesses a file's shell from its VS Code language and its name. */
 export function shellOf(languageId: string, fileName: string): Shell | undefined {
   if (languageId === 'powershell' || fileName.endsWith('.ps1')) return 'powershell';
   if (languageId === 'fish' || fileName.endsWith('.fish')) return 'fish';

@@ -4,7 +4,6 @@ import type { RealPlace } from './real';
 
 /** Gives connections short names. Terminals recognize their swarm by its name, so two addresses never share a name. */
 export class ConnectionNames {
-  /** Maps each short name to its connection's label. */
   readonly #labels = new Map<string, string>();
 
   async of(place: RealPlace, transport: Transport): Promise<string> {

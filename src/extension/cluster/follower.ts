@@ -31,7 +31,6 @@ export async function readOn(
   return { lines, read, anew };
 }
 
-/** The follower's position in a swarm's history. */
 interface Followed {
   readonly history: number;
   readonly requests: number;

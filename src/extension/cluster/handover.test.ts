@@ -20,7 +20,6 @@ afterEach(async () => {
 
 const never = () => {};
 
-/** Acts as a window that owns the journal. */
 async function owner(inUse: boolean): Promise<Held> {
   const held = (await take(journal, false, never))!;
   stop = heed(journal, { inUse: async () => inUse, giveUp: held });

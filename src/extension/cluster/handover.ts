@@ -47,7 +47,6 @@ export async function take(journal: string, force: boolean, lost: () => void): P
 }
 
 export interface Owner {
-  /** Returns true if this window is in use. */
   inUse(): Promise<boolean>;
   /** Flushes the journal and releases its lock for another window. */
   giveUp(): Promise<void>;

@@ -38,12 +38,10 @@ export class OnShow {
     this.#faces = faces;
   }
 
-  /** The active real cluster's name, if any. */
   get real(): string | undefined {
     return this.#real;
   }
 
-  /** The real swarm's context name or full address. */
   get realLabel(): string | undefined {
     return this.#real && this.#place?.label;
   }
@@ -63,7 +61,6 @@ export class OnShow {
     this.#faces.model.redraw();
   }
 
-  /** True if a cluster is open or opening. */
   get isOpen(): boolean {
     return this.#started !== undefined;
   }

@@ -7,7 +7,6 @@ import { EngineApiError, refusalOf } from '../../client/transport';
 import { t } from '../../views/model/l10n';
 import type { OpenCluster } from '../../views/session';
 
-/** A real engine to connect to. */
 export interface RealPlace {
   /** The display name: the context's name, or the address. */
   readonly label: string;

@@ -47,7 +47,6 @@ const ofCluster = names.flatMap((name) => {
   return cluster ? [{ name, field: cluster }] : [];
 });
 
-/** Returns a new cluster's configuration from the settings. */
 export function configured(): Partial<ClusterConfig> {
   const config: Partial<ClusterConfig> = Object.fromEntries(ofCluster.map(({ name, field }) => [field, setting(name)]));
   return { ...config, managers: Math.min(setting('managers'), setting('nodes')) };

@@ -41,7 +41,6 @@ export interface OpenerHost {
   readonly log: vscode.LogOutputChannel;
   /** Reopens this workspace's cluster after the journal's owner changed. */
   reopen(): void;
-  /** Called when the simulation crashes. */
   lost(error: SimulationEnded): void;
 }
 
@@ -246,7 +245,6 @@ async function isWindowThere(): Promise<boolean> {
 /** Passes the lock of a swarm that was just taken over to the next call of the opener. */
 interface Taken {
   held?: Held | undefined;
-  /** Called when another window takes the lock. */
   lost(): void;
 }
 

@@ -171,7 +171,6 @@ function own(file: string): Promise<boolean> {
   });
 }
 
-/** The Web Locks API, whose locks all tabs share. */
 interface Locks {
   request(name: string, options: { ifAvailable: true }, hold: (lock: object | null) => unknown): Promise<unknown>;
 }

@@ -22,14 +22,12 @@ export async function openAgain(app: App, input: Input): Promise<void> {
   await app.openAgain(input.form?.undo === true);
 }
 
-/** Takes over this folder's swarm from the window that owns it. */
 export async function takeOver(app: App): Promise<void> {
   if (!app.session.guest) return;
   const title = t('Taking the swarm over from the other window');
   await notifyProgress({ title }, () => app.session.takeOver());
 }
 
-/** Runs `docker swarm init` on the connected engine. */
 export async function initSwarm(app: App, input: Input): Promise<string | undefined> {
   const effects = () => [{ changes: [t('The engine becomes the manager of a new swarm.')] }];
   if (!(await sure(app, input, t('Create a swarm on {0}?', app.real ?? ''), effects))) return undefined;

@@ -36,7 +36,6 @@ export async function createService(app: App, input: Input): Promise<Sent | unde
   });
 }
 
-/** Builds a service spec from the fields of a program's call. */
 async function specOf(app: App, form: Readonly<Record<string, unknown>>): Promise<ServiceSpec> {
   if (typeof form.spec === 'object') return form.spec as ServiceSpec;
   if (typeof form.TaskTemplate === 'object') return form as unknown as ServiceSpec;

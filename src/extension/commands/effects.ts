@@ -15,7 +15,6 @@ import { t } from '../../views/model/l10n';
 import { hostname } from '../../views/model/node-rows';
 import { isGlobal, replicas } from '../../views/model/spec';
 
-/** The lines of a confirmation dialog, by section. */
 export interface Effects {
   readonly changes?: readonly string[];
   /** Lines about services that have no running task for some time. */
@@ -27,7 +26,6 @@ export interface Effects {
 
 /** The line limit of each section. Not every editor can scroll a dialog. */
 const mostLines = 4;
-/** Values longer than this are shortened. */
 const mostCharacters = 60;
 
 /** Returns a confirmation dialog's detail text. `notes` come before the changes. */

@@ -24,7 +24,6 @@ import { applyRemedy } from './remedies';
 import { timeCommands } from './time';
 import { twinCommands } from './twin';
 
-/** Registers the commands of the trees and the palette. Each also takes arguments, so that programs can call it. */
 export function registerCommands(app: App): void {
   const events = new EventChannel(app);
   registerAll(app, [

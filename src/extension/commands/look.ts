@@ -42,7 +42,6 @@ export async function anyTarget(app: App, input: Input, kinds: readonly ObjectTy
 /** Above this many tasks, the log picker lists only services. A task's row still opens its log. */
 const mostListedTasks = 5_000;
 
-/** Prompts for a service or a task, in one list. */
 async function pickLog(app: App): Promise<RowObject | undefined> {
   const services = candidates(app, 'service');
   if (services.length === 0) {
@@ -58,7 +57,6 @@ async function pickLog(app: App): Promise<RowObject | undefined> {
   return picked?.object;
 }
 
-/** Returns the commands that only display something. */
 export function lookCommands(inspect: InspectDocuments, why: ExplanationDocuments, logs: LogChannels): Command[] {
   return [
     {

@@ -242,7 +242,6 @@ export function power(to: 'off' | 'on') {
   };
 }
 
-/** Powers on all simulated machines that are off. */
 export async function startNodes(app: App): Promise<readonly string[]> {
   const off = (await app.client.lab.nodes()).filter((machine) => machine.power === 'off');
   for (const { Hostname } of off) await app.client.lab.power(Hostname, 'on');

@@ -163,7 +163,6 @@ async function allowChanges(app: App, input: Input): Promise<void> {
   if (app.real === real) app.setReadOnly(false);
 }
 
-/** Shows the status bar item's menu for a real cluster. */
 async function realActions(app: App): Promise<void> {
   const act = (icon: string, label: string, command: string) => ({
     label: `$(${icon}) ${label}`,

@@ -11,7 +11,6 @@ import type { Command } from './command';
 /** The command that the buttons of hovers and findings run. */
 export const remedyCommand = 'swarmscope.applyRemedy';
 
-/** A finding's button, with its argument for `remedyCommand`. */
 export interface RemedyButton {
   readonly label: string;
   readonly argument: { readonly remedy: string; readonly service?: string | undefined } | { readonly copy: string };

@@ -22,12 +22,10 @@ import type { MenuQuestion, PickItem, TypeQuestion, WizardQuestion } from '../wi
 
 type Question = WizardQuestion<ServiceSpec>;
 
-/** A row of the settings menu, with the question that edits it. */
 interface Row {
   readonly key: string;
   readonly group: SettingGroup;
   readonly question: Question;
-  /** Returns the setting's current value. */
   readonly read: (spec: ServiceSpec) => string;
 }
 
@@ -109,7 +107,6 @@ function networkNames(app: App, spec: ServiceSpec): string {
   return (spec.TaskTemplate.Networks ?? []).map(({ Target = '' }) => networkName(app.model, Target)).join(', ');
 }
 
-/** Turns a setting into a question: a text input or a choice. */
 export function settingQuestion(setting: Setting): Question {
   const common = {
     title: setting.title(),
@@ -228,7 +225,6 @@ export function createQuestions(app: App) {
       ? t('The service joins no network, so other services won’t find it by its name.')
       : t('The swarm has no network yet, so other services won’t find this one by its name.');
   };
-  /** The last accepted answer to the first question. */
   let accepted: (Choice & { readonly text: string }) | undefined;
   /** The typed flags that the settings menu's edits are based on. */
   let flags: string | undefined;

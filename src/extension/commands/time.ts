@@ -56,7 +56,6 @@ async function askStep(app: App): Promise<LabClock | undefined> {
   });
 }
 
-/** Shows the status bar item's menu for a simulation. */
 async function timeActions(app: App): Promise<void> {
   const { clock } = app.model;
   if (!clock) {

@@ -11,7 +11,6 @@ import type { App } from '../app';
 import { remedyButtons, remedyCommand } from '../commands/remedies';
 import type { Button, PageReport } from './protocol';
 
-/** A link that runs an editor command. */
 export interface Link {
   readonly command: string;
   readonly argument: object;

@@ -26,7 +26,6 @@ export interface PageTable {
   readonly legend: string;
 }
 
-/** The page's whole content, in the user's language. */
 export interface Page {
   readonly title: string;
   readonly buttons: readonly Button[];

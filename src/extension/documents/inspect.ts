@@ -37,7 +37,6 @@ export class InspectDocuments implements vscode.TextDocumentContentProvider, vsc
     }
   }
 
-  /** Returns the engine's inspect response for an object. */
   read(type: ObjectType, id: string): Promise<unknown> {
     const { client } = this.#app;
     switch (type) {

@@ -24,7 +24,6 @@ export class LogChannels implements vscode.Disposable {
     app.context.subscriptions.push(this);
   }
 
-  /** Shows the channel, and starts following the log if necessary. */
   async show(type: 'service' | 'task', id: string, name: string): Promise<void> {
     await this.#app.start();
     const known = this.#following.get(id);

@@ -31,7 +31,6 @@ export class MarkdownPages implements vscode.TextDocumentContentProvider, vscode
     }
   }
 
-  /** Opens the page for a key, in a tab with this title. */
   async show(title: string, key: string): Promise<void> {
     const uri = vscode.Uri.from({ scheme: this.#scheme, path: `/${title.replace(/[\\/]/g, '_')}.md`, query: key });
     await vscode.workspace.openTextDocument(uri);
@@ -43,7 +42,6 @@ export class MarkdownPages implements vscode.TextDocumentContentProvider, vscode
     }
   }
 
-  /** Schedules a refresh of the open pages. */
   refresh(): void {
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;

@@ -1,13 +1,11 @@
 import { t } from '../../views/model/l10n';
 
-/** A bundled example stack, with suggested next steps. */
 export interface Example {
   /** The example's ID, which is also its stack's name. */
   readonly id: string;
   /** The stack file's path in `examples/`. */
   readonly file: string;
   readonly title: () => string;
-  /** Returns one sentence about what the example teaches. */
   readonly teaches: () => string;
   readonly scale: { readonly service: string; readonly replicas: number };
   readonly update: { readonly service: string; readonly image: string };

@@ -18,7 +18,6 @@ import { registerStepLenses } from './step-lenses';
  */
 const faster = { speed: 5, after: 2_000, until: 8_000 };
 
-/** Registers *Start with an Example*, which deploys a stack next to the topology in one click. */
 export function registerExamples(app: App, documents: StackDocuments): void {
   app.context.subscriptions.push(registerExampleFiles(app.context), registerStepLenses(app));
   const run = async (_app: App, input: Input) => {

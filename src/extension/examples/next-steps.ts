@@ -6,7 +6,6 @@ import { showError } from '../ui/errors';
 import { notify } from '../ui/notify';
 import type { Example } from './catalogue';
 
-/** A one-click change to the running example, with its undo. */
 export interface Step {
   readonly label: string;
   /** The message shown afterwards, which describes the swarm's reaction. */
@@ -63,7 +62,6 @@ export function nextSteps(app: App, example: Example): Step[] {
   return steps;
 }
 
-/** Runs one step, then offers the others. */
 export async function takeStep(app: App, steps: readonly Step[], step: Step): Promise<void> {
   await step.run();
   const others = steps.filter((other) => other !== step);

@@ -62,7 +62,6 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
     if (unnamed) for (const { id, name } of await this.#app.client.lab.containers()) this.#names.set(id, name);
   }
 
-  /** Reloads the fault list immediately. */
   async read(): Promise<void> {
     clearTimeout(this.#reading);
     this.#reading = undefined;

@@ -9,7 +9,6 @@ interface Offer {
   readonly watch: string;
 }
 
-/** The most recent experiment. */
 export interface Shown {
   readonly id: string;
   /** The text that names the targeted node and service. */
@@ -27,7 +26,6 @@ export interface ToPage {
   readonly refusal?: { readonly id: string; readonly text: string };
   /** The reason why no experiment can run now. */
   readonly blocked?: string;
-  /** The text that describes the clock's speed. */
   readonly time: string;
   /** True if the clock is paused or runs at normal speed, so that waiting would take long. */
   readonly slow: boolean;

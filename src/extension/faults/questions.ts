@@ -54,7 +54,6 @@ export async function askImage(app: App): Promise<string | undefined> {
   return typed?.trim() || undefined;
 }
 
-/** Prompts for a running container on any node. */
 export async function askContainer(app: App): Promise<{ readonly id: string; readonly name: string } | undefined> {
   const containers = (await app.client.lab.containers()).filter(({ state }) => state === 'running');
   const items = containers

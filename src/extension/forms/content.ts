@@ -10,7 +10,6 @@ import { dockerCommand, pairsOf } from './docker-command';
 
 export type Kept = 'secret' | 'config';
 
-/** The form of a new secret or config. */
 export interface ContentForm {
   readonly name: string;
   readonly source: 'typed' | 'editor' | 'file';

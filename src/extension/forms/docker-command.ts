@@ -10,7 +10,6 @@ export interface DockerCommand {
 /** A flag's name without dashes, and its value (`true` for a switch). */
 export type Flag = readonly [name: string, value: string | true];
 
-/** Builds the command `docker PATH FLAGS OPERANDS`. */
 export function dockerCommand(path: string, flags: readonly Flag[], ...operands: string[]): DockerCommand {
   const line = (show: typeof shownValue, last: readonly string[]) => {
     const words = flags.flatMap(([name, value]) => (value === true ? [`--${name}`] : [`--${name}`, show(name, value)]));
@@ -19,14 +18,12 @@ export function dockerCommand(path: string, flags: readonly Flag[], ...operands:
   return { text: line((_, value) => value, operands), shown: line(shownValue, shownWords(operands)) };
 }
 
-/** Returns a flag's value with its credentials hidden. */
 export function shownValue(flag: string, value: string): string {
   if (flag.startsWith('env')) return shownVariable(value);
   if (!/label|opt$/.test(flag)) return shownText(value);
   return value.replace(/^([^=]*)=(.*)/s, (_, name, text) => `${name}=${shownOption(name, text)}`);
 }
 
-/** Joins commands with `&&`. */
 export const inTurn = (commands: readonly DockerCommand[]): DockerCommand => ({
   text: commands.map(({ text }) => text).join(' && '),
   shown: commands.map(({ shown }) => shown).join(' && '),

@@ -38,7 +38,6 @@ const duration = (time: number | undefined) => (time === undefined ? undefined :
 const size = (bytes = 0) => bytes > 0 && (parseSize(formatSize(bytes)) === bytes ? formatSize(bytes) : bytes);
 const cpus = (nano = 0) => nano > 0 && formatCpus(nano);
 
-/** Formats the value of `--mount`. */
 export function mountText({
   BindOptions: bind = {},
   VolumeOptions: volume,
@@ -68,7 +67,6 @@ export function mountText({
   });
 }
 
-/** Formats the value of `--secret` or `--config`. */
 export function referenceText(reference: SecretReference | ConfigReference): string {
   const source = 'SecretName' in reference ? reference.SecretName : reference.ConfigName;
   const { Name = source, UID = '0', GID = '0', Mode = 0o444 } = reference.File ?? {};
@@ -181,7 +179,6 @@ function flagsOf(
   };
 }
 
-/** Returns the `docker service create` command for a spec. */
 export function createCommand(spec: ServiceSpec, networkName: NetworkName): DockerCommand {
   const { Image = '', Args = [] } = spec.TaskTemplate.ContainerSpec ?? {};
   return dockerCommand('service create', listed(flagsOf(spec, networkName)), Image, ...Args);

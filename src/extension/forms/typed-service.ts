@@ -8,7 +8,6 @@ import { container, inContainer, mainSettings } from '../../views/model/service-
 import { emptyService, withNetwork } from '../../views/model/spec';
 import { joinWords } from '../../views/model/units';
 
-/** A service that the typed text may describe. */
 export interface TypedService {
   readonly label: string;
   readonly purpose: string | undefined;

@@ -4,7 +4,6 @@ import { lessonFile, lessonNames } from '../../stack/lesson/lesson';
 import { readLesson } from '../../stack/lesson/read-lesson';
 import { lessonFiles } from './files';
 
-/** A lesson that ships with the extension. */
 export interface PackagedLesson {
   readonly name: string;
   readonly title: string;

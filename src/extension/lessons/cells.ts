@@ -1,7 +1,6 @@
 import type { Token } from 'marked';
 import { lexer } from 'marked';
 
-/** A notebook cell of a lesson: Markdown, or shell lines. */
 export interface Part {
   readonly kind: 'text' | 'shell';
   readonly text: string;
@@ -15,7 +14,6 @@ const onlyComments = /^(\s*<!--.*?-->)+\s*$/s;
 const isShell = (token: Token): boolean => 'lang' in token && /^(sh|bash|shell)$/.test(String(token.lang));
 const isStep = (token: Token): boolean => token.type === 'heading' && token.depth === 2;
 
-/** Counts the steps that begin in a Markdown text. */
 export const stepsIn = (markdown: string): number => lexer(markdown).filter(isStep).length;
 
 /** Splits Markdown at its steps and shell blocks. A step without a block gets an empty one for the user to type in. */

@@ -54,7 +54,6 @@ async function openShell(app: App): Promise<CellShell> {
   return new CellShell(await machineFor(app, 'swarm-1'));
 }
 
-/** Runs one cell and streams its output. */
 async function runCell(
   app: App,
   execution: vscode.NotebookCellExecution,

@@ -69,7 +69,6 @@ export class Course implements vscode.Disposable {
     this.#changed.fire();
   }
 
-  /** The URI of the current lesson's notebook. */
   get uri(): string | undefined {
     return this.#remembered?.uri;
   }

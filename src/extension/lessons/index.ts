@@ -13,7 +13,6 @@ import { Course } from './course';
 import { markdownOf, notebookType, serializer } from './notebook';
 import { registerStatus, stepOf } from './status';
 
-/** Registers the lessons: self-checking notebooks whose cells run on the simulated swarm. */
 export function registerLessons(app: App): void {
   const course = new Course(app, (lesson, branch) => void offerNext(app, lesson.title, branch));
   const resume = (notebook: vscode.NotebookDocument): void => {
@@ -123,7 +122,6 @@ async function offerNext(app: App, title: string, branch: string | undefined): P
   if (chosen === back) await vscode.commands.executeCommand('swarmscope.leaveLesson');
 }
 
-/** Returns the cell whose button was pressed. */
 const cellOf = ({ form }: Input): vscode.NotebookCell | undefined =>
   form && 'notebook' in form && 'document' in form ? (form as unknown as vscode.NotebookCell) : undefined;
 

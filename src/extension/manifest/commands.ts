@@ -1,11 +1,10 @@
 import type { Text } from './text';
 
-/** The `when` condition for a simulated cluster. */
 export const simulated = 'swarmscope.real != true';
 
 export interface Command {
   readonly title: Text;
-  /** A codicon's name. */
+  /** The name of the command's codicon. */
   readonly icon?: string;
   /** The `when` condition under which the command is enabled. */
   readonly enablement?: string;

@@ -137,7 +137,6 @@ function palette(all: readonly [string, Command][]): Entry[] {
   );
 }
 
-/** Returns a setting's JSON schema, with its descriptions. */
 function property(name: SettingName, setting: Setting, texts: Texts) {
   const { text, choices } = settingTexts[name];
   const [english, chinese] = text;

@@ -12,11 +12,9 @@ export type Entry = ({ readonly command: CommandName } | { readonly submenu: key
   readonly when?: string;
 };
 
-/** A context menu entry for a cluster object. */
 interface ObjectEntry {
   /** Matches the `contextValue` of the rows that have this entry. */
   readonly row: RegExp;
-  /** True if the topology omits this entry. */
   readonly treesOnly?: boolean;
 }
 
@@ -107,7 +105,6 @@ const stackEditor = 'swarmscope.stackFile && resourceLangId =~ /^(yaml|dockercom
 const dockerScript = 'swarmscope.dockerScript && resourceLangId == shellscript';
 const stackFileName = 'resourceFilename =~ /(stack|compose|swarm).*\\.ya?ml$/i';
 
-/** The menus, by VS Code's contribution points. */
 export const menus: Readonly<Record<string, readonly Entry[]>> = {
   'view/title': [
     { command: 'openSwarmTerminal', when: nodes, group: 'navigation@8' },

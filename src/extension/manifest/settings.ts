@@ -58,7 +58,6 @@ export type SettingName = keyof typeof settings;
  */
 export const needsTrust = ({ cluster, isHarmless }: Setting): boolean => !cluster && !isHarmless;
 
-/** The headings of the settings editor. */
 export const groups = {
   swarm: ['Swarm', '集群'],
   engine: ['Engine', '引擎'],

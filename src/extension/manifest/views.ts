@@ -51,7 +51,6 @@ export const containers: Readonly<Record<string, Container>> = {
 
 const inNoSwarm = ['active', 'off', 'worker', 'locked'].map((state) => `swarmscope.swarm != ${state}`).join(' && ');
 
-/** The welcome texts of empty views. */
 const welcomes: readonly { readonly view: string; readonly when: string; readonly contents: Text }[] = [
   ...[true, false].map((hasMachine) => ({
     view: 'services',

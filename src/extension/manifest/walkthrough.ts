@@ -11,7 +11,6 @@ interface Step {
     readonly command: CommandName | `workbench.${string}`;
     readonly with?: string;
   };
-  /** The picture's alt text. */
   readonly alt: Text;
   /** The events of which any one completes the step. */
   readonly done: readonly `${'onCommand' | 'onContext'}:${string}`[];
@@ -105,7 +104,6 @@ const steps: Readonly<Record<string, Step>> = {
   },
 };
 
-/** Returns the manifest's `contributes.walkthroughs`. */
 export function walkthroughs(texts: Texts) {
   return [
     {

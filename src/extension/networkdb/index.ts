@@ -6,7 +6,6 @@ import { MarkdownPages } from '../documents/pages';
 import { networkDbPage } from './model/page';
 import type { NodeKnowledge } from './model/read';
 
-/** Registers the live pages that show one node's NetworkDB, or compare those of all nodes. */
 export function registerNetworkDb(app: App): void {
   const read = async (node: string, off = false): Promise<NodeKnowledge> =>
     off ? { node, entries: [], failed: [], off } : ((await app.client.lab.networkdb(node)) as NodeKnowledge);

@@ -6,7 +6,6 @@ import { RolloutPanel } from './panel';
 import { readKept } from './protocol';
 import { Updates } from './updates';
 
-/** Registers the rollout player, whose one tab shows the most recently requested service. */
 export function registerRollout(app: App): void {
   const updates = new Updates(app);
   const tab = oneTab(app, RolloutPanel.viewType, t('Rollout'), (panel, kept) => {

@@ -81,7 +81,6 @@ export class RolloutPanel implements vscode.Disposable {
     void showPage(webview, app.context.extensionUri, 'rollout', rolloutHtml);
   }
 
-  /** Called when the tab closes. */
   onDispose = (): void => {};
 
   show(service: string, view: View): void {
@@ -296,7 +295,6 @@ export class RolloutPanel implements vscode.Disposable {
   }
 }
 
-/** Returns an update's label: its start time and its image. */
 function updateText(past: LabServicePast, start: string): string {
   const image = specOf(past, start)?.TaskTemplate.ContainerSpec?.Image ?? '';
   return [clockTime(start), shortImage(image)].filter(Boolean).join(' · ');

@@ -17,7 +17,6 @@ export interface Kept {
   readonly form: 'picture' | 'table';
 }
 
-/** Validates a saved state. Returns undefined if it is invalid. */
 export function readKept(value: unknown): Kept | undefined {
   const { service, view, form } = (value ?? {}) as Record<string, unknown>;
   if (typeof service !== 'string' || service.length > 100) return undefined;
@@ -48,7 +47,6 @@ export type ToPage =
       readonly side: Side;
       readonly asked: number;
       readonly film: Film;
-      /** The `docker` command that performs this update. */
       readonly command: string;
       readonly notes: readonly string[];
     }

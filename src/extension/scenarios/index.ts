@@ -6,7 +6,6 @@ import { runScenarios } from './run';
 
 const pattern = '**/*.swarmtest.yml';
 
-/** Registers the workspace's `*.swarmtest.yml` files and their tests in the Test view. */
 export function registerScenarios({ context, log }: App): void {
   const problems = vscode.languages.createDiagnosticCollection('swarmscope scenarios');
   const watcher = vscode.workspace.createFileSystemWatcher(pattern);
@@ -71,7 +70,6 @@ class ScenarioFinder implements vscode.Disposable {
     return item;
   }
 
-  /** Rereads a changed file if it was read before. */
   async update(uri: vscode.Uri): Promise<void> {
     const item = this.add(uri);
     if (item.children.size > 0 || item.error) await this.readFile(item);

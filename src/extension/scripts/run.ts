@@ -12,7 +12,6 @@ import { bringFiles } from '../terminals/swarm/folder-files';
 import { confirm } from '../ui/undo';
 import { shellScripts, usesDocker } from './context';
 
-/** A block's exit status, or `running`. */
 type Outcome = number | 'running';
 
 /** The number of a script's characters that the confirmation before its run shows. */

@@ -5,7 +5,6 @@ import { clockTime } from '../../views/model/status';
 import type { SharedCluster } from '../../views/sharing/file';
 import { eventText, toneOf, whoText, whyText } from '../../views/timeline/model/texts';
 
-/** The data on a shared cluster's summary page. */
 export interface Summary {
   readonly file: SharedCluster;
   readonly nodes: readonly Node[];

@@ -23,7 +23,6 @@ const severities = {
   information: vscode.DiagnosticSeverity.Information,
 };
 
-/** Translates a message into the user's language. */
 export function say(message: Message): string {
   return inWords(message, t);
 }
@@ -68,7 +67,6 @@ export class StackDiagnostics implements vscode.Disposable {
     this.#planAll(0);
   }
 
-  /** Returns the quick fixes for a range of a file. */
   offersIn(document: vscode.TextDocument, range: vscode.Range): readonly Offer[] {
     const known = this.#offers.get(document.uri.toString());
     // Fixes computed for another version of the text would edit the wrong offsets.

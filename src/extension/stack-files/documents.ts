@@ -32,7 +32,6 @@ export class ReadStack {
     return this.stack.problems.every(({ kind }) => kind !== 'syntax');
   }
 
-  /** Returns the symbol table for the given stack name. */
   symbols(name: string): StackSymbols {
     if (this.#symbols?.name !== name) this.#symbols = { name, of: new StackSymbols(new StackView(this.stack, name)) };
     return this.#symbols.of;

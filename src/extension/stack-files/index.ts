@@ -8,7 +8,6 @@ import { StackQuickFixes } from './quick-fixes';
 import { StackNames } from './stack-names';
 import { StackVariables } from './variables';
 
-/** Registers the diagnostics, quick fixes and language features of stack files. */
 export function registerStackFiles(app: App): StackDocuments {
   const { context } = app;
   const names = new StackNames(context.workspaceState);

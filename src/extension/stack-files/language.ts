@@ -26,9 +26,6 @@ const itemKinds: Readonly<Record<Proposal['kind'], vscode.CompletionItemKind>> =
   key: vscode.CompletionItemKind.Property,
 };
 
-/**
- * The language features of stack files: hovers, completion, navigation, renaming, and hints from the active cluster.
- */
 export class StackLanguage
   implements
     vscode.HoverProvider,

@@ -16,7 +16,6 @@ export function registerPages(context: vscode.ExtensionContext): void {
   );
 }
 
-/** Returns the link that opens a diagnostic code's page. */
 export function pageLink(code: string): vscode.Uri {
   return vscode.Uri.parse(`command:${COMMAND}?${encodeURIComponent(JSON.stringify([code]))}`);
 }

@@ -13,7 +13,6 @@ export class StackNames implements vscode.Disposable {
 
   constructor(private readonly state: vscode.Memento) {}
 
-  /** Returns the stack name that a file was deployed under, if any. */
   known(file: vscode.Uri): string | undefined {
     return this.#all().find(([uri]) => uri === file.toString())?.[1];
   }

@@ -8,7 +8,6 @@ import { readContents } from '../../stack/checks';
 import type { App } from '../app';
 import { readerFor } from '../stacks/files';
 
-/** Reads the `.env` file beside a stack file. */
 export async function dotEnvBeside(document: vscode.TextDocument): Promise<DotEnv | undefined> {
   const file = vscode.Uri.joinPath(document.uri, '..', '.env');
   try {
@@ -41,5 +40,4 @@ export async function clusterOnShow(app: App, stack: LoadedStack): Promise<Clust
   };
 }
 
-/** Reads the files that the stack refers to. */
 export const contentsOf = (stack: LoadedStack, { uri }: vscode.TextDocument) => readContents(stack, readerFor(uri));

@@ -22,7 +22,6 @@ export const realSwarm = (label: string, name = label): Swarm => ({ key: `real $
 export const swarmOnShow = ({ real, realLabel = real }: App): Swarm =>
   realLabel === undefined ? simulation : realSwarm(realLabel, real);
 
-/** The variables of a stack file on one swarm. */
 export interface Variables {
   readonly source: VariableSource;
   /** The merged variables: the source's file overrides its typed values, and both override the editor's environment. */

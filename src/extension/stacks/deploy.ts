@@ -21,11 +21,9 @@ import { restore, snapshot } from './restore';
 
 export interface Deployed {
   readonly stack: string;
-  /** The deployed services' names. */
   readonly services: readonly string[];
 }
 
-/** A stack that is already loaded and ready to deploy. */
 export interface Prepared {
   readonly loaded: LoadedStack;
   readonly env: Variables['env'];

@@ -93,7 +93,6 @@ const codes: Readonly<Record<string, string>> = {
   FileIsADirectory: 'EISDIR',
 };
 
-/** Returns a file's path in the form that `readerFor` expects. */
 export const nameOf = (file: vscode.Uri): string => (file.scheme === 'file' ? file.fsPath : file.path);
 
 /** Reads a stack file as `docker stack deploy` does in this environment. */
@@ -102,7 +101,6 @@ export function loadFile(file: vscode.Uri, env: Readonly<Record<string, string>>
   return readStack([name], { folder: path.dirname(name), env, read: readerFor(file) });
 }
 
-/** Returns true if a stack's files use any variable. */
 export const usesVariables = (loaded: LoadedStack): boolean =>
   unsetVariables(loaded, {}).length > 0 ||
   loaded.sources.some(({ templates }) => templates.some(({ text }) => variablesIn(text).length > 0));

@@ -20,7 +20,6 @@ import { choosePlanCluster } from './plan-cluster';
 import { remove } from './remove';
 import { deployOrUpdate, runHere } from './run-here';
 
-/** Registers the commands that deploy, plan and remove stacks from their files. */
 export function registerStacks(app: App, documents: StackDocuments): void {
   const { context } = app;
   const plans = new StackPlans(app, documents);
@@ -79,7 +78,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     command('deployStack', (call) => deployOrUpdate(app, documents, call)),
     command('runHere', (call) => runHere(app, documents, call)),
     command('planStack', (call) => plans.run(call)),
-    // When called from a plan's page, plan again at once.
+    // A plan's page passes its file, so that it is planned again at once.
     command('choosePlanCluster', async (call) => (await choosePlanCluster(app)) && call.file && plans.run(call), false),
     command('chooseVariables', choose, false),
     command('choosePlanVariables', (call) => plans.chooseVariables(call)),

@@ -23,7 +23,6 @@ import { realSwarm, swarmOnShow } from '../stack-files/variables';
 /** The cluster to plan against: the active one, a Docker context's, or a saved snapshot. */
 type Choice = { readonly kind: 'shown' } | { readonly kind: 'context' | 'file'; readonly name: string };
 
-/** The input of a plan that describes its target cluster. */
 export interface PlanCluster {
   /** The display name; undefined for the active cluster. */
   readonly name?: string;

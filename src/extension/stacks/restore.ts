@@ -2,7 +2,6 @@ import type { Config, NetworkResource, Secret, Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { stackLabel } from '../../stack';
 
-/** The objects of one stack at one time. */
 export interface StackSnapshot {
   readonly services: readonly Service[];
   readonly networks: readonly NetworkResource[];

@@ -13,7 +13,6 @@ import { openShell } from './shell';
 import { registerSwarmTerminals } from './swarm';
 import { Terminals } from './terminals';
 
-/** Registers the commands for terminals, Docker contexts and container shells. The result closes the sockets. */
 export function registerTerminals(app: App): { close(): Promise<void> } {
   const terminals = new Terminals(app);
   showState(app, terminals);
@@ -169,7 +168,6 @@ async function terminalActions(terminals: Terminals): Promise<void> {
   if (picked) await vscode.commands.executeCommand(picked.command);
 }
 
-/** Shows the nodes that have a socket in the status bar. */
 function showState(app: App, terminals: Terminals): void {
   const show = (): void => {
     const text = terminals.node ?? terminals.nodes.join(', ');

@@ -29,7 +29,6 @@ export class NodeSockets {
     this.#handler = handler;
   }
 
-  /** The nodes that have an open socket. */
   get nodes(): string[] {
     return [...this.#open.keys()];
   }
@@ -45,7 +44,6 @@ export class NodeSockets {
     return (await listener).address;
   }
 
-  /** Closes all sockets except those of the nodes in `keep`. */
   async close(keep: readonly string[] = []): Promise<void> {
     for (const [node, listener] of [...this.#open]) {
       if (keep.includes(node)) continue;

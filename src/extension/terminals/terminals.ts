@@ -6,7 +6,6 @@ import { sharedStorage } from '../cluster/storage';
 import { notify } from '../ui/notify';
 import { NodeSockets } from './sockets';
 
-/** The name of the Docker context that this extension creates. */
 export const contextName = 'swarmscope';
 
 const STATE = 'swarmscope.terminals';
@@ -45,12 +44,10 @@ export class Terminals implements vscode.Disposable {
     this.#state = workspaceState.get<State>(STATE) ?? { open: [] };
   }
 
-  /** The node that new terminals use. */
   get node(): string | undefined {
     return this.#state.node;
   }
 
-  /** The nodes that have an open socket. */
   get nodes(): readonly string[] {
     return this.#state.open;
   }
@@ -73,7 +70,6 @@ export class Terminals implements vscode.Disposable {
     return host;
   }
 
-  /** Opens a node's socket and returns its address. */
   async open(node: string): Promise<string> {
     const host = await this.#sockets.open(node);
     if (!this.#state.open.includes(node)) await this.#set({ ...this.#state, open: [...this.#state.open, node] });

@@ -33,7 +33,6 @@ export class TrialThread {
     this.#program = program;
   }
 
-  /** Runs a trial in the thread and returns its result. */
   async run<N extends keyof Trials>(trial: N, ...given: Parameters<Trials[N]>): Promise<Outcome<N>> {
     const { args, stubs, found } = takeOut(given);
     const id = ++this.#last;
@@ -104,5 +103,4 @@ export class TrialThread {
   }
 }
 
-/** The extension's single thread for trials. */
 export const trials = new TrialThread();

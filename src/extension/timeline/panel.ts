@@ -7,7 +7,6 @@ import type { App } from '../app';
 import { showError } from '../ui/errors';
 import { showPage } from '../ui/webview-page';
 
-/** The timeline view, which shows the cluster's clock and the events of its history. */
 export class TimelinePanel implements vscode.WebviewViewProvider, vscode.Disposable {
   static readonly viewType = 'swarmscope.timeline';
   readonly #app: App;
@@ -88,7 +87,6 @@ export class TimelinePanel implements vscode.WebviewViewProvider, vscode.Disposa
     this.#host.soon(0);
   }
 
-  /** Goes to an event's moment, and inspects the event's object as it was then. */
   async #show(id: number): Promise<void> {
     const event = this.#host.event(id);
     if (!event?.object?.id) return;

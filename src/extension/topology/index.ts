@@ -8,7 +8,6 @@ import { TopologyPanel } from './panel';
 /** The longest wait for a topology that opens beside a file, in wall-clock milliseconds. */
 const PATIENCE = 3_000;
 
-/** Registers the command that shows the cluster's topology in an editor tab. */
 export function registerTopology(app: App): void {
   const tab = oneTab(app, TopologyPanel.viewType, t('Topology'), (panel) => new TopologyPanel(app, panel));
   registerAll(app, [

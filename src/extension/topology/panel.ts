@@ -58,7 +58,6 @@ export class TopologyPanel implements vscode.Disposable {
     this.#host.begin();
   }
 
-  /** Called when the tab closes. */
   onDispose = (): void => {};
 
   post(message: ToPage): void {

@@ -18,7 +18,6 @@ const flatKey = 'swarmscope.servicesFlat';
  */
 const holdTime = 8_000;
 
-/** The Services view, with its filter, its badge and the progress of changes. */
 export class ServicesView implements vscode.Disposable {
   readonly source: ServiceTree;
   readonly tree: ClusterTree;

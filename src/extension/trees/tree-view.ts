@@ -135,7 +135,6 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     return true;
   }
 
-  /** Shows a text beside the view's title. */
   showNote(text: string): void {
     this.#note = text;
     const description = describe(text, markText(this.#app));

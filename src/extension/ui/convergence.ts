@@ -39,7 +39,6 @@ export interface Following {
   readonly ready?: (() => void) | undefined;
 }
 
-/** The changes whose progress is being shown. */
 const followed = new Set<{ readonly ids: readonly string[]; readonly abort: AbortController; text: string }>();
 let showInView = (_text: string): void => {};
 

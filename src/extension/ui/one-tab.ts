@@ -1,9 +1,7 @@
 import * as vscode from 'vscode';
 import type { App } from '../app';
 
-/** The content of an editor tab. */
 export interface Tab extends vscode.Disposable {
-  /** Called when the tab closes. */
   onDispose: () => void;
 }
 

@@ -47,7 +47,6 @@ interface PickQuestion<S> extends Question<S> {
   readonly kind: 'pick';
   readonly many?: boolean;
   readonly items: (state: S) => readonly PickItem[] | Promise<readonly PickItem[]>;
-  /** Returns the initially picked values. */
   readonly value: (state: S) => readonly string[];
   readonly check?: (values: readonly string[], state: S) => string | undefined;
   readonly write: (values: readonly string[], state: S) => S;
@@ -57,7 +56,6 @@ interface PickQuestion<S> extends Question<S> {
 export interface TypeQuestion<S> extends Question<S> {
   readonly kind: 'type';
   readonly placeholder: string;
-  /** Returns the initial text. */
   readonly value: (state: S) => string;
   /** Returns the items for a text, or rejects with the reason why there are none. */
   readonly items: (text: string, state: S) => readonly PickItem[] | Promise<readonly PickItem[]>;
@@ -115,7 +113,6 @@ export interface TypeAsking extends Asking, WithCommand<Typed> {
   readonly check: (text: string, picked: string) => string | undefined;
 }
 
-/** A typed text, and the value of the item picked for it. */
 export interface Typed {
   readonly text: string;
   readonly picked: string;
@@ -139,7 +136,6 @@ export interface WizardOptions<S, R> {
   readonly title: string;
   readonly questions: readonly WizardQuestion<S>[];
   readonly state: S;
-  /** Returns the `docker` command that is equivalent to the form. */
   readonly command?: (state: S) => DockerCommand;
   /** Acts on the answers. If it throws, the wizard shows the error and stays open with all input. */
   readonly finish: (state: S) => Promise<R>;

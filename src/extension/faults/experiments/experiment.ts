@@ -18,7 +18,6 @@ export interface Scene extends Look {
   readonly task: Task;
 }
 
-/** An expected effect of an experiment, with a deadline. */
 export interface Expectation {
   readonly text: string;
   /** The deadline, in virtual milliseconds after the fault. */

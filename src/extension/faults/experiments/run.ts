@@ -4,7 +4,6 @@ import { t } from '../../../views/model/l10n';
 import type { Experiment, Scene } from './experiment';
 import { lookAt, sceneOf } from './experiment';
 
-/** The result of an expectation. */
 export interface Outcome {
   readonly text: string;
   readonly state: 'waits' | 'seen' | 'missed';
@@ -56,7 +55,6 @@ export class ExperimentRun {
     return this.#outcomes.every(({ state }) => state !== 'waits');
   }
 
-  /** The names of the targeted node and service. */
   get about(): { readonly node: string; readonly service: string } {
     return { node: this.#scene.node, service: this.#scene.service.Spec.Name };
   }

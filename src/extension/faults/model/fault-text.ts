@@ -2,7 +2,6 @@ import type { LabFault, LabPlane } from '../../../api';
 import { moment } from '../../../views/model/age';
 import { t } from '../../../views/model/l10n';
 
-/** Returns a network plane's display name, with its port. */
 export function planeLabel(plane: LabPlane | undefined): string {
   switch (plane) {
     case 'control':
@@ -18,7 +17,6 @@ export function planeLabel(plane: LabPlane | undefined): string {
   }
 }
 
-/** Describes the effect of cutting a network plane. */
 export function planeDetail(plane: LabPlane | undefined): string {
   switch (plane) {
     case 'control':
@@ -34,7 +32,6 @@ export function planeDetail(plane: LabPlane | undefined): string {
   }
 }
 
-/** Returns the label and the detail of a fault's row. */
 export function faultText(fault: LabFault, containerName: (id: string) => string): { label: string; detail: string } {
   const plane = 'plane' in fault && fault.plane ? planeLabel(fault.plane) : '';
   switch (fault.kind) {
@@ -88,7 +85,6 @@ export function faultText(fault: LabFault, containerName: (id: string) => string
   }
 }
 
-/** Returns the codicon for a kind of fault. */
 export function faultIcon(kind: LabFault['kind']): string {
   switch (kind) {
     case 'node down':
@@ -119,7 +115,6 @@ export function faultIcon(kind: LabFault['kind']): string {
   }
 }
 
-/** Returns a fault's start as text, in the cluster's time. */
 export function faultSince(fault: LabFault): string {
   return t('since {0}', moment(fault.since).slice(11));
 }

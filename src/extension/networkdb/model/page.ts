@@ -12,7 +12,6 @@ const time = (micros: number): string => moment(timestamp(Math.floor(micros))).s
 
 export interface PageOptions {
   readonly title: string;
-  /** The cluster's current time. */
   readonly now: string;
   readonly networkName: (id: string) => string;
 }

@@ -24,7 +24,6 @@ export interface Story {
   readonly live: boolean;
 }
 
-/** A task's phase, as the chart shows it. */
 type Phase = 'waits' | 'starts' | 'runs' | 'stops' | 'unseen';
 
 interface Span {
@@ -33,7 +32,6 @@ interface Span {
   readonly until: number;
 }
 
-/** A task's bar in its slot's row. */
 export interface Bar {
   readonly image: string;
   readonly node: string;
@@ -55,7 +53,6 @@ export interface Row {
   readonly bars: readonly Bar[];
 }
 
-/** An update, prepared for drawing. */
 export interface Film {
   readonly rows: readonly Row[];
   readonly end: number;

@@ -63,7 +63,6 @@ export class Chart {
     this.element.replaceChildren(this.#top(film), this.#rows(rows, height));
   }
 
-  /** Moves the playhead to a time, and dims everything after it. */
   at(time: number): void {
     const x = this.#x(time);
     for (const { line, veil } of this.#marks) {

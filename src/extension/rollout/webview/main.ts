@@ -26,7 +26,6 @@ let form = readKept(getState())?.form ?? 'picture';
 let plans: SideView[] = [];
 let past: SideView | undefined;
 let hasPast = false;
-/** True if the last update is still running. */
 let live = false;
 let knobs: Knobs | undefined;
 let asked = 0;
@@ -107,7 +106,6 @@ function redraw(): void {
   seek();
 }
 
-/** Updates the scrubber and the charts to the playhead's time. */
 function seek(): void {
   const whole = span();
   const now = Math.min(time, whole);

@@ -17,9 +17,7 @@ const choices: Partial<Record<KnobName, readonly string[]>> = {
 type Field = HTMLInputElement | HTMLSelectElement;
 
 export interface SideActions {
-  /** Called when the user changes a setting. */
   changed(): void;
-  /** Called when the user presses a button. */
   act(kind: 'apply' | 'keep' | 'copy' | 'rollback'): void;
 }
 
@@ -215,7 +213,6 @@ export class SideView {
   }
 }
 
-/** Summarizes an update's outcome in one line. */
 function verdict(film: Film, planned: boolean): (HTMLElement | string)[] {
   const { outcome, end, live, before, lowest, sure, message } = film;
   const names: Record<string, readonly [text: string, tone: string]> = {

@@ -2,11 +2,10 @@ import { make, say } from '../../../views/webview/dom';
 import type { Film } from '../model/film';
 import { duration } from '../model/time';
 
-/** Renders the chart's data as a table, with a row for each task. */
 export function filmTable({ rows }: Film): HTMLElement {
   const region = make('div', 'table');
   region.tabIndex = 0;
-  region.setAttribute('role', 'group'); // Not a landmark: two tables may stand side by side.
+  region.setAttribute('role', 'group'); // Use a group, not a landmark, because two tables may stand side by side.
   region.setAttribute('aria-label', say('table'));
   const table = make('table');
   const head = make('tr');

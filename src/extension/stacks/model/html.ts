@@ -1,4 +1,3 @@
-/** Escapes text for HTML elements and attributes. */
 export function htmlText(text: string): string {
   return text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }

@@ -19,7 +19,6 @@ import { planStyle } from './plan-style';
 import { durationText, timelineSvg } from './timeline-svg';
 
 export interface PageOptions {
-  /** The stack file's name. */
   readonly file: string;
   /** The name of the cluster that the plan was tested against. */
   readonly cluster: string;
@@ -28,7 +27,6 @@ export interface PageOptions {
   readonly nonce: string;
   /** True if the plan's cluster is the active one, to which Deploy would go. */
   readonly deploys?: boolean;
-  /** Returns the URI of a command for this stack. */
   readonly link: (
     command: 'deployStack' | 'planStack' | 'choosePlanCluster' | 'choosePlanVariables' | 'openStackFile',
   ) => string;

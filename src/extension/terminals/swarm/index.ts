@@ -30,7 +30,6 @@ export class SwarmTerminals {
     });
   }
 
-  /** Returns the default node of a new terminal. */
   async firstNode(): Promise<string> {
     return (await this.#app.session.simulation()).nodeNames()[0] ?? 'swarm-1';
   }
@@ -84,7 +83,6 @@ function ptyOf(terminal: vscode.Terminal): SwarmTerminal | undefined {
   return pty instanceof SwarmTerminal && terminal.exitStatus === undefined ? pty : undefined;
 }
 
-/** Registers the Swarm terminal's commands and profile. */
 export function registerSwarmTerminals(app: App): SwarmTerminals {
   const terminals = new SwarmTerminals(app);
   registerAll(app, [

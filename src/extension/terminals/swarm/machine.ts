@@ -16,9 +16,7 @@ import { bringFiles } from './folder-files';
 import { backupIn } from './restore-files';
 import { endContainerRun, writeBackOf } from './write-files';
 
-/** The user's machine for the shell of a Swarm terminal. */
 export interface TerminalMachine extends ShellMachine {
-  /** The environment variables of the shell's programs. */
   readonly env: Readonly<Record<string, string>>;
   /** Returns the name of the swarm, node or context that `docker` currently uses, for the prompt. */
   place(): string;

@@ -215,7 +215,7 @@ it("a terminal shows the machines' files of the history that the swarm has gone 
   await lab().reset();
   expect(await output(`docker pull -q alpine > /dev/null; ${mounted}; crontab -l`)).toMatch(/^mine no crontab/);
   expect(await output('ssh swarm-2 ls /srv; [ -e /data ] || echo none')).toBe('none');
-  // The new machine counts its changes from the start.
+  // The new machine's change counter restarts at zero.
   await terminal.run('docker run --rm -v /data:/d alpine touch /d/new');
   expect(await output('ls /data')).toBe('new');
   fs.rmSync(folder, { recursive: true });

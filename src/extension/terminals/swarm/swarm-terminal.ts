@@ -38,7 +38,6 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
   #closed = false;
   #listening: readonly vscode.Disposable[] = [];
   #shown!: () => void;
-  /** Resolves when the editor shows the terminal. */
   readonly opened = new Promise<void>((resolve) => {
     this.#shown = resolve;
   });
