@@ -62,7 +62,7 @@ export default async function walk(workbench, step) {
     await workbench.row('Faults', 'The path to swarm-2 drops large packets');
     await workbench.runCommand('Swarmscope: Break Something…', /^End a task and keep/);
     await workbench.pick('Choose a container', /^web\.1/);
-    await workbench.row('Faults', 'The address of web.1 outlives it');
+    await workbench.row('Faults', 'web.1 left a stale address');
     await workbench.runCommand('Swarmscope: Break Something…');
     await workbench.shot('network');
     await workbench.pick('Choose a fault', /checksum offload/);

@@ -83,7 +83,7 @@ export default async function walk(workbench, step) {
     await run('Create Secret…');
     await workbench.answer('Services use it by this name', 'key');
     await workbench.pick('Choose the source', 'Type one line');
-    await workbench.answer('Content, without', 'one');
+    await workbench.answer('Content, as one line', 'one');
     await workbench.row(data, /^key\s*no service uses it/);
     await run('Update Settings…', 'web');
     await setting('Environment');
@@ -92,7 +92,7 @@ export default async function walk(workbench, step) {
     await workbench.pick('Add an entry', 'Done');
     await setting('Secrets');
     await workbench.pick('Add an entry', 'Add…');
-    await workbench.pick('Choose some', 'key');
+    await workbench.pick('Choose entries', 'key');
     await workbench.pick('Add an entry', 'Done');
     await changeSettings(workbench, { Mounts: 'files:/files', 'Health command': 'true' });
     await workbench.question(
@@ -112,7 +112,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('rotate');
     await workbench.press('Enter');
     await workbench.pick('Choose the source', 'Type one line');
-    await workbench.answer('Content, without', 'two');
+    await workbench.answer('Content, as one line', 'two');
     await workbench.expand(data, /^key_v2\s*used by web/);
     await workbench.row(data, /^web\s*\/run\/secrets\/key$/);
     await workbench.shot('rotating');

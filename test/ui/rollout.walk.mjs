@@ -16,14 +16,14 @@ export default async function walk(workbench, step) {
     await makeWeb(workbench);
     await workbench.clearNotifications();
     await workbench.rowMenu('Services', 'web', 'Plan or Watch Rolling Update');
-    await shows('.verdict', /Done after .* at least 2 of 3 tasks run at any time/);
+    await shows('.verdict', /Done after .* running tasks drop from 3 to 2/);
     await workbench.shot('plan');
   });
 
   await step('two orders side by side, and a new image that fails', async () => {
     const frame = await page();
     await frame.locator('#compare').click();
-    await shows('.side:nth-child(2) .verdict', 'all 3 tasks run all the time');
+    await shows('.side:nth-child(2) .verdict', 'running tasks stay at 3 or more');
     await frame.locator('.side:nth-child(1) .image input').fill('nginx:1.28');
     await frame.locator('.side:nth-child(1) .check input').check();
     await shows('.side:nth-child(1) .verdict', 'Paused after');

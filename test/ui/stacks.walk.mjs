@@ -67,7 +67,7 @@ export default async function walk(workbench, step) {
     await workbench.row('Services', /^web.*3\/3/);
     // The page of the plan is in front, so its file is the one that is compared.
     await workbench.runCommand('Swarmscope: What Differs from the File');
-    await workbench.notification('The stack shop runs as shop-stack.yml says');
+    await workbench.notification('The deployed stack shop matches shop-stack.yml');
     await workbench.press('Control+1');
     await workbench.until(
       async () => (await workbench.lenses()).some((lens) => lens.includes('running 3/3')),

@@ -68,7 +68,7 @@ function dataOf(state: ClusterState, { Spec }: Service, tasks: readonly Task[]):
     if (nodes.size === 0 || ReadOnly || Source?.endsWith('.sock')) return [];
     if (Type === 'bind') return t('folder {0} on {1}', Source ?? '', where);
     if (Type === 'tmpfs' || Type === 'npipe') return [];
-    if (!Source) return t('none of {0} in {1}: a volume without a name is deleted with its task', Target, Spec.Name);
+    if (!Source) return t('{0} in {1} is lost: an anonymous volume is deleted with its task', Target, Spec.Name);
     const { Name: driver, Options } = VolumeOptions?.DriverConfig ?? {};
     const isShared = Type === 'cluster' || (driver || 'local') !== 'local' || /nfs|cifs/.test(Options?.type ?? '');
     return isShared ? t('volume {0} in its storage', Source) : t('volume {0} on {1}', Source, where);

@@ -132,7 +132,7 @@ export const timeCommands: readonly Command[] = [
     async run(app, input) {
       if (!input.form) return askSpeed(app);
       const speed = number(input, 'speed', 'id');
-      if (speed === undefined) throw new Error('"speed" is missing: virtual seconds a wall second, or "max"');
+      if (speed === undefined) throw new Error('"speed" is missing: simulated seconds per second, or "max"');
       return setPace(app, { speed });
     },
   },

@@ -33,7 +33,11 @@ async function openTwin(app: App, input: Input): Promise<{ name: string; doubts:
   const text =
     doubts.length === 0
       ? t('This is a simulated copy of {0}. Whatever you do here, the real swarm stays as it is.', name)
-      : t('This is a simulated copy of {0}. {1} things could not be copied: the log has them.', name, doubts.length);
+      : t(
+          'This is a simulated copy of {0}. The log lists the parts that couldn’t be copied ({1}).',
+          name,
+          doubts.length,
+        );
   void notify('information', text, back).then(async (chosen) => {
     if (chosen === back && branch) await app.travel.returnTo(branch);
   });

@@ -49,7 +49,7 @@ export class EventChannel {
     this.#following = following;
     const { signal } = following;
     channel.replace(
-      `-- ${t('Events of {0}. Those of containers and volumes come from {1} alone.', real ?? t('the simulated swarm'), model.nodeName)} --\n`,
+      `-- ${t('Events of {0}. Container and volume events come only from {1}.', real ?? t('the simulated swarm'), model.nodeName)} --\n`,
     );
     let end = t('end of the events');
     try {

@@ -52,7 +52,7 @@ export function nextSteps(app: App, example: Example): Step[] {
   steps.push({
     label: t('Update {0}', update.service),
     done: t(
-      'The swarm replaces the tasks of {0} one after the other. They run {1} then.',
+      'The swarm replaces the tasks of {0} one after the other. The new ones run {1}.',
       update.service,
       update.image,
     ),

@@ -76,7 +76,7 @@ export function contentQuestions(kind: Kept): WizardQuestion<ContentForm>[] {
     {
       kind: 'input',
       title: t('Content'),
-      prompt: t('Content, without a line end'),
+      prompt: t('Content, as one line. No newline is added.'),
       password: kind === 'secret',
       when: ({ source }) => source === 'typed',
       value: ({ text }) => text,
@@ -92,7 +92,7 @@ const limits = { secret: 500, config: 1_000 };
 /** Returns the content in base64. Prompts for the file if the form names none. */
 export async function contentOf(kind: Kept, { source, text, file }: ContentForm): Promise<string> {
   const uri = source === 'file' ? (file ?? (await vscode.window.showOpenDialog())?.[0]) : undefined;
-  if (source === 'file' && !uri) throw new Error(t('You chose no file.'));
+  if (source === 'file' && !uri) throw new Error(t('No file was chosen.'));
   const size = uri ? (await vscode.workspace.fs.stat(uri)).size : text.length;
   if (size > limits[kind] * 1_024) throw new Error(t('The content is larger than the limit of {0} KB.', limits[kind]));
   const bytes = uri ? await vscode.workspace.fs.readFile(uri) : new TextEncoder().encode(text);

@@ -54,7 +54,7 @@ export function listQuestion<S>(list: List<S>, done = t('Done')): MenuQuestion<S
     return {
       ...several,
       title: t('Add'),
-      prompt: t('Choose some, or create them first in the view "Secrets, Configs and Volumes"'),
+      prompt: t('Choose entries, or create them first in the view "Secrets, Configs and Volumes"'),
       async items() {
         const names = await choices();
         return names.filter((name) => !entries.includes(name)).map((name) => ({ label: name, value: name }));

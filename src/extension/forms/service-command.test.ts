@@ -53,8 +53,8 @@ it.each([
   ['web nginx --secret none', 'secret not found: none'],
   ['docker run nginx', 'Swarm terminal'],
   ['docker service create --name a', 'Add the image'],
-  ['docker service create -e "A=$B" a', 'can’t work out $B'],
-  ['docker service create a && ls', 'can’t work out &'],
+  ['docker service create -e "A=$B" a', 'can’t evaluate $B'],
+  ['docker service create a && ls', 'can’t evaluate &'],
 ])('refuses %s', (text, why) => expect(typed(text)).rejects.toThrow(why));
 
 const ofForms = `--replicas 0 --network name=shop,alias=a -p 53:53/udp -p published=1,target=2,mode=host -e 'A=b c' -l a=b --hostname h

@@ -73,7 +73,7 @@ async function readFlags(words: string[], isCommand: boolean, place: FormPlace) 
  */
 function withoutShell(text: string): string {
   const refuse = (part: string): never => {
-    throw new Error(t('A form can’t work out {0}. Write the value, or run the command in the Swarm terminal.', part));
+    throw new Error(t('A form can’t evaluate {0}. Write the value, or run the command in the Swarm terminal.', part));
   };
   // In double quotes, a shell keeps a backslash before most characters.
   const inQuotes = (part: string) =>

@@ -64,10 +64,11 @@ async function askUrl(app: App, { id, name }: Sender): Promise<string | undefine
     prompt:
       id === ''
         ? t('URL, such as http://swarm-1:8080/')
-        : t('URL that {0} asks for, such as http://web:80/', name.replace(/\.[0-9a-z]{25}$/, '')),
+        : t('URL that {0} requests, such as http://web:80/', name.replace(/\.[0-9a-z]{25}$/, '')),
     ignoreFocusOut: true,
     value: id === '' ? 'http://swarm-1/' : `http://${service}/`,
-    validateInput: (text) => (parseUrl(text.trim())?.scheme === 'http' ? undefined : t('A URL, with http:// in front')),
+    validateInput: (text) =>
+      parseUrl(text.trim())?.scheme === 'http' ? undefined : t('Enter a URL that starts with http://'),
   });
   return typed?.trim() || undefined;
 }

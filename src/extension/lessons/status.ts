@@ -25,7 +25,8 @@ export function registerStatus(course: Course): vscode.Disposable {
         if (command) made.command = { command: `swarmscope.${command}`, title: tooltip, arguments: [cell] };
         return made;
       };
-      if (step < progress.done) return [item(`$(pass-filled) ${t('Done')}`, t('The swarm is as this step wants it.'))];
+      if (step < progress.done)
+        return [item(`$(pass-filled) ${t('Done')}`, t('The swarm meets the goal of this step.'))];
       const missing = progress.missing ?? t('Swarmscope is checking the swarm.');
       // Drop the label when a hint is offered: a narrow cell has no room for three texts.
       const state = item(`$(circle-large-outline)${progress.offersHint ? '' : ` ${t('Not done yet')}`}`, missing);

@@ -120,7 +120,7 @@ export function manifest() {
     virtualWorkspaces: {
       supported: 'limited',
       description: texts.keep('virtualWorkspaces', [
-        'On a computer, the Swarm terminal and scripts work with its own files, not with those of a virtual folder.',
+        'In a desktop editor, the Swarm terminal and scripts use local files, not those of a virtual folder.',
         '在计算机上，Swarm 终端和脚本使用本机上的文件，而不是虚拟文件夹中的文件。',
       ]),
     },

@@ -61,7 +61,7 @@ export const needsTrust = ({ cluster, isHarmless }: Setting): boolean => !cluste
 export const groups = {
   swarm: ['Swarm', '集群'],
   engine: ['Engine', '引擎'],
-  time: ['Time and Chance', '时间与随机'],
+  time: ['Time and Randomness', '时间与随机'],
   terminal: ['Terminal', '终端'],
   stack: ['Stack Files', '堆栈文件'],
   storage: ['Saving', '保存'],
@@ -97,14 +97,14 @@ export const settingTexts: {
   nodeCpus: {
     group: 'swarm',
     text: [
-      'Processors of each simulated node. The swarm places tasks by what they reserve of them.',
+      'Processors of each simulated node. The scheduler places tasks according to their CPU reservations.',
       '每个模拟节点的处理器数量。集群按任务对处理器的预留来安排任务。',
     ],
   },
   nodeMemory: {
     group: 'swarm',
     text: [
-      'Memory of each simulated node, in GiB. The swarm places tasks by what they reserve of it.',
+      'Memory of each simulated node, in GiB. The scheduler places tasks according to their memory reservations.',
       '每个模拟节点的内存（GiB）。集群按任务对内存的预留来安排任务。',
     ],
   },
@@ -123,11 +123,11 @@ export const settingTexts: {
     ],
     choices: {
       '1.9': [
-        'Docker 1.9: hosts files and no swarms; networks of several hosts need a key-value store',
+        'Docker 1.9: hosts files and no swarms; multi-host networks need a key-value store',
         'Docker 1.9：hosts 文件，没有 swarm；多主机网络需要键值存储',
       ],
       '1.10': [
-        'Docker 1.10: embedded DNS and no swarms; networks of several hosts need a key-value store',
+        'Docker 1.10: embedded DNS and no swarms; multi-host networks need a key-value store',
         'Docker 1.10：内嵌 DNS，没有 swarm；多主机网络需要键值存储',
       ],
       '1.12': ['Docker 1.12 and later: swarm mode', 'Docker 1.12 及以后：swarm 模式'],
@@ -178,7 +178,7 @@ export const settingTexts: {
   writeFiles: {
     group: 'terminal',
     text: [
-      'Let containers create, change and delete your real files below the bind mounts of a trusted workspace folder that you make in the Swarm terminal. Without it, their changes stay in the simulation.',
+      'Let containers create, change and delete your real files when you bind-mount them from a trusted workspace folder in the Swarm terminal. If this is off, their changes stay in the simulation.',
       '允许容器在你于 Swarm 终端中绑定挂载的受信任工作区文件夹下创建、更改和删除真实文件。若不启用，容器的更改只保留在模拟中。',
     ],
   },
@@ -196,7 +196,7 @@ export const settingTexts: {
   'stackFiles.ignore': {
     group: 'stack',
     text: [
-      'Codes of messages to leave out, such as `local-data`. The comment `# swarmscope-ignore local-data` does the same for one file.',
+      'Codes of diagnostics to hide, such as `local-data`. The comment `# swarmscope-ignore local-data` does the same for one file.',
       '要略去的消息代码，例如 `local-data`。注释 `# swarmscope-ignore local-data` 对单个文件有同样的效果。',
     ],
   },
@@ -210,7 +210,7 @@ export const settingTexts: {
   saveCluster: {
     group: 'storage',
     text: [
-      'Save the swarm, so that it survives reloads and crashes. Without it, the swarm starts fresh.',
+      'Save the swarm, so that it survives reloads and crashes. If this is off, each window starts with a new swarm.',
       '保存集群，使其在重新加载和崩溃后仍然存在。若不保存，集群会重新开始。',
     ],
   },

@@ -24,7 +24,7 @@ const steps: Readonly<Record<string, Step>> = {
   start: {
     title: ['Start an example', '启动示例'],
     description: [
-      'Swarmscope simulates a Docker Swarm of three nodes. You need no Docker for it. Start a small web app, and watch its tasks spread over the nodes.',
+      'Swarmscope simulates a Docker Swarm of three nodes. You don’t need Docker installed. Start a small web app, and watch its tasks spread over the nodes.',
       'Swarmscope 模拟一个由三个节点组成的 Docker Swarm，无需安装 Docker。启动一个小型 Web 应用，观察任务如何分散到各节点。',
     ],
     button: { label: ['Start with an Example', '从示例开始'], command: 'startExample', with: 'demo' },
@@ -34,7 +34,7 @@ const steps: Readonly<Record<string, Step>> = {
   scale: {
     title: ['Scale a service', '伸缩服务'],
     description: [
-      'Choose a service and a number of tasks. The scheduler places each new task on a node with few of them.',
+      'Choose a service and a number of tasks. The scheduler places each new task on a node that has few tasks.',
       '选择一个服务和任务数量。调度器会将新任务放到任务较少的节点上。',
     ],
     button: { label: ['Scale a Service', '伸缩服务'], command: 'scaleService' },
@@ -64,7 +64,7 @@ const steps: Readonly<Record<string, Step>> = {
   update: {
     title: ['Plan an update', '规划更新'],
     description: [
-      'Play an update before you make it: you see each task stop and start, and the result of a broken image.',
+      'Preview an update before you apply it: see each task stop and start, and what a broken image would do.',
       '在更新之前先播放一遍：可以看到每个任务的停止和启动，以及镜像损坏时的结果。',
     ],
     button: { label: ['Plan an Update', '规划更新'], command: 'showRollout' },
@@ -74,7 +74,7 @@ const steps: Readonly<Record<string, Step>> = {
   lesson: {
     title: ['Take a lesson', '学习课程'],
     description: [
-      'Ten short lessons explain swarms from the first service on. Each step is ticked when your swarm is as the step wants it.',
+      'Ten short lessons explain swarms, starting with your first service. Each step is ticked when your swarm meets its goal.',
       '十个简短的课程从第一个服务开始讲解集群。当您的集群符合步骤的要求时，该步骤会打勾。',
     ],
     button: { label: ['Start a Lesson', '开始课程'], command: 'startLesson' },

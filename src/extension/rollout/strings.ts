@@ -49,8 +49,8 @@ export function pageStrings(): Record<string, string> {
     updating: t('Running for {0}', '{0}'),
     stuck: t('Stuck after {0}', '{0}'),
     nothing: t('Nothing is replaced'),
-    lowest: t('at least {0} of {1} tasks run at any time', '{0}', '{1}'),
-    always: t('all {0} tasks run all the time', '{0}'),
+    lowest: t('running tasks drop from {1} to {0}', '{0}', '{1}'),
+    always: t('running tasks stay at {0} or more', '{0}'),
     failures: t('Failed: {0}', '{0}'),
     tooMany: t('{0} would pause it', '{0}'),
     tooManyBack: t('{0} would roll it back', '{0}'),
@@ -63,7 +63,7 @@ export function pageStrings(): Record<string, string> {
     starts: t('starts'),
     runs: t('runs'),
     stops: t('stops (serves only open connections)'),
-    unseen: t('ran, not watched'),
+    unseen: t('ran, start time unknown'),
     failed: t('failed'),
     watched: t('a failure counts'),
     delayed: t('delay'),
@@ -72,7 +72,7 @@ export function pageStrings(): Record<string, string> {
     node: t('Node'),
     course: t('Progress'),
     pictureLabel: t(
-      '{0} slots with old and new tasks as bars over time. The Table view shows the same as text.',
+      'Old and new tasks as bars over time, with a row for each slot ({0}). The Table view shows the same as text.',
       '{0}',
     ),
   };

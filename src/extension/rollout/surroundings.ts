@@ -40,7 +40,9 @@ export async function surroundingsOf(
       ...(alone ? [t('This test leaves out other services. The real swarm may have less room.')] : []),
       ...(app.real === undefined
         ? []
-        : [t('Order and rules are those of the engine. The times to pull images and start tasks are estimates.')]),
+        : [
+            t('The order of steps follows the engine’s rules. The times to pull images and start tasks are estimates.'),
+          ]),
     ],
   };
 }

@@ -54,7 +54,7 @@ async function exportCluster(app: App, input: Input): Promise<string | undefined
   if (!input.form) {
     const look = t('Open the File');
     const told = t(
-      'Saved as {0}. Secrets, mounted files and the credentials that Swarmscope recognizes are left out. Configs, files of your images and the output of containers stay, and may have others.',
+      'Saved as {0}. Secrets, mounted files and the credentials that Swarmscope recognizes are left out. Configs, files of your images and the output of containers are included, and may contain other credentials.',
       path.posix.basename(uri.path),
     );
     void notify('information', told, look).then((chosen) => {

@@ -138,7 +138,7 @@ function showDeployment(
       }).catch((error: unknown) => error as Error);
       app.model.touchAll();
       if (services instanceof Error) {
-        const text = t('The deployment of {0} was stopped. Objects that exist already stay.', stack);
+        const text = t('The deployment of {0} was stopped. The objects that it already created remain.', stack);
         const isCancelled = signal.aborted;
         if (!isBegun && !isCancelled) return reject(services);
         if (!isCancelled) app.log.error(services.message);

@@ -38,14 +38,14 @@ export class StackDifferences implements vscode.TextDocumentContentProvider, vsc
     const isSame = text === loaded.sources[0]!.document.text;
     if (call.isProgram) return isSame ? undefined : text;
     if (isSame) {
-      void notify('information', t('The stack {0} runs as {1} says.', stack, baseName(file)));
+      void notify('information', t('The deployed stack {0} matches {1}.', stack, baseName(file)));
       return undefined;
     }
     // Keep the file's path, because its extension selects the language.
     const running = vscode.Uri.from({ scheme: runningScheme, path: file.path, query: stack });
     this.#texts.set(running.toString(), text);
     this.#changed.fire(running);
-    const title = t('{0}: what runs ↔ the file', baseName(file));
+    const title = t('{0}: deployed ↔ file', baseName(file));
     await vscode.commands.executeCommand('vscode.diff', running, file, title);
     return text;
   }

@@ -31,7 +31,7 @@ export async function remove(
   if (all === 0) throw new Error(`Nothing found in stack: ${stack}`);
   if (!call.isProgram) {
     const detail = t(
-      'This removes {0} services, {1} networks, {2} secrets and {3} configs. Volumes stay.',
+      'This removes its services ({0}), networks ({1}), secrets ({2}) and configs ({3}). Volumes stay.',
       services.length,
       networks.length,
       secrets.length,

@@ -29,7 +29,7 @@ export function tellArrivals({ travel, client }: Pick<App, 'travel' | 'client'>)
   const show = (): void => {
     if (telling || !travel.following) return;
     telling = true;
-    const title = t('The views show nodes, services and tasks of this moment. Names and containers follow');
+    const title = t('Showing this moment’s nodes, services and tasks. Loading its names and containers');
     void notifyProgress({ title, cancellable: true }, (progress, signal) => {
       signal.addEventListener('abort', () => travel.stay(t('Loading of names and containers was cancelled.')));
       return tell(progress).catch(() => {});

@@ -35,7 +35,7 @@ function commands(panel: TimelinePanel): readonly Command[] {
       id: 'goToMoment',
       async run(app, input) {
         const moment = input.text('moment', 'at', 'id');
-        if (input.form && moment === undefined) throw new Error('"moment" is missing: a time of the cluster');
+        if (input.form && moment === undefined) throw new Error('"moment" is missing: a time in the swarm’s history');
         if (moment !== undefined) return app.travel.goTo(moment);
         return panel.open();
       },

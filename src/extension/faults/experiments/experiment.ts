@@ -69,12 +69,12 @@ export function sceneOf(look: Look, about?: 'leader'): Scene | undefined {
   const node = wanted.sort((a, b) => count(b) - count(a) || (hostname(a) < hostname(b) ? -1 : 1))[0];
   if (!node) return undefined;
   const size = ({ ServiceStatus }: Service) => ServiceStatus?.DesiredTasks ?? 0;
-  const task = running
-    .flatMap((one) => {
-      const service = look.services.find(({ ID }) => ID === one.ServiceID);
-      const near = about === 'leader' || one.NodeID === node.ID;
-      return service?.Spec.Mode?.Replicated && near ? [{ one, service }] : [];
+  const chosen = running
+    .flatMap((task) => {
+      const service = look.services.find(({ ID }) => ID === task.ServiceID);
+      const near = about === 'leader' || task.NodeID === node.ID;
+      return service?.Spec.Mode?.Replicated && near ? [{ task, service }] : [];
     })
     .sort((a, b) => size(b.service) - size(a.service))[0];
-  return task && { ...look, node: hostname(node), nodeID: node.ID, service: task.service, task: task.one };
+  return chosen && { ...look, node: hostname(node), nodeID: node.ID, service: chosen.service, task: chosen.task };
 }

@@ -164,7 +164,7 @@ export function experiments(): readonly Experiment[] {
       id: 'slow',
       title: t('Slow a node down'),
       does: t('A node takes 20 times as long for everything, and a container crashes there.'),
-      watch: t('The new task, which stays in Starting for long. The service runs one task less meanwhile.'),
+      watch: t('The new task, which stays in Starting for a long time. Meanwhile, the service is one task short.'),
       breaks: ({ node, task }) => ({
         faults: [
           { kind: 'slow node', node, factor: 20 },
@@ -173,7 +173,7 @@ export function experiments(): readonly Experiment[] {
       }),
       expects: [
         {
-          text: t('The service is below its replicas'),
+          text: t('The service runs too few tasks'),
           within: minute,
           holds: (look, scene) => runs(look, scene) < wants(look, scene),
         },

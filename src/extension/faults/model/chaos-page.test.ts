@@ -22,6 +22,6 @@ it('begins with the verdict, and leaves names of the cluster as they are', () =>
   expect(page).toContain('1 of 1 names and requests failed at times.');
   const calm = chaosPage({ ...report, violations: [], probes: [], doubts: [] });
   expect(calm).toMatch(/^# Everything stayed within the limits\n/);
-  expect(calm).toContain('There was nothing to ask');
+  expect(calm).toContain('There was nothing to test');
   expect(calm).not.toContain('copied');
 });

@@ -43,7 +43,7 @@ export function chaosPage(report: TriedChaos): string {
     `## ${t('Services')}`,
     '',
     ...table(
-      [t('Service'), t('Fewest tasks'), t('Below its replicas'), t('Longest'), t('Without any task')],
+      [t('Service'), t('Fewest tasks'), t('Too few tasks'), t('Longest'), t('Without any task')],
       services.map(({ service, wanted, lowest, below, longest, down }) => [
         code(service),
         `${lowest}/${wanted}`,
@@ -71,7 +71,7 @@ export function chaosPage(report: TriedChaos): string {
 function askedText(probes: readonly Probe[]): string {
   const failed = probes.filter((probe) => probe.failed > 0).length;
   if (probes.length === 0)
-    return t('There was nothing to ask: no two services share a network, and no published port answers.');
+    return t('There was nothing to test: no two services share a network, and no published port answers.');
   if (failed > 0)
     return t('{0} of {1} names and requests failed at times. All of them worked before.', failed, probes.length);
   return probes.length === 1
@@ -97,7 +97,7 @@ function violationText(violation: Violation): string {
     default: {
       const { probe } = violation;
       const share = Math.round((probe.failed / probe.asked) * 1_000) / 10;
-      return t('{0} from {1} failed in {2} %', code(probeText(probe)), from(probe), share);
+      return t('{0} from {1} failed {2} % of the time', code(probeText(probe)), from(probe), share);
     }
   }
 }

@@ -62,7 +62,7 @@ export function faultText(fault: LabFault, containerName: (id: string) => string
     case 'no ipvs':
       return { label: t('{0} has no IPVS', fault.node), detail: t('Names resolve, virtual IPs refuse') };
     case 'stale record':
-      return { label: t('The address of {0} outlives it', containerName(fault.container)), detail: fault.node ?? '' };
+      return { label: t('{0} left a stale address', containerName(fault.container)), detail: fault.node ?? '' };
     case 'slow node':
       return { label: t('{0} is slow', fault.node), detail: t('{0} times as slow', fault.factor) };
     case 'slow pulls':

@@ -24,7 +24,7 @@ export function networkDbPage(nodes: readonly NodeKnowledge[], options: PageOpti
   const differing = networks.flatMap(({ entries }) => entries).filter(({ differs }) => differs).length;
   return [
     `# ${escapeMarkdown(options.title)}`,
-    t('Nodes tell each other by gossip where each name leads. The time shows when the node learned the entry.'),
+    t('Nodes share the address of each name by gossip. The time shows when the node learned the entry.'),
     nodes.length > 1 && networks.length > 0 && verdict(differing),
     deadText(nodes),
     networks.length === 0 && t('No overlay network has entries yet. Run a service on one.'),
@@ -41,7 +41,7 @@ export function networkDbPage(nodes: readonly NodeKnowledge[], options: PageOpti
 
 function verdict(differing: number): string {
   if (differing === 0) return `✓ ${t('All nodes agree.')}`;
-  return `**${DIFFERENT} ${t('{0} entries differ between nodes; they are marked with {1}.', differing, DIFFERENT)}**`;
+  return `**${DIFFERENT} ${t('Entries that differ between nodes: {0}. They are marked with {1}.', differing, DIFFERENT)}**`;
 }
 
 function deadText(nodes: readonly NodeKnowledge[]): string {
@@ -81,7 +81,7 @@ function nameOf(entry: ComparedEntry, many: boolean): string {
 }
 
 function knownText(known: KnownEntry | undefined, member: boolean): string {
-  if (!known) return member ? t('does not know it') : t('not on this network');
+  if (!known) return member ? t('no entry') : t('not on this network');
   if (!known.record) {
     return known.reapAt === undefined
       ? t('deleted at {0}', time(known.since))

@@ -77,7 +77,7 @@ describe('the page of a plan', () => {
       ['stopping', 15.36, 7.36],
       ['running', 44.8, 55.2],
     ]);
-    expect(page).toContain('never fewer than 0');
+    expect(page).toContain('0 at the lowest');
     expect(page).toContain('>web:2026-12-24-build-12… · two</text>');
   });
 

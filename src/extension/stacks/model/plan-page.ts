@@ -115,7 +115,7 @@ export function planPage(plan: Plan, { file, cluster, nonce, link, variables, de
 function verdictOf(plan: Plan): { mood: string; text: string } {
   const { refusal, settledAt, rollouts, pending, failures = [] } = plan;
   if (isRefusedByChance(plan))
-    return { mood: 'bad', text: t('The engine would refuse the deployment or not, by chance.') };
+    return { mood: 'bad', text: t('The engine may refuse the deployment: the outcome is random.') };
   if (refusal !== undefined) return { mood: 'bad', text: t('The engine would refuse the deployment.') };
   if (settledAt === undefined) {
     const { length } = pending;
@@ -169,7 +169,7 @@ function pendingRows(pending: Plan['pending']): string {
 
 function rolloutPart(rollout: PlannedRollout, end: number): string {
   const { service, before, lowest, updates } = rollout;
-  const capacity = before > 0 ? t('running: {0} before, never fewer than {1}', before, lowest) : t('new');
+  const capacity = before > 0 ? t('running tasks: {0} before, {1} at the lowest', before, lowest) : t('new');
   const isLess = before > 0 && lowest < before;
   const last = updates.at(-1);
   const trouble = last && last.state !== 'completed' ? `<p class="bad">${htmlText(last.state)}</p>` : '';

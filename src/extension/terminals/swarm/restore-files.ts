@@ -27,7 +27,7 @@ function namesOf({ folder }: Run, paths: readonly string[]): string {
 function effectsOf(run: Run): readonly string[] {
   const { changed, created } = summaryOf(run.changes);
   return [
-    ...(changed.length > 0 ? [t('Brings back: {0}', namesOf(run, changed))] : []),
+    ...(changed.length > 0 ? [t('Restores: {0}', namesOf(run, changed))] : []),
     ...(created.length > 0 ? [t('Removes: {0}', namesOf(run, created))] : []),
   ];
 }
