@@ -17,7 +17,7 @@ export function tellTrouble(log: vscode.LogOutputChannel, simulation: () => Host
   return async (trouble: Error | undefined): Promise<void> => {
     current = trouble;
     if (!trouble) {
-      log.info('the journal is written again');
+      log.info('the journal is writable again');
       return;
     }
     log.error(`the journal cannot be written: ${trouble.message}`);

@@ -17,7 +17,7 @@ const schema = JSON.parse(fs.readFileSync(file, 'utf8')) as Schema & {
 /** Returns the keys that the parser lists as valid when it meets an unknown key. */
 function known(text: string): string[] {
   const messages = readScenario(text).problems.map(({ message }) => message);
-  const [, list = ''] = /"nonsense" is not known here: (.*) are$/m.exec(messages.join('\n')) ?? [];
+  const [, list = ''] = /"nonsense" is not known here: use (.*)$/m.exec(messages.join('\n')) ?? [];
   return list.split(', ').sort();
 }
 const keys = (of: Schema | undefined) => Object.keys(of?.properties ?? {}).sort();

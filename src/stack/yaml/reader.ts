@@ -41,7 +41,7 @@ export class Value {
     if (!isMap(this.value)) return this.fail('must be a mapping');
     const unknown = known.length > 0 ? Object.keys(this.value).find((key) => !known.includes(key)) : undefined;
     if (unknown !== undefined) {
-      throw new Unreadable([...this.path, unknown], `"${unknown}" is not known here: ${known.join(', ')} are`);
+      throw new Unreadable([...this.path, unknown], `"${unknown}" is not known here: use ${known.join(', ')}`);
     }
     return Object.keys(this.value).map((key) => [key, this.at(key)]);
   }
@@ -63,7 +63,7 @@ export class Value {
 
   text(): string {
     if (typeof this.value === 'string') return this.value;
-    return typeof this.value === 'number' ? this.#written() : this.fail('must be a text');
+    return typeof this.value === 'number' ? this.#written() : this.fail('must be a string');
   }
 
   flag(): boolean {
@@ -101,7 +101,7 @@ export class Value {
   texts(): Record<string, string> {
     return Object.fromEntries(
       this.entries().map(([key, value]) => {
-        if (value.isMap || isList(value.value)) return value.fail('must be a text');
+        if (value.isMap || isList(value.value)) return value.fail('must be a string');
         return [key, typeof value.value === 'string' ? value.value : value.isPresent ? value.#written() : ''];
       }),
     );

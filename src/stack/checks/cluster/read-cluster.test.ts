@@ -28,7 +28,7 @@ describe('a description of a cluster', () => {
     ['nodes: [{name: a, count: 2000}, b]', 'at most 2000 nodes can be described'],
     ['services: [{name: w, ports: [80:http]}]', 'line 1, column 30: '],
     ['networks: [{name: n, subnet: 10.0.5.0}]', '"subnet" must be a subnet such as 10.0.5.0/24'],
-    ['[{"Description": 5}]', '"ID" must be a text'],
+    ['[{"Description": 5}]', '"ID" must be a string'],
     ['5', 'a cluster is described by sections'],
   ])('%j is refused with its place', (text, message) => {
     expect(() => readCluster(text)).toThrow(message);
